@@ -3,7 +3,7 @@
 
 # tool NAME SOURCE: the one on the PATH, else the cache's, else Debian's. If SOURCE is go and Go is installed, the version pinned here.
 tool() {
-  local name=$1 source=$2 home file
+  local name=$1 source=$2 recipe home file
   why=
   if { [[ $source != go ]] || ! has_go; } && file=$(type -P "$name"); then
     say "$name: from the PATH, $file"
@@ -11,8 +11,9 @@ tool() {
     return 0
   fi
   open_cache || return 1
-  home=$cache/$name-$source-$platform
-  [[ $source != go ]] || home=$home-$(short_sum <"$here/release-tools/go.mod")
+  recipe=debian.sh
+  [[ $source != go ]] || recipe=release-tools/go.mod
+  home=$cache/$name-$source-$platform-$(short_sum <"$here/$recipe")
   if ! is_program "$home/$name" && ! "fill_${source}_tool" "$name" "$home"; then
     say "$name: unavailable: $why. Install $name"
     return 1
@@ -78,13 +79,14 @@ package_of() {
 
 apt_needs() { exec apt-get -q -s "${apt_options[@]}" install --no-install-recommends "$1"; }
 
-# wrap NAME LINE...: writes a script that runs the unpacked program with its own libraries.
+# wrap NAME LINE...: writes a script that runs the unpacked program with its own libraries. PulseAudio's, which Chromium needs, look for
+# each other by an absolute path.
 wrap() {
   local name=$1
   shift
   # shellcheck disable=SC2016 # for the script that is written
   printf '%s\n' '#!/bin/sh' 'root=$(cd "$(dirname "$0")" && pwd)/root' \
-    'for folder in "$root"/usr/lib/*-linux-gnu "$root"/lib/*-linux-gnu; do' \
+    'for folder in "$root"/usr/lib/*-linux-gnu/pulseaudio "$root"/usr/lib/*-linux-gnu "$root"/lib/*-linux-gnu; do' \
     '  LD_LIBRARY_PATH=$folder${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}' 'done' 'export LD_LIBRARY_PATH' "$@" >"$work/out/$name" &&
     chmod +x "$work/out/$name"
 }
@@ -106,6 +108,7 @@ wrap_prometheus() {
 wrap_chromedriver() {
   wrap chromium 'export XDG_DATA_HOME="$root/usr/share"' '[ ! -d "$root/etc/fonts" ] || export FONTCONFIG_PATH="$root/etc/fonts"' \
     'exec "$root/usr/lib/chromium/chromium" "$@"' &&
+    runs "$work/out/chromium" Chromium --version &&
     wrap chromedriver 'exec "$root/usr/lib/chromium/chromedriver" "$@"'
 }
 
