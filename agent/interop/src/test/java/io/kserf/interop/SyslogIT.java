@@ -13,17 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * What agents of both kinds send to a syslog daemon, where {@code /dev} is replaced by one of ours.
- */
-@ParameterizedClass(name = "{0}")
-@EnumSource(
-    value = Binary.class,
-    names = {"SERF", "KSERF"})
+/** What an agent sends to a syslog daemon, where {@code /dev} is replaced by one of ours. */
 class SyslogIT {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -38,8 +31,6 @@ class SyslogIT {
       """;
 
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
-
-  @Parameter Binary kind;
 
   private Path socket;
   private Path received;
@@ -100,6 +91,10 @@ class SyslogIT {
     return BackgroundProcess.lines(received);
   }
 
+  /**
+   * The lines are those of serf 0.11. It does not run here, as it allows 20 ms for the connection
+   * and for each line, and so fails on a busy machine.
+   */
   @Test
   void linesHaveTheirFacilityAndSeverityAndSerfsTag() throws IOException {
     Path config = cluster.file("syslog.json");
@@ -108,7 +103,7 @@ class SyslogIT {
     try (BackgroundProcess daemon = daemon()) {
       assertThat(daemon.isRunning()).isTrue();
       AgentPeer agent =
-          cluster.agent("agent", hostAddress, kind, "-syslog", "-config-file=" + config);
+          cluster.agent("agent", hostAddress, Binary.KSERF, "-syslog", "-config-file=" + config);
       agent.userEvent("deploy", "v1");
       await("the event").atMost(DEADLINE).until(() -> !agent.userEvents().isEmpty());
       // When an agent ends, it waits only a second for a slow daemon.
@@ -135,8 +130,9 @@ class SyslogIT {
     }
   }
 
-  @Test
-  void withoutADaemonTheAgentDoesNotStart() {
+  @ParameterizedTest
+  @EnumSource(names = {"SERF", "KSERF"})
+  void withoutADaemonTheAgentDoesNotStart(Binary kind) {
     var words = withOurDaemon();
     var result =
         CommandRun.run(

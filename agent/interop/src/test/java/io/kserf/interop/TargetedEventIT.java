@@ -143,10 +143,19 @@ class TargetedEventIT {
     sender.join(theirs);
     awaitStatus(sender, ours, "alive");
 
-    String output = sender.run("event", "-timeout=20s", "-node=far", "deploy", "v2");
+    // Theirs passes a message on four times. After a pause, all four may go back to the sender
+    // with the acks of its pings.
+    await("an acknowledged event")
+        .atMost(SOON)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        sender.tryRun("event", "-timeout=5s", "-node=far", "deploy", "v2").output())
+                    .endsWith("Acknowledged by 1 of 1 member\n"));
 
-    assertThat(output).endsWith("Acknowledged by 1 of 1 member\n");
-    awaitEvent(ours);
+    await("the event at far").atMost(SOON).until(() -> !ours.userEvents().isEmpty());
+    assertThat(ours.userEvents()).containsOnly("deploy v2");
+    assertThat(queriesAt(ours)).isEmpty();
     assertSilent(theirs);
   }
 }
