@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -84,6 +85,27 @@ class ApiServerFaultsIT {
     fixture.awaitStatus(SOON, status -> ClusterFixture.has(status, 1, 1));
     await().atMost(SOON).until(() -> fixture.eventStatus("meanwhile").phase() == Phase.BROADCAST);
     assertThat(agent.requests(RpcRequest.Event.class)).hasSize(1);
+  }
+
+  /** One list of 5,000 whole nodes does not fit into the operator's heap. */
+  @Test
+  void nodesAndPodsAreListedInPages() {
+    operator.close();
+    var lists = new CopyOnWriteArrayList<String>();
+    proxy.answers(
+        line -> {
+          if (line.matches("GET \\S*/(nodes|pods)[? ].*") && !line.contains("watch=true")) {
+            lists.add(line);
+          }
+          return Optional.empty();
+        });
+
+    operator = RunningOperator.start(() -> fixture.api.newOperatorClient(proxy), fixture.namespace);
+
+    await("pods, and nodes for clusters and for healing")
+        .atMost(SOON)
+        .until(() -> lists.size() >= 3);
+    assertThat(lists).allMatch(line -> line.contains("limit="));
   }
 
   @Test

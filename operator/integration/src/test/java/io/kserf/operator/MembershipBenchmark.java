@@ -53,7 +53,8 @@ class MembershipBenchmark {
   /** Warm-up, until the JVM has compiled the code for a change; an operator runs for months. */
   private static final int FIRST_CHANGES = 30;
 
-  private static final String HEAP = System.getProperty("membership.heap", "256m");
+  /** By default that of the operator's image with the chart's limit of memory. */
+  private static final String HEAP = System.getProperty("membership.heap", "192m");
 
   /** Number of external members. Only these fail and come back. */
   private static final int OUTSIDE = 20;
@@ -266,7 +267,10 @@ class MembershipBenchmark {
         List.of(
             Path.of(System.getProperty("java.home"), "bin/java").toString(),
             "-XX:+UseSerialGC",
+            "-XX:+UseCompactObjectHeaders",
             "-XX:+ExitOnOutOfMemoryError",
+            "-XX:TrimNativeHeapInterval=30000",
+            "-Xms8m",
             "-Xmx" + HEAP,
             "-jar",
             JAR.toString()));

@@ -7,6 +7,7 @@ import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfig
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.filter.OnUpdateFilter;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.operator.ResourceNames;
@@ -23,16 +24,26 @@ public final class EventSources {
 
   private EventSources() {}
 
-  /** A change of a node triggers all clusters; heartbeats trigger none. */
+  /** Heartbeats trigger nothing. */
   static InformerEventSource<Node, SerfCluster> nodeSource(
       EventSourceContext<SerfCluster> context) {
+    return nodeSource(
+        SerfCluster.class, EventSources::isRelevantChange, TrimmedItemStore.ofNodes(), context);
+  }
+
+  /** Watches all nodes. A relevant change of one triggers every object of the primary type. */
+  public static <P extends HasMetadata> InformerEventSource<Node, P> nodeSource(
+      Class<P> primary,
+      OnUpdateFilter<Node> isRelevant,
+      TrimmedItemStore<Node> store,
+      EventSourceContext<P> context) {
     return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(Node.class, SerfCluster.class)
+        InformerEventSourceConfiguration.from(Node.class, primary)
             .withName("nodes")
             .withWatchAllNamespaces()
-            .withSecondaryToPrimaryMapper(node -> everyCluster(context))
-            .withOnUpdateFilter(EventSources::isRelevantChange)
-            .withItemStore(TrimmedItemStore.ofNodes())
+            .withSecondaryToPrimaryMapper(node -> everyPrimary(context))
+            .withOnUpdateFilter(isRelevant)
+            .withItemStore(store)
             .withInformerListLimit(PAGE_SIZE)
             .build(),
         context);
@@ -81,7 +92,7 @@ public final class EventSources {
         .isEmpty();
   }
 
-  private static Set<ResourceID> everyCluster(EventSourceContext<SerfCluster> context) {
+  private static Set<ResourceID> everyPrimary(EventSourceContext<? extends HasMetadata> context) {
     return context
         .getPrimaryCache()
         .list()

@@ -12,6 +12,7 @@ import io.kserf.api.v1alpha1.ObservedMember;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfMemberSlice;
 import io.kserf.operator.ResourceNames;
+import io.kserf.operator.cluster.EventSources;
 import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.cluster.TrimmedItemStore;
 import java.time.Duration;
@@ -48,20 +49,10 @@ final class HealingEventSources {
    */
   static InformerEventSource<Node, SerfHealingPolicy> nodes(
       EventSourceContext<SerfHealingPolicy> context) {
-    return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(Node.class, SerfHealingPolicy.class)
-            .withName("nodes")
-            .withWatchAllNamespaces()
-            .withSecondaryToPrimaryMapper(
-                node ->
-                    context
-                        .getPrimaryCache()
-                        .list()
-                        .map(ResourceID::fromResource)
-                        .collect(Collectors.toSet()))
-            .withOnUpdateFilter(HealingEventSources::isRelevant)
-            .withItemStore(TrimmedItemStore.ofNodes(NodeExemption.annotations(), conditions()))
-            .build(),
+    return EventSources.nodeSource(
+        SerfHealingPolicy.class,
+        HealingEventSources::isRelevant,
+        TrimmedItemStore.ofNodes(NodeExemption.annotations(), conditions()),
         context);
   }
 
