@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.operator.ClusterCache;
+import io.kserf.operator.Listing;
 import io.kserf.operator.Problem;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.SecretCache;
@@ -173,13 +174,9 @@ public final class CertificateRotation {
         : Optional.of(
             Problem.temporary(
                 "AuthorityChangePending",
-                "a new certificate authority waits for %d agents: %s%s (each has to be reached, with"
+                "a new certificate authority waits for %d agents: %s (each has to be reached, with"
                         .formatted(
-                            waitingFor.size(),
-                            String.join(
-                                ", ",
-                                waitingFor.subList(0, Math.min(LISTED_NAMES, waitingFor.size()))),
-                            waitingFor.size() > LISTED_NAMES ? ", …" : "")
+                            waitingFor.size(), Listing.ofFirst(LISTED_NAMES, waitingFor, ", "))
                     + " the files that its kubelet brings); until then the old one is trusted, too"));
   }
 

@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.api.v1alpha1.SerfClusterStatus;
 import io.kserf.api.v1alpha1.SerfClusterStatusBuilder;
 import io.kserf.operator.Conditions;
+import io.kserf.operator.Listing;
 import io.kserf.operator.Problem;
 import io.kserf.operator.agentclient.NoReachableAgentException;
 import io.kserf.operator.membership.RttEstimates.Spread;
@@ -289,7 +290,8 @@ final class ClusterStatusFactory {
           CONVERGED,
           "ViewsDiffer",
           "%d asked agents see different states of %s"
-              .formatted(voters, joinFirst(List.copyOf(observed.disputed()), ", ")));
+              .formatted(
+                  voters, Listing.ofFirst(MAX_LISTED, List.copyOf(observed.disputed()), ", ")));
     } else if (plan.hasJoins()) {
       conditions.setFalse(CONVERGED, "MembersMissing", missingMembers(observed, plan));
     } else if (!view.disputed().isEmpty()) {
@@ -309,7 +311,8 @@ final class ClusterStatusFactory {
     var seeds = plan.missingSeeds(observed);
     return seeds.isEmpty()
         ? "not all agents are in one cluster"
-        : "not in the cluster: %s, of spec.seeds.external".formatted(joinFirst(seeds, ", "));
+        : "not in the cluster: %s, of spec.seeds.external"
+            .formatted(Listing.ofFirst(MAX_LISTED, seeds, ", "));
   }
 
   private static void addDegraded(
@@ -321,15 +324,8 @@ final class ClusterStatusFactory {
       conditions.setTrue(
           DEGRADED,
           problems.getFirst().reason(),
-          joinFirst(problems.stream().map(Problem::message).toList(), "; "));
+          Listing.ofFirst(MAX_LISTED, problems.stream().map(Problem::message).toList(), "; "));
     }
-  }
-
-  private static String joinFirst(List<String> texts, String separator) {
-    var listed = texts.stream().limit(MAX_LISTED).collect(Collectors.joining(separator));
-    return texts.size() <= MAX_LISTED
-        ? listed
-        : listed + " and %d more".formatted(texts.size() - MAX_LISTED);
   }
 
   private static boolean isAlive(ObservedMember member) {

@@ -3,6 +3,7 @@ package io.kserf.operator.cluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.operator.EventRecorder;
+import io.kserf.operator.Listing;
 import io.kserf.operator.cluster.MemberList.MembershipChange;
 import io.kserf.operator.encryption.KeyRotationEvent;
 import java.util.List;
@@ -54,12 +55,8 @@ final class MembershipEventRecorder {
 
   private static String summary(List<MembershipChange> members) {
     var rest = members.subList(MAX_SINGLE_EVENTS, members.size());
-    var names =
-        rest.stream()
-            .limit(MAX_LISTED_NAMES)
-            .map(change -> change.member().name())
-            .collect(Collectors.joining(", "));
-    return "the same is true of %d more members: %s%s"
-        .formatted(rest.size(), names, rest.size() > MAX_LISTED_NAMES ? ", …" : "");
+    var names = rest.stream().map(change -> change.member().name()).toList();
+    return "the same is true of %d more members: %s"
+        .formatted(rest.size(), Listing.ofFirst(MAX_LISTED_NAMES, names, ", "));
   }
 }

@@ -1,6 +1,7 @@
 package io.kserf.operator.encryption;
 
 import io.kserf.api.v1alpha1.EncryptionStatus.Step;
+import io.kserf.operator.Listing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -144,20 +145,22 @@ public record MigrationPlan(
     if (!situation.refusals().isEmpty()) {
       return counted
           + ": "
-          + String.join("; ", situation.refusals().stream().limit(LISTED_NAMES).toList())
+          + Listing.ofFirst(LISTED_NAMES, situation.refusals(), "; ")
           + "; no member is lost meanwhile, and spec.encryption.mode may be set back";
     }
     if (situation.isMounting()) {
       return "%s; confirmations count from %s after the Secret changed, when every kubelet has brought it to its agents"
           .formatted(counted, KeyringPlan.format(situation.mountDelay()));
     }
-    return behind.isEmpty() ? counted : counted + "; waiting for " + joinFirst(behind);
+    return behind.isEmpty()
+        ? counted
+        : counted + "; waiting for " + Listing.ofFirst(LISTED_NAMES, behind, ", ");
   }
 
   private static String outsiders(Situation situation, EncryptionStage next) {
     return "%s cannot be told to %s: have it leave (serf leave, or kserf force-leave if it has failed), and start it again %s the key when status.encryption.step says %s"
         .formatted(
-            joinFirst(situation.outsiders()),
+            Listing.ofFirst(LISTED_NAMES, situation.outsiders(), ", "),
             next.sendsClear() ? "send in clear" : "encrypt",
             next.sendsClear() ? "without" : "with",
             next.sendsClear() ? "AcceptsBoth" : "SendsEncrypted");
@@ -170,12 +173,5 @@ public record MigrationPlan(
       case SENDS_ENCRYPTED -> "send encrypted gossip, and accept both";
       case ENCRYPTED -> "accept encrypted gossip only";
     };
-  }
-
-  private static String joinFirst(Collection<String> names) {
-    var listed = String.join(", ", names.stream().limit(LISTED_NAMES).toList());
-    return names.size() <= LISTED_NAMES
-        ? listed
-        : listed + " and %d more".formatted(names.size() - LISTED_NAMES);
   }
 }

@@ -7,6 +7,7 @@ import io.kserf.api.v1alpha1.SerfQueryStatus.Phase;
 import io.kserf.api.v1alpha1.SerfQueryStatus.Response;
 import io.kserf.operator.Conditions;
 import io.kserf.operator.Durations;
+import io.kserf.operator.Listing;
 import io.kserf.operator.Problem;
 import io.kserf.operator.agentclient.QueryProgress;
 import java.nio.ByteBuffer;
@@ -18,7 +19,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The transitions of a SerfQuery's status. Pure. */
@@ -134,8 +134,7 @@ final class QueryStatusTransitions implements StatusTransitions<SerfQueryStatus>
     }
     return text
         + "; no acknowledgement from: "
-        + unacknowledged.stream().limit(MAX_NAMES_LISTED).collect(Collectors.joining(", "))
-        + (unacknowledged.size() > MAX_NAMES_LISTED ? ", …" : "");
+        + Listing.ofFirst(MAX_NAMES_LISTED, unacknowledged, ", ");
   }
 
   private static Response response(String from, byte[] answer) {

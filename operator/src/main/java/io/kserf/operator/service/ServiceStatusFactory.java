@@ -3,10 +3,10 @@ package io.kserf.operator.service;
 import io.kserf.api.v1alpha1.SerfService;
 import io.kserf.api.v1alpha1.SerfServiceStatus;
 import io.kserf.operator.Conditions;
+import io.kserf.operator.Listing;
 import io.kserf.operator.Problem;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the status of a SerfService. Pure. */
@@ -61,12 +61,12 @@ final class ServiceStatusFactory {
     if (selection.unusable().isEmpty()) {
       return "";
     }
-    return selection.unusable().entrySet().stream()
-        .limit(MAX_NAMES_LISTED)
-        .map(member -> "%s: %s".formatted(member.getKey(), member.getValue()))
-        .collect(
-            Collectors.joining(
-                "; ", "; %d cannot be: ".formatted(selection.unusable().size()), ""));
+    var reasons =
+        selection.unusable().entrySet().stream()
+            .map(member -> "%s: %s".formatted(member.getKey(), member.getValue()))
+            .toList();
+    return "; %d cannot be: %s"
+        .formatted(reasons.size(), Listing.ofFirst(MAX_NAMES_LISTED, reasons, "; "));
   }
 
   private Conditions conditions() {

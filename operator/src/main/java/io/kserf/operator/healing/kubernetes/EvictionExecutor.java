@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.Listing;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.healing.StepOutcome;
 import java.net.HttpURLConnection;
@@ -63,10 +64,7 @@ final class EvictionExecutor implements StepExecutor {
     }
     return new StepOutcome.Retry(
         "%d pods stay: %s"
-            .formatted(
-                refusals.size(),
-                String.join(
-                    "; ", refusals.subList(0, Math.min(refusals.size(), MAX_NAMES_LISTED)))));
+            .formatted(refusals.size(), Listing.ofFirst(MAX_NAMES_LISTED, refusals, "; ")));
   }
 
   /**

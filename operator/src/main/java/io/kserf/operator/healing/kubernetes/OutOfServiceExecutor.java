@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.Toleration;
 import io.kserf.operator.ApiServerErrors;
 import io.kserf.operator.Json;
+import io.kserf.operator.Listing;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.cluster.TolerationMatcher;
 import io.kserf.operator.healing.StepOutcome;
@@ -115,8 +116,8 @@ final class OutOfServiceExecutor implements StepExecutor {
   }
 
   private static String names(List<Pod> pods) {
-    return String.join(
-        ", ", pods.stream().limit(MAX_NAMES_LISTED).map(ResourceNames::pathOf).toList());
+    return Listing.ofFirst(
+        MAX_NAMES_LISTED, pods.stream().map(ResourceNames::pathOf).toList(), ", ");
   }
 
   /** A StatefulSet's next pod has the same name, so the uid identifies the pod. */
