@@ -96,6 +96,16 @@
     <spotless.version>3.11.0</spotless.version>
     <google-java-format.version>1.35.0</google-java-format.version>
 
+    <!-- The JVMs of tests are short-lived, and spend most of their time loading and compiling classes. -->
+    <test.jvm.options>
+      -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
+    </test.jvm.options>
+    <!-- So are the agents of clusters with serf: this saves two fifths of their processor time. Profiles that measure agents clear it. -->
+    <test.agent.options>
+      -XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000
+    </test.agent.options>
+
     <!-- Fuzz tests: replay what was found; the profile fuzz looks for more. -->
     <fuzz.hooks>false</fuzz.hooks>
     <fuzz.time>1m</fuzz.time>
@@ -329,7 +339,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true -XX:-PrintWarnings</argLine>
+            <argLine>${test.jvm.options} -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</argLine>
             <systemPropertyVariables>
               <kserf.root>${kserf.root}</kserf.root>
               <kserf.aot.skip>${kserf.aot.skip}</kserf.aot.skip>
@@ -343,7 +353,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>${test.jvm.options}</argLine>
             <systemPropertyVariables>
               <kserf.root>${kserf.root}</kserf.root>
               <kserf.aot.skip>${kserf.aot.skip}</kserf.aot.skip>
@@ -649,6 +659,7 @@
     <profile>
       <id>cluster-benchmark</id>
       <properties>
+        <test.agent.options/>
         <cluster.sizes>10,50</cluster.sizes>
         <cluster.runs>3</cluster.runs>
         <cluster.window>30</cluster.window>
@@ -688,6 +699,7 @@
     <profile>
       <id>agent-benchmark</id>
       <properties>
+        <test.agent.options/>
         <rpc.window>5</rpc.window>
       </properties>
       <build>
@@ -724,7 +736,7 @@
       <properties>
         <membership.sizes>100,5000</membership.sizes>
         <membership.changes>100</membership.changes>
-        <membership.heap>256m</membership.heap>
+        <membership.heap>192m</membership.heap>
         <membership.options/>
       </properties>
       <build>
@@ -848,6 +860,7 @@
     <profile>
       <id>soak</id>
       <properties>
+        <test.agent.options/>
         <soak.minutes>60</soak.minutes>
       </properties>
       <build>
