@@ -90,8 +90,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Healing in virtual time runs long enough for the second compiler to pay. -->
-          <argLine>${test.jvm.options} -XX:TieredStopAtLevel=4</argLine>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
           </systemPropertyVariables>
