@@ -375,11 +375,10 @@ class SerfClusterIT {
         fixture.awaitStatus(
             SOON,
             now ->
-                now.condition("Reconciling")
-                    .filter(c -> c.reason().equals("Suspended"))
-                    .isPresent());
+                now.condition("Reconciling").filter(c -> c.reason().equals("Suspended")).isPresent()
+                    // The operator may see the node later than the cluster.
+                    && now.agents().desired() == 1);
 
-    assertThat(status.agents().desired()).isEqualTo(1);
     assertThat(status.keys()).isNull();
     assertThat(owned()).isEmpty();
 

@@ -7,7 +7,6 @@ import io.kserf.rpc.RpcCall;
 import io.kserf.rpc.RpcEncoder;
 import io.kserf.rpc.RpcRequest;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -41,6 +40,7 @@ class ClusterReplayTest {
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(6);
 
   private static final int QUERY_ATTEMPTS = 10;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   /** Sessions that cannot be compared, with the reason. */
   private static final Map<String, String> LEFT_OUT =
@@ -132,7 +132,7 @@ class ClusterReplayTest {
       var expected = new RpcTranscript(new NormalisedMessage(Map.of()));
       var received = new RpcTranscript(new NormalisedMessage(cluster.addresses()));
       Thread.ofVirtual().start(() -> read(received, socket));
-      var said = new ByteArrayOutputStream();
+      var soon = await().atMost(timeout).pollDelay(Duration.ZERO).pollInterval(POLL_INTERVAL);
       for (RecordedSession.Step step : session.steps()) {
         if (step.fromClient()) {
           byte[] requests = here(step.bytes(), cluster);
@@ -142,24 +142,25 @@ class ClusterReplayTest {
         } else {
           int before = expected.records().size();
           expected.read(new ByteArrayInputStream(step.bytes()));
+          // A stream has begun only when its request is answered.
+          soon.untilAsserted(
+              () ->
+                  assertThat(received.answers())
+                      .as(session.name())
+                      .containsAllEntriesOf(expected.answers()));
           if (expected.records().size() > before) {
             cluster.causeEvents(session.name());
+            soon.untilAsserted(
+                () ->
+                    assertThat(received.records())
+                        .as(session.name())
+                        .containsAll(expected.records()));
           }
-          await()
-              .atMost(timeout)
-              .pollDelay(Duration.ZERO)
-              .pollInterval(Duration.ofMillis(5))
-              .untilAsserted(() -> assertReceived(session.name(), received, expected));
         }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(session.name(), e);
     }
-  }
-
-  private static void assertReceived(String name, RpcTranscript received, RpcTranscript expected) {
-    assertThat(received.answers()).as(name).containsAllEntriesOf(expected.answers());
-    assertThat(received.records()).as(name).containsAll(expected.records());
   }
 
   private static void read(RpcTranscript received, Socket socket) {
