@@ -16,10 +16,15 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/** {@code bin/kserf} as a process of its own, and what it writes. */
+/**
+ * {@code bin/kserf}, or the program that the property {@code kserf.binary} names, as a process of
+ * its own, and what it writes.
+ */
 final class AgentProcess implements AutoCloseable {
   private static final Path LAUNCHER =
-      Path.of(System.getProperty("kserf.root"), "agent", "bin", "kserf");
+      Path.of(
+          System.getProperty(
+              "kserf.binary", System.getProperty("kserf.root") + "/agent/bin/kserf"));
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final Process process;

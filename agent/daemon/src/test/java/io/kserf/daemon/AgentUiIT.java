@@ -2,6 +2,7 @@ package io.kserf.daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.URI;
@@ -46,6 +47,8 @@ class AgentUiIT {
   }
 
   private List<String> classesOfThePage() throws IOException {
+    assumeTrue(
+        System.getProperty("kserf.binary") == null, "only a JVM logs the classes that it loads");
     try (var lines = Files.lines(directory.resolve("classes"))) {
       return lines.filter(line -> line.matches(".* (io.kserf.ui|.*httpserver).*")).toList();
     }

@@ -17,7 +17,8 @@ class PacketIT {
       "0133747a80ecbaedff01567f7123b0c09dd03aaf29561dd4ce2a657e53d3f68ab375cac80327";
 
   private static AgentProcess shell(String line) throws IOException {
-    return AgentProcess.start(ROOT, List.of("sh", "-c", line));
+    String script = line.replace("agent/bin/kserf", "\"$0\"");
+    return AgentProcess.start(ROOT, List.of("sh", "-c", script, AgentProcess.launcher()));
   }
 
   @Test
