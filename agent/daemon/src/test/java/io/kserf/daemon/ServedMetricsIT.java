@@ -40,6 +40,19 @@ class ServedMetricsIT {
   }
 
   @Test
+  void pausesOfTheCollectorAreServed() throws IOException {
+    try (var agent = AgentProcess.agent(directory, "seen", IP, "-http-addr=" + IP + ":9746")) {
+      agent.awaitRunning();
+      // Each scrape allocates, so a collection follows.
+      await()
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(10))
+          .untilAsserted(
+              () -> assertThat(scrape()).containsPattern("jvm_gc_pause_seconds_count\\{.*} [1-9]"));
+    }
+  }
+
+  @Test
   void aFailureAHandlerAndAnRpcClientAreCounted() throws IOException, InterruptedException {
     try (var agent =
         AgentProcess.agent(
