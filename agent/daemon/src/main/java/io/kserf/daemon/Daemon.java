@@ -150,6 +150,7 @@ final class Daemon {
       consoleLog.heading("Serf agent running, without being a member!");
       consoleLog.release();
       SystemdNotifier.notifyReady(log);
+      ExecutablePages.releaseRegularly();
       while (true) {
         if (signals.take() instanceof LifecycleSignal.Caught(UnixSignal signal)) {
           switch (signal) {
@@ -208,6 +209,7 @@ final class Daemon {
     new RetryJoin(agent, config, log, () -> signals.add(new LifecycleSignal.RetriesExhausted()))
         .start();
     SystemdNotifier.notifyReady(log);
+    ExecutablePages.releaseRegularly();
   }
 
   private int handleSignals(Agent agent, RpcServer rpc, AgentMetrics metrics)
