@@ -15,6 +15,8 @@
   <properties>
     <!-- What the packages contain: the application, with a Java runtime, or a native executable such as agent/daemon/target/kserf. -->
     <packages.program>agent/daemon/target/quarkus-app</packages.program>
+    <!-- The oldest glibc on which the program starts. -->
+    <packages.glibc>2.17</packages.glibc>
     <packages.root>${project.build.directory}/root</packages.root>
     <!-- The time of all files, in seconds: the AOT cache identifies jars by the time that build-rootfs gave them. -->
     <packages.time>1</packages.time>
@@ -151,6 +153,14 @@
               <group>System Environment/Daemons</group>
               <requires>
                 <require>systemd</require>
+                <require>
+                  <name>glibc</name>
+                  <version>${packages.glibc}</version>
+                  <flags>
+                    <flag>GREATER</flag>
+                    <flag>EQUAL</flag>
+                  </flags>
+                </require>
               </requires>
               <afterInstallation>
                 <file>rpm/post</file>
@@ -243,6 +253,18 @@
   </build>
 
   <profiles>
+    <!-- A native executable is linked with the glibc of the machine that has built it. -->
+    <profile>
+      <id>executable</id>
+      <activation>
+        <property>
+          <name>packages.program</name>
+        </property>
+      </activation>
+      <properties>
+        <packages.glibc>2.34</packages.glibc>
+      </properties>
+    </profile>
     <profile>
       <id>arm64</id>
       <activation>

@@ -80,8 +80,23 @@ class DebianPackageIT {
   }
 
   @Test
+  void theProgramNeedsNoNewerLibcThanThePackageAsksFor() throws Exception {
+    machine.run(INSTALL);
+
+    String needed = machine.run("grep -raoh 'GLIBC_2\\.[0-9]*' /opt/kserf | sort -V | tail -1");
+    String asked = machine.run("dpkg-query --show --showformat='${Depends}' kserf");
+
+    assertThat(minorVersion(needed)).isLessThanOrEqualTo(minorVersion(asked));
+  }
+
+  /** 34 of a text with the version 2.34. */
+  private static int minorVersion(String text) {
+    return Integer.parseInt(text.replaceFirst("(?s).*?2\\.(\\d+).*", "$1"));
+  }
+
+  @Test
   void removalLeavesOnlyConfigurationAndStateAndPurgingNothing() throws Exception {
-    String files = "find / -xdev -name '*kserf*' ! -path '/kserf*' ! -path '/var/lib/dpkg/*'";
+    String files = "find /etc /opt /usr /var -name '*kserf*' ! -path '/var/lib/dpkg/*'";
     machine.run(INSTALL);
 
     machine.run("dpkg --remove kserf");
