@@ -43,12 +43,15 @@ jobs:
       - run: mkdir native && mv agent/daemon/target/kserf "native/linux-$(dpkg --print-architecture)"
       # Profile e2e leaves out the tests of other modules: job test runs them, and some need programs that arm64 lacks.
       - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/images -am verify -Dimages.native="$(echo native/*)"
+      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Ppackages -pl deploy/packages -am verify -Dpackages.program="$(echo native/*)"
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: images-${{ matrix.runner }}
           path: |
             deploy/images/target/*.tar
             deploy/images/target/*.cdx.json
+            deploy/packages/target/*.deb
+            deploy/packages/target/*.rpm
             native
           if-no-files-found: error
 
@@ -97,7 +100,7 @@ jobs:
         run: |
           deploy/release/krew-manifest "${GITHUB_REF_NAME#v}" "https://github.com/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME" plugin \
             linux-amd64=native/linux-amd64 linux-arm64=native/linux-arm64
-      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes plugin/* deploy/images/target/*.cdx.json
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes plugin/* deploy/packages/target/*.{deb,rpm} deploy/images/target/*.cdx.json
         env:
           GH_TOKEN: ${{ github.token }}
 
