@@ -212,12 +212,19 @@
         <kserf.aot.skip>true</kserf.aot.skip>
         <quarkus.native.enabled>true</quarkus.native.enabled>
         <quarkus.native.container-build>false</quarkus.native.container-build>
+        <!-- The default needs AVX2 or ARMv8.1, which many virtual machines and small boards lack. AES instructions are found at run time. -->
+        <quarkus.native.march>compatibility</quarkus.native.march>
+        <!-- By default SIGUSR1 writes a heap dump, but an agent prints its metrics then. -->
+        <quarkus.native.monitoring>none</quarkus.native.monitoring>
+        <!-- A small file: less inlining, less padding between methods, a coarser index of the code, and no file systems for archives. -->
+        <native.size>-Os,-H:MaxNodesInTrivialMethod=10,-H:MaxNodesInTrivialLeafMethod=20,-H:CodeAlignment=4,-H:CodeInfoIndexGranularity=1024,-H:-AddAllFileSystemProviders</native.size>
         <!--
-          Of the machine's libraries only libc is left for the start. A heap whose young
-          part follows the machine's memory would take twice as much as all the rest. By default the first collection looks at all of the
-          heap, which takes several times as long, and is due when there is most to do.
+          A heap whose young part follows the machine's memory would take twice as much as all the rest, and it grows and shrinks by whole chunks.
+          By default the first collection looks at all of the heap, which takes several times as long, and is due when there is most to do.
         -->
-        <quarkus.native.additional-build-args>--static-nolibc,-R:MaxHeapSize=256m,-R:MaxNewSize=4m,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime</quarkus.native.additional-build-args>
+        <native.heap>-R:MaxHeapSize=256m,-R:MaxNewSize=2m,-H:AlignedHeapChunkSize=131072,-H:LargeArrayThreshold=32768,-H:InitialCollectionPolicy=BySpaceAndTime</native.heap>
+        <!-- Of the machine's libraries only libc is left for the start. Paths are encoded by the locale of the build. SIGQUIT prints the threads. -->
+        <quarkus.native.additional-build-args>--static-nolibc,-ELC_ALL=C.UTF-8,--enable-monitoring=threaddump,-H:+UnlockExperimentalVMOptions,${native.size},${native.heap}</quarkus.native.additional-build-args>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
         <quarkus.package.jar.aot.enabled>false</quarkus.package.jar.aot.enabled>
         <quarkus.package.main-class>io.kserf.daemon.Kserf</quarkus.package.main-class>
