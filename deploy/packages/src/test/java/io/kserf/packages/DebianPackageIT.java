@@ -96,7 +96,8 @@ class DebianPackageIT {
 
   @Test
   void removalLeavesOnlyConfigurationAndStateAndPurgingNothing() throws Exception {
-    String files = "find /etc /opt /usr /var -name '*kserf*' ! -path '/var/lib/dpkg/*'";
+    String files =
+        "find / -xdev -name '*kserf*' ! -path '/kserf*' ! -path '/root/*' ! -path '/var/lib/dpkg/*'";
     machine.run(INSTALL);
 
     machine.run("dpkg --remove kserf");
