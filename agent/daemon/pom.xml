@@ -223,8 +223,11 @@
           By default the first collection looks at all of the heap, which takes several times as long, and is due when there is most to do.
         -->
         <native.heap>-R:MaxHeapSize=256m,-R:MaxNewSize=2m,-H:AlignedHeapChunkSize=131072,-H:LargeArrayThreshold=32768,-H:InitialCollectionPolicy=BySpaceAndTime</native.heap>
-        <!-- Of the machine's libraries only libc is left for the start. Paths are encoded by the locale of the build. SIGQUIT prints the threads. -->
-        <quarkus.native.additional-build-args>--static-nolibc,-ELC_ALL=C.UTF-8,--enable-monitoring=threaddump,-H:+UnlockExperimentalVMOptions,${native.size},${native.heap}</quarkus.native.additional-build-args>
+        <!--
+          Of the machine's libraries only libc is left for the start. Paths are encoded by the locale of the build. SIGQUIT prints the threads.
+          By default the executable takes each argument that begins with -D or -X as its own, also the payload of an event.
+        -->
+        <quarkus.native.additional-build-args>--static-nolibc,-ELC_ALL=C.UTF-8,--enable-monitoring=threaddump,-H:+UnlockExperimentalVMOptions,-H:-ParseRuntimeOptions,${native.size},${native.heap}</quarkus.native.additional-build-args>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
         <quarkus.package.jar.aot.enabled>false</quarkus.package.jar.aot.enabled>
         <quarkus.package.main-class>io.kserf.daemon.Kserf</quarkus.package.main-class>

@@ -100,6 +100,18 @@ class HandlerIT {
   }
 
   @Test
+  void aPayloadMayLookLikeAnOptionOfJava() throws IOException, InterruptedException {
+    try (var agent = AgentProcess.agent(directory, "hooked", IP, "-event-handler=user=cat > out")) {
+      agent.awaitRunning();
+      try (var event =
+          AgentProcess.kserf(directory, "event", "-rpc-addr=" + IP + ":7373", "build", "-Da=b")) {
+        assertThat(event.exit()).isZero();
+      }
+      await().untilAsserted(() -> assertThat(directory.resolve("out")).hasContent("-Da=b\n"));
+    }
+  }
+
+  @Test
   void namesAndPathsAreUtf8InAnyLocaleAndHandlersGetTheOriginalLocale()
       throws IOException, InterruptedException {
     var words =
