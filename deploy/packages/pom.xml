@@ -67,8 +67,9 @@
             </goals>
             <configuration>
               <executable>${project.basedir}/build-root</executable>
+              <workingDirectory>${kserf.root}</workingDirectory>
               <arguments>
-                <argument>${kserf.root}/${packages.program}</argument>
+                <argument>${packages.program}</argument>
                 <argument>${project.build.directory}</argument>
               </arguments>
               <environmentVariables>
