@@ -145,16 +145,19 @@ class TargetedEventIT {
 
     // Theirs passes a message on four times. After a pause, all four may go back to the sender
     // with the acks of its pings.
+    var sent = new ArrayList<String>();
     await("an acknowledged event")
         .atMost(SOON)
         .untilAsserted(
-            () ->
-                assertThat(
-                        sender.tryRun("event", "-timeout=5s", "-node=far", "deploy", "v2").output())
-                    .endsWith("Acknowledged by 1 of 1 member\n"));
+            () -> {
+              String payload = "v" + sent.size();
+              sent.add("deploy " + payload);
+              assertThat(sender.run("event", "-timeout=5s", "-node=far", "deploy", payload))
+                  .endsWith("Acknowledged by 1 of 1 member\n");
+            });
 
-    await("the event at far").atMost(SOON).until(() -> !ours.userEvents().isEmpty());
-    assertThat(ours.userEvents()).containsOnly("deploy v2");
+    await("the event at far").atMost(SOON).until(() -> ours.userEvents().contains(sent.getLast()));
+    assertThat(ours.userEvents()).doesNotHaveDuplicates().isSubsetOf(sent);
     assertThat(queriesAt(ours)).isEmpty();
     assertSilent(theirs);
   }

@@ -290,8 +290,7 @@ final class ClusterStatusFactory {
           CONVERGED,
           "ViewsDiffer",
           "%d asked agents see different states of %s"
-              .formatted(
-                  voters, Listing.ofFirst(MAX_LISTED, List.copyOf(observed.disputed()), ", ")));
+              .formatted(voters, Listing.ofFirst(MAX_LISTED, observed.disputed(), ", ")));
     } else if (plan.hasJoins()) {
       conditions.setFalse(CONVERGED, "MembersMissing", missingMembers(observed, plan));
     } else if (!view.disputed().isEmpty()) {
