@@ -145,6 +145,11 @@ public final class Spectator implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       // Closed.
+    } catch (SerfException e) {
+      // Closed while names were looked up, unless this is a fault.
+      if (!thread.isInterrupted()) {
+        throw e;
+      }
     }
   }
 
@@ -158,7 +163,7 @@ public final class Spectator implements AutoCloseable {
       }
     }
     Optional<String> failures = askSeeds();
-    if (failures.isPresent() && outage.isEmpty()) {
+    if (failures.isPresent() && outage.isEmpty() && !thread.isInterrupted()) {
       outage = failures.map(this::describeOutage);
       config.log().log(Level.WARN, () -> "kserf: " + outage.orElse(""));
     }

@@ -64,6 +64,19 @@ class SpectatorTest {
     }
   }
 
+  /** Awaitility fails if an exception ends any thread meanwhile. */
+  @Test
+  void aSpectatorThatIsClosedDuringItsFirstAttemptReportsNoError() {
+    var config = SpectatorConfig.of(List.of(ADDRESS));
+    await()
+        .during(Duration.ofSeconds(1))
+        .until(
+            () -> {
+              Spectator.startInBackground(config).close();
+              return true;
+            });
+  }
+
   @Test
   void aClusterIsFollowedOfWhichOnlyTheSeedCanBeReached() {
     Serf member =
