@@ -325,6 +325,13 @@ class LauncherTest {
   }
 
   @Test
+  void diagnosticOptionsAreUnlockedBeforeOursEvenIfTheUserUnlocksThem() throws Exception {
+    environment.put("KSERF_JAVA_OPTS", "-XX:+UnlockDiagnosticVMOptions");
+    assertThat(run(LAUNCHER, "agent").out)
+        .containsSubsequence("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
+  }
+
+  @Test
   void javaUsesUtf8InAnyLocaleAndAnAgentGetsTheOriginalLocale() throws Exception {
     assertThat(run(LAUNCHER, "members").out).contains("LC_ALL=C.UTF-8 KSERF_LC_ALL=unset");
     assertThat(run(LAUNCHER, "agent").out).contains("LC_ALL=C.UTF-8 KSERF_LC_ALL=");
