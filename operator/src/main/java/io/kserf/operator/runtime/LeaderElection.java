@@ -18,9 +18,11 @@ import org.slf4j.LoggerFactory;
  * they can take over at once, but write nothing. Thread-safe.
  *
  * <p>A leader that was killed is replaced when its lease has expired and the next check of it is
- * due: within {@link #LEASE_DURATION} and twice {@link #RETRY_PERIOD}, 4 s, so that status is stale
- * for less than 5 s. It costs a leader four reads and two writes of one small object a second. A
- * leader that cannot renew for {@link #RENEW_DEADLINE} ends its process a second before another may
+ * due: within {@link OperatorProperties#leaseDuration} and twice {@link #RETRY_PERIOD}. By default
+ * that is 4 s, so that status is stale for less than 5 s. It costs a leader four reads and two
+ * writes of one small object a second.
+ *
+ * <p>A leader that cannot renew for two thirds of the lease ends its process before another may
  * begin. A leader whose requests get no answer at all ends that long after the last answered one;
  * as its last renewal may be a second older, another may begin in the same moment. Two leaders at
  * once do no harm, see docs/operating.md.
@@ -28,14 +30,14 @@ import org.slf4j.LoggerFactory;
 @Singleton
 public final class LeaderElection {
   public static final String LEASE_NAME = "kserf-operator";
-  static final Duration LEASE_DURATION = Duration.ofSeconds(3);
-  static final Duration RENEW_DEADLINE = Duration.ofSeconds(2);
-  static final Duration RETRY_PERIOD = Duration.ofMillis(500);
+  private static final Duration SHORTEST_LEASE = Duration.ofSeconds(3);
+  private static final Duration RETRY_PERIOD = Duration.ofMillis(500);
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
   private final OperatorProperties config;
   private final KubernetesClient client;
+  private final Duration renewDeadline;
   private volatile boolean leads;
   private volatile boolean shuttingDown;
   private volatile boolean ledAtShutdown;
@@ -50,7 +52,22 @@ public final class LeaderElection {
   LeaderElection(OperatorProperties config, KubernetesClient client) {
     this.config = config;
     this.client = client;
+    this.renewDeadline = renewDeadline(config.leaseDuration());
     this.leads = !config.leaderElection();
+  }
+
+  /**
+   * How long a leader goes on without a renewal, in whole seconds like the Lease's own duration.
+   *
+   * @throws IllegalArgumentException if the lease is too short
+   */
+  static Duration renewDeadline(Duration leaseDuration) {
+    if (leaseDuration.compareTo(SHORTEST_LEASE) < 0) {
+      throw new IllegalArgumentException(
+          "KSERF_LEASE_DURATION is %d ms: set it to %ds or more"
+              .formatted(leaseDuration.toMillis(), SHORTEST_LEASE.toSeconds()));
+    }
+    return Duration.ofSeconds(leaseDuration.toSeconds() * 2 / 3);
   }
 
   /** Empty if there is only one operator. */
@@ -60,8 +77,8 @@ public final class LeaderElection {
             new LeaderElectionConfiguration(
                 LEASE_NAME,
                 config.namespace(),
-                LEASE_DURATION,
-                RENEW_DEADLINE,
+                config.leaseDuration(),
+                renewDeadline,
                 RETRY_PERIOD,
                 config.instance(),
                 new LeaderCallbacks(this::onStartLeading, this::onStopLeading, this::logLeader),
@@ -134,7 +151,7 @@ public final class LeaderElection {
   private void watchDeadline() {
     try {
       while (leads && !shuttingDown) {
-        var remaining = Duration.between(Instant.now(), lastConfirmed.plus(RENEW_DEADLINE));
+        var remaining = Duration.between(Instant.now(), lastConfirmed.plus(renewDeadline));
         if (remaining.isNegative()) {
           onStopLeading();
         } else {
@@ -170,7 +187,7 @@ public final class LeaderElection {
           "the lease {}/{} could not be renewed in {} s: ending, as another operator may lead now",
           config.namespace(),
           LEASE_NAME,
-          RENEW_DEADLINE.toSeconds());
+          renewDeadline.toSeconds());
       // At once: unfinished work must not overlap with the next leader's.
       Runtime.getRuntime().halt(1);
     }

@@ -31,6 +31,10 @@ interface OperatorProperties {
   @WithDefault("false")
   boolean leaderElection();
 
+  /** How long after a leader's last renewal of the Lease another operator may take it. */
+  @WithDefault("3s")
+  Duration leaseDuration();
+
   /** Where the operator runs. */
   @WithDefault("kserf-system")
   String namespace();
