@@ -13,7 +13,9 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.kserf.api.v1alpha1.HealingOutcome;
 import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.StepState;
+import io.kserf.operator.kube.Edits;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -100,16 +102,19 @@ class SerfHealingPolicyIT {
   @Test
   void aTaintThatAnotherClientOverwritesAtOnceIsRestoredAndOneThatItBringsBackIsRemoved() {
     healing.policy("heal", QUICK + ", " + STEPS);
+    var untainted = healing.node("d");
 
+    var diedAt = Instant.now();
     healing.die("d");
     var tainted = awaitTaint(true);
-    patchTaints("[]");
+    overwriteTaints(untainted, diedAt);
     awaitTaint(true);
     healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
 
+    var backAt = Instant.now();
     healing.comeBack("d");
     awaitTaint(false);
-    patchTaints(Serialization.asJson(tainted.getSpec().getTaints()));
+    overwriteTaints(tainted, backAt);
     healing.awaitEnd("heal", HealingOutcome.RECOVERED);
     awaitTaint(false);
   }
@@ -128,15 +133,29 @@ class SerfHealingPolicyIT {
             TimeUnit.SECONDS);
   }
 
-  private void patchTaints(String taints) {
-    healing
-        .fixture
-        .client
-        .nodes()
-        .withName(healing.full("d"))
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            "{\"spec\": {\"taints\": %s}}".formatted(taints));
+  /**
+   * Writes the list of taints, and sets the time that the API server has recorded for that write:
+   * on a busy machine this test cannot act at once.
+   */
+  private void overwriteTaints(Node earlier, Instant at) {
+    var node = healing.fixture.client.nodes().withName(healing.full("d"));
+    node.patch(
+        new PatchContext.Builder()
+            .withPatchType(PatchType.JSON_MERGE)
+            .withFieldManager("tool")
+            .build(),
+        "{\"spec\": {\"taints\": %s}}"
+            .formatted(Serialization.asJson(earlier.getSpec().getTaints())));
+    Edits.retryOnConflict(
+        () -> {
+          var written = node.get();
+          written.getMetadata().getManagedFields().stream()
+              .filter(fields -> fields.getManager().equals("tool"))
+              .forEach(fields -> fields.setTime(at.toString()));
+          // The API server ignores an update of these times alone.
+          written.getMetadata().getLabels().put("overwritten", Long.toString(at.getEpochSecond()));
+          healing.fixture.client.resource(written).update();
+        });
   }
 
   @Test
