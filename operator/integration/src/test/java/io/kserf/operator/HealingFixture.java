@@ -349,6 +349,16 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
                     .equals(Arrays.asList(states)));
   }
 
+  /** Waits until the detail of a step under way contains these words. */
+  void awaitStepDetail(String name, String words) {
+    awaitPolicy(
+        name,
+        status ->
+            status.active().stream()
+                .flatMap(healing -> healing.steps().stream())
+                .anyMatch(step -> step.detail() != null && step.detail().contains(words)));
+  }
+
   SerfHealingPolicyStatus awaitEnd(String name, HealingOutcome outcome) {
     return awaitPolicy(
         name,

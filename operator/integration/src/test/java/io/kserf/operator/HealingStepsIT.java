@@ -13,16 +13,13 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.healing.kubernetes.WebhookReceiver;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -42,86 +39,6 @@ class HealingStepsIT {
   private static final int KEPT = 21;
 
   @RegisterExtension final HealingFixture healing = new HealingFixture();
-
-  @Test
-  void userEventsAnnounceALostNodeAndItsReturn() {
-    healing.policy(
-        "heal",
-        QUICK
-            + ", steps: [{event: {name: node-lost, payload: 'gone: $(KSERF_NODE) $(KSERF_ADDRESS)',"
-            + " undoName: node-back}}]");
-
-    healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE);
-    assertThat(healing.events())
-        .containsExactly("node-lost gone: %s 10.0.0.1".formatted(healing.full("d")));
-
-    healing.comeBack("d");
-    var history = healing.awaitEnd("heal", HealingOutcome.RECOVERED).history();
-    assertThat(healing.events())
-        .contains("node-back gone: %s 10.0.0.1".formatted(healing.full("d")));
-    assertThat(history.getFirst().steps()).containsExactly("event node-lost: Reverted");
-  }
-
-  @Test
-  void theClusterHasTimeToReactBeforeANodeIsCordoned() {
-    healing.policy("heal", QUICK.replace("delay: 0s", "delay: 60s") + ", steps: [{cordon: {}}]");
-    healing.die("d");
-    awaitEvent("drain " + healing.full("d"));
-    assertThat(healing.node("d").getSpec().getUnschedulable()).isNull();
-
-    healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
-    healing.awaitSteps("heal", StepState.DONE);
-    assertThat(healing.node("d").getSpec().getUnschedulable()).isTrue();
-
-    healing.comeBack("d");
-    healing.awaitEnd("heal", HealingOutcome.RECOVERED);
-    awaitEvent("undrain " + healing.full("d"));
-    assertThat(healing.events()).hasSize(2);
-  }
-
-  @Test
-  void aCordonByAUserIsAnnouncedToTheClusterOnce() {
-    healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
-    healing.policy("other", QUICK + ", steps: [{cordon: {}}]");
-    var node = healing.full("a");
-
-    healing.fixture.api.kubectl("cordon", node);
-    awaitEvent("drain " + node);
-    healing.fixture.api.kubectl("uncordon", node);
-    awaitEvent("undrain " + node);
-
-    assertThat(healing.events()).containsExactlyInAnyOrder("drain " + node, "undrain " + node);
-    assertThat(healing.awaitPolicy("heal", status -> status.drainedNodes().isEmpty()).active())
-        .isEmpty();
-  }
-
-  @Test
-  void aNodeThatAUserIsAboutToDrainGetsNoNewRequestsBeforeItIsCordoned() {
-    var node = healing.full("a");
-    healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
-    healing.fixture.create(
-        "SerfService",
-        "web",
-        "selector: {nodes: [%s]}, ports: [{name: http, port: 80}]".formatted(node));
-    await().atMost(SOON).until(() -> readyOfWeb().equals("true"));
-
-    healing.fixture.api.kubectl("annotate", "node", node, "kserf.io/drain=true");
-
-    await().atMost(SOON).until(() -> readyOfWeb().equals("false"));
-    assertThat(
-            healing.fixture.find("endpointslices", "{.items[0].endpoints[0].conditions.serving}"))
-        .isEqualTo("true");
-    assertThat(healing.node("a").getSpec().getUnschedulable()).isNull();
-    awaitEvent("drain " + node);
-
-    healing.fixture.api.kubectl("annotate", "node", node, "kserf.io/drain-");
-    await().atMost(SOON).until(() -> readyOfWeb().equals("true"));
-  }
-
-  private String readyOfWeb() {
-    return healing.fixture.find("endpointslices", "{.items[0].endpoints[0].conditions.ready}");
-  }
 
   /** The status says which pods stay: https://github.com/kubereboot/kured/issues/78 */
   @Test
@@ -150,7 +67,7 @@ class HealingStepsIT {
 
     healing.die("d");
     await().atMost(SOON).until(() -> isGone("last"));
-    healing.awaitPolicy("heal", status -> isAtStep(status, ": its PodDisruptionBudget allows no"));
+    healing.awaitStepDetail("heal", ": its PodDisruptionBudget allows no");
     assertThat(isGone("kept-0")).isFalse();
 
     var budgets = healing.fixture.client.policy().v1().podDisruptionBudget();
@@ -332,7 +249,7 @@ class HealingStepsIT {
         state: {terminated: {exitCode: 0}}}]}\
         """);
 
-    healing.awaitPolicy("heal", status -> isAtStep(status, "has not marked 1 pods for deletion"));
+    healing.awaitStepDetail("heal", "has not marked 1 pods for deletion");
     assertThat(isGone("database-0")).isFalse();
     healing.fixture.api.kubectl( // as Kubernetes does for pods that do not tolerate the taint
         "delete", "pod", "database-0", "-n", healing.fixture.namespace, "--wait=false");
@@ -349,7 +266,7 @@ class HealingStepsIT {
         .containsExactly(tuple("nodeshutdown", "NoExecute"));
     healing.patchStatus("node/" + healing.full("d"), "{volumesInUse: [disk]}");
     healing.comeBack("d");
-    healing.awaitPolicy("heal", status -> isAtStep(status, "has not released 1 volumes"));
+    healing.awaitStepDetail("heal", "has not released 1 volumes");
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isTrue();
     boot("d", "second");
     healing.patchStatus("node/" + healing.full("d"), "{volumesInUse: null}");
@@ -442,112 +359,6 @@ class HealingStepsIT {
     }
   }
 
-  @Test
-  void aMachineThatIsReplacedIsDeletedUnlessItIsExemptFromThat() {
-    var api = healing.fixture.api;
-    defineClusterApi("Machine");
-    defineClusterApi("Cluster");
-    api.apply(
-        """
-        apiVersion: cluster.x-k8s.io/v1beta2
-        kind: Machine
-        metadata:
-          name: m-d
-          namespace: %1$s
-          annotations: {cluster.x-k8s.io/skip-remediation: ""}
-          ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: s, uid: u}]
-        spec: {clusterName: east}
-        ---
-        apiVersion: cluster.x-k8s.io/v1beta2
-        kind: Cluster
-        metadata: {name: east, namespace: %1$s}
-        spec: {paused: true}
-        """
-            .formatted(healing.fixture.namespace));
-    nameMachine();
-    healing.policy("heal", QUICK + ", evidence: {nodeLease: Stale}, steps: [{machine: {}}]");
-
-    healing.die("d");
-
-    healing.awaitPolicy(
-        "heal", status -> isAtStep(status, "has annotation cluster.x-k8s.io/skip-remediation"));
-    patch("machine/m-d", "metadata: {annotations: null}");
-    healing.awaitPolicy("heal", status -> isAtStep(status, "spec.paused of Cluster east is true"));
-    patch("cluster/east", "spec: {paused: false}");
-    healing.awaitSteps("heal", StepState.DONE);
-    assertThat(api.kubectl("get", "machines", "-n", healing.fixture.namespace, "-o", "name"))
-        .isEmpty();
-    healing.fixture.client.nodes().withName(healing.full("d")).delete();
-    healing.awaitEnd("heal", HealingOutcome.NODE_GONE);
-  }
-
-  @Test
-  void aNodeStaysCordonedWhileClusterApiDeletesItsMachine() {
-    var api = healing.fixture.api;
-    defineClusterApi("Machine");
-    api.apply(
-        """
-        apiVersion: cluster.x-k8s.io/v1beta2
-        kind: Machine
-        metadata: {name: m-d, namespace: %s, finalizers: [example.org/drained]}
-        """
-            .formatted(healing.fixture.namespace));
-    nameMachine();
-    healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
-    healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE);
-
-    api.kubectl("delete", "machine", "m-d", "-n", healing.fixture.namespace, "--wait=false");
-    healing.comeBack("d");
-
-    var history = healing.awaitEnd("heal", HealingOutcome.RECOVERED).history();
-    assertThat(history.getFirst().steps().getFirst())
-        .contains("it stays cordoned: Machine m-d is being deleted");
-    assertThat(healing.node("d").getSpec().getUnschedulable()).isTrue();
-    patch("machine/m-d", "metadata: {finalizers: null}");
-  }
-
-  private void nameMachine() {
-    healing.fixture.api.kubectl(
-        "annotate",
-        "node",
-        healing.full("d"),
-        "cluster.x-k8s.io/machine=m-d",
-        "cluster.x-k8s.io/cluster-namespace=" + healing.fixture.namespace);
-  }
-
-  private void defineClusterApi(String kind) {
-    var plural = kind.toLowerCase(Locale.ROOT) + "s";
-    healing.fixture.api.apply(
-        """
-        apiVersion: apiextensions.k8s.io/v1
-        kind: CustomResourceDefinition
-        metadata: {name: %1$s.cluster.x-k8s.io, annotations: {api-approved.kubernetes.io: unapproved}}
-        spec:
-          group: cluster.x-k8s.io
-          names: {kind: %2$s, plural: %1$s}
-          scope: Namespaced
-          versions:
-            - name: v1beta2
-              served: true
-              storage: true
-              schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
-        """
-            .formatted(plural, kind));
-    healing.fixture.api.awaitServed(plural + ".cluster.x-k8s.io");
-  }
-
-  private void patch(String object, String change) {
-    healing.fixture.api.kubectl(
-        "patch", object, "-n", healing.fixture.namespace, "--type=merge", "-p", change);
-  }
-
-  private static boolean isAtStep(SerfHealingPolicyStatus status, String detail) {
-    return status.active().stream()
-        .flatMap(healing -> healing.steps().stream())
-        .anyMatch(step -> Objects.requireNonNullElse(step.detail(), "").contains(detail));
-  }
-
   private List<Job> jobs() {
     return healing
         .fixture
@@ -591,10 +402,6 @@ class HealingStepsIT {
     var now =
         healing.fixture.client.pods().inNamespace(healing.fixture.namespace).withName(pod).get();
     return now == null || now.getMetadata().getDeletionTimestamp() != null;
-  }
-
-  private void awaitEvent(String event) {
-    await().atMost(SOON).until(() -> healing.events().contains(event));
   }
 
   /** Admission hardly checks pod templates, and accepts some URLs that Java rejects. */
