@@ -101,9 +101,15 @@
       -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
     </test.jvm.options>
-    <!-- So are the agents of clusters with serf: this saves two fifths of their processor time. Profiles that measure agents clear it. -->
+    <!-- Tests in virtual time need the second compiler. With less inlining it takes a third of the time, and they end sooner. -->
+    <test.virtual-time.options>
+      -XX:+UseSerialGC -Xmn64m -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5
+      -XX:LoopUnrollLimit=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
+    </test.virtual-time.options>
+    <!-- The agents of tests are short-lived, too: this saves half of their processor time. Profiles that measure agents clear it. -->
     <test.agent.options>
       -XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000
+      -XX:Tier0InvokeNotifyFreqLog=7 -XX:-AOTReplayTraining
     </test.agent.options>
 
     <!-- Fuzz tests: replay what was found; the profile fuzz looks for more. -->
@@ -459,7 +465,6 @@
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
             </googleJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
         <executions>
@@ -635,6 +640,10 @@
       <properties>
         <test>MatrixTest,ChaosTest</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.virtual-time.options>
+          -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xmx5g -Xmn2g
+          --enable-native-access=ALL-UNNAMED -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.default=concurrent
+        </test.virtual-time.options>
         <matrix.seeds>random</matrix.seeds>
         <matrix.nodes>1000</matrix.nodes>
       </properties>
@@ -755,10 +764,9 @@
               <argLine>-Xmx4g</argLine>
               <includes>
                 <include>**/MembershipBenchmark.java</include>
-                <include>**/ManyNodesIT.java</include>
+                <include>**/ManyNodesBenchmark.java</include>
               </includes>
               <systemPropertyVariables>
-                <kserf.nodes>1000</kserf.nodes>
                 <membership.sizes>${membership.sizes}</membership.sizes>
                 <membership.changes>${membership.changes}</membership.changes>
                 <membership.heap>${membership.heap}</membership.heap>
@@ -776,7 +784,7 @@
     <profile>
       <id>healing</id>
       <properties>
-        <test>HealingMatrixTest</test>
+        <test>HealingMatrixIT</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <healing.seeds>1-1000</healing.seeds>
       </properties>

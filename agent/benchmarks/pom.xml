@@ -66,10 +66,10 @@
       <plugin>
         <!-- The tests print their figures. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
-          <!-- AgentFootprintTest measures the heap. -->
+          <!-- AgentFootprintIT measures the heap. -->
           <reuseForks>false</reuseForks>
           <!-- Softly reachable objects count as garbage: how long they stay depends on the time. -->
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SoftRefLRUPolicyMSPerMB=0 --sun-misc-unsafe-memory-access=allow</argLine>

@@ -22,11 +22,11 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Large clusters take minutes with the first compiler alone. They mostly wait for memory, as in bin/kserf-sim. -->
+        <!-- One test at a time: until code is optimised, two threads slow each other down by half. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xmx5g -Xmn2g --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>${test.virtual-time.options}</argLine>
         </configuration>
       </plugin>
       <plugin>

@@ -13,8 +13,11 @@
   <name>Kserf: the operator with an API server and agents</name>
 
   <properties>
-    <!-- How many integration tests run at a time: they wait most of the time, and eight keep two cores busy. -->
-    <it.parallel>8</it.parallel>
+    <!--
+      How many integration tests run at a time. They wait most of the time, and six keep two cores busy. With eight, their servers and
+      operators live longer, and the same tests take more processor time.
+    -->
+    <it.parallel>6</it.parallel>
   </properties>
 
   <dependencies>
@@ -114,7 +117,13 @@
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
+          <environmentVariables>
+            <KSERF_JAVA_OPTS>${test.agent.options}</KSERF_JAVA_OPTS>
+          </environmentVariables>
           <systemPropertyVariables>
+            <!-- The cheapest of TLS for the first compiler, which does not use the processor's instructions for AES and P-256. -->
+            <jdk.tls.namedGroups>x25519</jdk.tls.namedGroups>
+            <jdk.tls.client.cipherSuites>TLS_CHACHA20_POLY1305_SHA256</jdk.tls.client.cipherSuites>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
           </systemPropertyVariables>
         </configuration>

@@ -65,7 +65,8 @@ public final class GoProgram {
     var folder = Path.of(System.getProperty("kserf.root")).resolve(module);
     var source = folder.resolve(sources);
     var program = folder.resolve("target").resolve(name);
-    run("go", "-C", source.toString(), "build", "-o", program.toString(), main);
+    // Without symbols, linking takes half the time.
+    run("go", "-C", source.toString(), "build", "-ldflags=-s -w", "-o", program.toString(), main);
     return program;
   }
 

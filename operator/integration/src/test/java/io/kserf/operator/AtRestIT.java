@@ -1,6 +1,5 @@
 package io.kserf.operator;
 
-import static io.kserf.operator.agentclient.FakeAgent.alive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,20 +8,23 @@ import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.kserf.operator.agentclient.FakeAgent;
-import io.kserf.operator.agentclient.FakeKeys;
-import io.kserf.operator.encryption.KeyringSecret;
 import io.kserf.operator.kube.ApiServer;
+import io.kserf.operator.kube.ManyNodes;
 import io.kserf.rpc.RpcRequest;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** How many requests the operator sends while nothing changes, counted in its own client. */
+@Order(1)
 class AtRestIT {
-  private static final Duration SOON = Duration.ofSeconds(90);
+  private static final Duration SOON = Duration.ofMinutes(3);
+
+  /** So many that one request for each node in each reconciliation would exceed the limit. */
+  private static final int NODES = 20;
 
   /** Longer than the interval of periodic reconciliations. */
   private static final Duration WINDOW = Duration.ofSeconds(40);
@@ -34,15 +36,15 @@ class AtRestIT {
     // Its own API server, as every operator reacts to the nodes of other tests.
     try (var api = ApiServer.start();
         var fixture = new ClusterFixture(api, "at-rest");
+        var nodes = new ManyNodes(fixture.client, fixture.namespace, NODES);
         var _ = RunningOperator.start(() -> counted(api), fixture.namespace)) {
-      var agents = clusterOfTwo(fixture);
+      startCluster(fixture, nodes);
+      var agents = nodes.agents();
 
       // The last write of the start may come late: then it is at rest in the next window.
-      await()
-          .atMost(WINDOW.multipliedBy(6))
-          .pollDelay(Duration.ZERO)
-          .untilAsserted(() -> isAtRestForAWindow(agents));
-      assertThat(agents.get(0).requests(RpcRequest.GetCoordinate.class)).isNotEmpty();
+      await().atMost(WINDOW.multipliedBy(6)).untilAsserted(() -> isAtRestForAWindow(agents));
+      assertThat(agents)
+          .anyMatch(agent -> !agent.requests(RpcRequest.GetCoordinate.class).isEmpty());
     }
   }
 
@@ -57,31 +59,24 @@ class AtRestIT {
         .hasSizeLessThanOrEqualTo((int) WINDOW.toSeconds());
     assertThat(requests).as("writes").allMatch(request -> request.startsWith("GET "));
     assertThat(requestsTo(agents) - before)
-        .as("requests to agents in %s", WINDOW)
-        .isLessThanOrEqualTo((int) WINDOW.toSeconds());
+        .as("requests to agents in %s: one a second, and a check of each in ten seconds", WINDOW)
+        .isLessThanOrEqualTo((int) (WINDOW.toSeconds() + NODES * WINDOW.toSeconds() / 10));
   }
 
-  private static List<FakeAgent> clusterOfTwo(ClusterFixture fixture) {
-    var names = List.of(fixture.fakeNodes.node("a"), fixture.fakeNodes.node("b"));
+  private static void startCluster(ClusterFixture fixture, ManyNodes nodes) {
+    nodes.createNodes();
     fixture.cluster("");
-    var agents = names.stream().map(fixture.fakeNodes::agent).toList();
-    var keyring = KeyringSecret.keyring(fixture.secret("fleet-keyring")).orElseThrow();
-    var keys = new FakeKeys();
-    var places = new HashMap<>(Map.of(names.get(0), FakeAgent.at(0)));
-    places.put(names.get(1), FakeAgent.at(1));
-    for (var agent : agents) {
-      keys.start(agent.agent().name(), keyring.keys());
-      agent.usesKeyrings(keys);
-      agent.hasCoordinates(places);
-      agent.sees(alive(names.get(0)), alive(names.get(1)));
-    }
+    fixture.startAgents(nodes);
+    nodes.seeEachOther();
+    var places =
+        Map.of(nodes.names().get(0), FakeAgent.at(0), nodes.names().get(1), FakeAgent.at(1));
+    nodes.agents().forEach(agent -> agent.hasCoordinates(places));
     fixture.awaitStatus(
         SOON,
         status ->
-            ClusterFixture.has(status, 2, 0)
+            ClusterFixture.has(status, NODES, 0)
                 && status.rtt() != null
                 && status.condition("KeyringSynced").filter(c -> c.isTrue()).isPresent());
-    return agents;
   }
 
   private static int requestsTo(List<FakeAgent> agents) {

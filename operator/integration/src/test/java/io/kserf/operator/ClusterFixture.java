@@ -17,8 +17,11 @@ import io.kserf.api.v1alpha1.SerfQuery;
 import io.kserf.api.v1alpha1.SerfQueryStatus;
 import io.kserf.api.v1alpha1.SerfService;
 import io.kserf.operator.agentclient.FakeAgent;
+import io.kserf.operator.agentclient.FakeKeys;
+import io.kserf.operator.encryption.KeyringSecret;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.FakeNodes;
+import io.kserf.operator.kube.ManyNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -159,6 +162,17 @@ final class ClusterFixture implements AutoCloseable {
     agent.sees(FakeAgent.alive(node));
     awaitStatus(SOON, status -> has(status, 1, 0));
     return agent;
+  }
+
+  /** Starts their agents, which hold the cluster's key. */
+  void startAgents(ManyNodes nodes) {
+    fakeNodes.start(nodes);
+    var keyring = KeyringSecret.keyring(secret("fleet-keyring")).orElseThrow();
+    var keys = new FakeKeys();
+    for (var agent : nodes.agents()) {
+      keys.start(agent.agent().name(), keyring.keys());
+      agent.usesKeyrings(keys);
+    }
   }
 
   Pod pod(String node) {

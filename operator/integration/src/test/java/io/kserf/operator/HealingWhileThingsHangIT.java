@@ -14,10 +14,12 @@ import io.kserf.api.v1alpha1.StepState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Admission webhooks hang just when the node that served them has died. */
+@Order(2)
 class HealingWhileThingsHangIT {
   private static final int STEPS = 6;
 

@@ -1,5 +1,6 @@
 package io.kserf.operator;
 
+import static io.kserf.operator.PackagedOperator.LEASE_SECONDS;
 import static io.kserf.operator.agentclient.FakeAgent.alive;
 import static io.kserf.operator.agentclient.FakeAgent.failed;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +10,6 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.kserf.api.v1alpha1.SerfEventStatus.Phase;
 import io.kserf.operator.agentclient.FakeAgent;
 import io.kserf.operator.kube.ApiServer;
-import io.kserf.operator.kube.SharedApiServer;
 import io.kserf.operator.runtime.LeaderElection;
 import io.kserf.rpc.RpcRequest;
 import java.io.IOException;
@@ -25,31 +25,25 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Two operators as they are shipped, of which one leads, and what happens when the leader fails.
- * Runs alone, as a lease has to be renewed within two seconds, and as the shared API server is
- * killed. Operators that survive a test are used by the next one, as each start takes seconds of
- * processor time.
+ * Operators that survive a test are used by the next one, as each start takes seconds of processor
+ * time. The API server is this class's own, as it is killed.
  */
-@Isolated
-@Execution(ExecutionMode.SAME_THREAD)
+@Order(1)
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
-@ExtendWith(SharedApiServer.class)
 class LeaderElectionIT {
-  private static final Duration SOON = Duration.ofSeconds(60);
+  private static final Duration SOON = Duration.ofMinutes(3);
 
   private final Map<String, PackagedOperator> operators = new HashMap<>();
   private final Set<PackagedOperator> ended = new HashSet<>();
@@ -59,8 +53,8 @@ class LeaderElectionIT {
   private String node;
 
   @BeforeAll
-  void startTwo(ApiServer shared) {
-    api = shared;
+  void startTwo() {
+    api = ApiServer.start();
     fixture = new ClusterFixture(api, "leadership");
     start("one");
     start("two");
@@ -69,8 +63,8 @@ class LeaderElectionIT {
     agent = fixture.fakeNodes.agent(node);
   }
 
-  @BeforeEach
-  void awaitBoth() {
+  /** Waits until both operators run, and returns the name of the one that leads. */
+  private String awaitLeaderAndStandby() {
     ended.clear();
     agent.sees(alive(node), alive("vm"));
     awaitCluster(2, 0);
@@ -79,6 +73,7 @@ class LeaderElectionIT {
         () ->
             holder().map(operators::get).filter(PackagedOperator::isAlive).isPresent()
                 && operators.get(other(leading())).statusOf("/q/health/started") == 200);
+    return leading();
   }
 
   /** As Kubernetes does: an operator that cannot renew its lease in time exits. */
@@ -128,14 +123,15 @@ class LeaderElectionIT {
     if (fixture != null) {
       fixture.close();
     }
+    if (api != null) {
+      api.close();
+    }
   }
 
   private void start(String name) {
-    operators.put(
-        name,
-        PackagedOperator.start(
-            api.operatorKubeconfig(),
-            Map.of("KSERF_LEADER_ELECTION", "true", "KSERF_INSTANCE", name)));
+    var environment = new HashMap<>(PackagedOperator.WITH_LEADER_ELECTION);
+    environment.put("KSERF_INSTANCE", name);
+    operators.put(name, PackagedOperator.start(api.operatorKubeconfig(), environment));
   }
 
   private Optional<Lease> lease() {
@@ -166,8 +162,9 @@ class LeaderElectionIT {
   }
 
   @Test
+  @Execution(ExecutionMode.SAME_THREAD)
   void theStandbyReplacesALeaderThatIsKilled() {
-    var killed = leading();
+    var killed = awaitLeaderAndStandby();
     forGood(operators.get(killed)).kill();
     long since = System.nanoTime();
     agent.sees(alive(node), failed("vm"));
@@ -178,8 +175,9 @@ class LeaderElectionIT {
   }
 
   @Test
+  @Execution(ExecutionMode.SAME_THREAD)
   void aLeaderThatIsStoppedHandsOver() {
-    var name = leading();
+    var name = awaitLeaderAndStandby();
     var stopped = forGood(operators.get(name));
     long since = System.nanoTime();
     stopped.terminate();
@@ -192,8 +190,9 @@ class LeaderElectionIT {
   }
 
   @Test
+  @Execution(ExecutionMode.SAME_THREAD)
   void aPausedLeaderExitsWhenItResumesAndDoesNoHarm() throws IOException {
-    var name = leading();
+    var name = awaitLeaderAndStandby();
     var paused = forGood(operators.get(name));
     signal("STOP", paused);
     agent.sees(alive(node), failed("vm"));
@@ -215,12 +214,14 @@ class LeaderElectionIT {
   }
 
   @Test
+  @Execution(ExecutionMode.SAME_THREAD)
   void afterAnOutageTheFirstOperatorToReachTheApiServerLeads() {
-    var name = leading();
+    var name = awaitLeaderAndStandby();
     var leader = forGood(operators.get(name));
     api.kill();
     await("a leader that cannot renew its lease exits").atMost(SOON).until(() -> !leader.isAlive());
-    assertThat(leader.output()).contains("could not be renewed in 2 s: ending");
+    assertThat(leader.output())
+        .contains("could not be renewed in %d s: ending".formatted(LEASE_SECONDS * 2 / 3));
     assertThat(operators.get(other(name)).isAlive()).as("the other waits").isTrue();
     agent.sees(alive(node), failed("vm"));
     api.startAgain();
@@ -229,8 +230,9 @@ class LeaderElectionIT {
     awaitLeads(other(name));
   }
 
-  /** Runs last, as it kills the other operators. */
+  /** With the default lease. Runs last, as it kills the other operators. */
   @Test
+  @Execution(ExecutionMode.SAME_THREAD)
   @Order(Integer.MAX_VALUE)
   void aLeaderWhoseRequestsAreNotAnsweredDoesNotWaitForThem() {
     operators.values().forEach(operator -> forGood(operator).kill());
@@ -270,7 +272,10 @@ class LeaderElectionIT {
   }
 
   @Test
+  @Execution(ExecutionMode.SAME_THREAD)
   void theStandbyIsReadyAndWritesNothing() {
+    awaitLeaderAndStandby();
+
     // On a busy machine the leader may have ended meanwhile.
     await()
         .atMost(SOON)
@@ -294,7 +299,7 @@ class LeaderElectionIT {
 
   private static void printHandOver(String how, long since) {
     System.out.printf(
-        "hand-over of a leader that was %s: status was right again after %d ms%n",
-        how, Duration.ofNanos(System.nanoTime() - since).toMillis());
+        "hand-over of a leader that was %s, with a lease of %d s: status was right again after %d ms%n",
+        how, LEASE_SECONDS, Duration.ofNanos(System.nanoTime() - since).toMillis());
   }
 }

@@ -11,8 +11,6 @@ import io.kserf.api.v1alpha1.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.api.v1alpha1.SerfMemberSlice;
 import io.kserf.operator.agentclient.FakeAgent;
-import io.kserf.operator.agentclient.FakeKeys;
-import io.kserf.operator.encryption.KeyringSecret;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.LoggedProcess;
 import io.kserf.operator.kube.ManyNodes;
@@ -87,8 +85,7 @@ class MembershipBenchmark {
       manyNodes.createNodes();
       try (var operator = startOperator(api, log)) {
         fixture.cluster("tags: {role: node}");
-        fixture.fakeNodes.start(manyNodes);
-        shareKeys(fixture, manyNodes);
+        fixture.startAgents(manyNodes);
         measure(fixture, manyNodes, operator);
       } catch (Throwable e) {
         System.out.println(Files.readString(log));
@@ -96,15 +93,6 @@ class MembershipBenchmark {
       }
     } finally {
       Files.deleteIfExists(log);
-    }
-  }
-
-  private static void shareKeys(ClusterFixture fixture, ManyNodes manyNodes) {
-    var keyring = KeyringSecret.keyring(fixture.secret("fleet-keyring")).orElseThrow();
-    var keys = new FakeKeys();
-    for (var agent : manyNodes.agents()) {
-      keys.start(agent.agent().name(), keyring.keys());
-      agent.usesKeyrings(keys);
     }
   }
 

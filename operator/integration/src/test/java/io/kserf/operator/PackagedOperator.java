@@ -20,6 +20,14 @@ import java.util.TreeMap;
 
 /** The operator as it is shipped, in a process of its own. */
 final class PackagedOperator implements AutoCloseable {
+  /**
+   * Long enough for a busy machine. The figures of docs/operating.md are those of -Dkserf.lease=3.
+   */
+  static final int LEASE_SECONDS = Integer.getInteger("kserf.lease", 12);
+
+  static final Map<String, String> WITH_LEADER_ELECTION =
+      Map.of("KSERF_LEADER_ELECTION", "true", "KSERF_LEASE_DURATION", LEASE_SECONDS + "s");
+
   private static final Path JAR =
       Path.of(
           System.getProperty("kserf.root", "../.."), "operator/target/quarkus-app/quarkus-run.jar");

@@ -14,6 +14,7 @@ import io.kserf.rpc.RpcRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -262,17 +263,10 @@ class PackagedOperatorIT {
     api.applyFolder("deploy/namespaced");
     try (var fixture = new ClusterFixture(api, "kserf-system");
         var elsewhere = new ClusterFixture(api, "elsewhere")) {
-      // A leader that gets no processor for two seconds exits, so another operator does the rest.
-      try (var leader =
-          PackagedOperator.start(
-              api.operatorKubeconfig(),
-              Map.of("KSERF_WATCH_NAMESPACES", "kserf-system", "KSERF_LEADER_ELECTION", "true"))) {
-        leader.awaitLogged("this operator leads now");
-        leader.kill();
-      }
-      operator =
-          PackagedOperator.start(
-              api.operatorKubeconfig(), Map.of("KSERF_WATCH_NAMESPACES", "kserf-system"));
+      var environment = new HashMap<>(PackagedOperator.WITH_LEADER_ELECTION);
+      environment.put("KSERF_WATCH_NAMESPACES", "kserf-system");
+      operator = PackagedOperator.start(api.operatorKubeconfig(), environment);
+      operator.awaitLogged("this operator leads now");
       operator.awaitLogged("watching SerfClusters and what refers to them in kserf-system at");
       elsewhere.cluster("");
       everyKindWorks(fixture);

@@ -7,12 +7,14 @@ import io.kserf.operator.kube.ApiServer;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * The CRD of PodMonitors is installed and deleted while the operator runs. The test has its own API
  * server, as this would affect the operators of other tests, too.
  */
+@Order(2)
 class PodMonitorIT {
   private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -72,7 +72,7 @@ final class Playground implements AutoCloseable {
   }
 
   static void awaitThat(String what, Callable<Boolean> condition) {
-    await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(200)).until(condition);
+    await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(400)).until(condition);
   }
 
   private void connect() {
@@ -320,6 +320,11 @@ final class Playground implements AutoCloseable {
     builder.environment().put("KSERF_PLAYGROUND_NETWORK", network);
     // The stand-in for the kubelet brings changed Secrets into pods within a moment.
     builder.environment().put("KSERF_MOUNT_DELAY", "1s");
+    // Less processor time for agents and programs in Go.
+    builder
+        .environment()
+        .put("KSERF_JAVA_OPTS", System.getenv().getOrDefault("KSERF_JAVA_OPTS", ""));
+    builder.environment().put("GOGC", "400");
     return run(limit, builder);
   }
 

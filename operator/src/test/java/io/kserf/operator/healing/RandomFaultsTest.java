@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The decisions in simulated clusters with random faults and fixed seeds; {@code
- * -Dhealing.worlds=1000} runs more of them. {@code HealingMatrixTest} tests all of healing with the
+ * -Dhealing.worlds=1000} runs more of them. {@code HealingMatrixIT} tests all of healing with the
  * real Serf engine, one kind of fault at a time. That takes longer, so combined faults, steps that
  * fail, and fencing are tested here.
  */

@@ -45,8 +45,8 @@ final class ContainerProcess {
               .directory(workingFolder.toFile())
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-      // A container does not inherit the kubelet's environment.
-      builder.environment().keySet().retainAll(List.of("PATH", "HOME", "LANG"));
+      // A container does not inherit the kubelet's environment, except what the launcher needs.
+      builder.environment().keySet().retainAll(List.of("PATH", "HOME", "LANG", "KSERF_JAVA_OPTS"));
       builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
       builder.environment().putAll(environment);
       Process process = builder.start();

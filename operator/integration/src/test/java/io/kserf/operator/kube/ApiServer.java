@@ -14,17 +14,15 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.FreePorts;
+import io.kserf.operator.certificates.OperatorTestAuthority;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPairGenerator;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * controller and no kubelet: a test makes nodes and pods itself.
  */
 public final class ApiServer implements AutoCloseable {
+  private static final Path ROOT = Path.of(System.getProperty("kserf.root", "../.."));
   private static final String ADMIN_TOKEN = "admin-of-a-test";
   private static final String OPERATOR_TOKEN = "operator-of-a-test";
   private static final String OPERATOR = "system:serviceaccount:kserf-system:kserf-operator";
@@ -51,8 +50,8 @@ public final class ApiServer implements AutoCloseable {
   /** Shared, too, as it takes long to prepare the reading of Kubernetes' objects. */
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
-  /** For programs in Go, which saves a quarter of their processor time. */
-  private static final Map<String, String> FEWER_COLLECTIONS = Map.of("GOGC", "400");
+  /** Fewer collections save programs in Go a quarter of their processor time. */
+  private static final String GOGC = "400";
 
   /** A strong reference, so that its level stays set. */
   private static final Logger ROOT_LOGGER = Logger.getLogger("");
@@ -64,9 +63,9 @@ public final class ApiServer implements AutoCloseable {
     // The warnings of operators are the only trace of a test that has failed once.
     ROOT_LOGGER.addHandler(new ConsoleHandler());
 
-    // Tests poll this server for what they wait for. Ten or fifty requests a second from each
-    // running test would take a third of the processors' time.
-    Awaitility.setDefaultPollInterval(Duration.ofMillis(250));
+    // Tests poll this server for what they wait for, less often the longer they wait. Four requests
+    // a second from each running test were half of the server's work.
+    Awaitility.setDefaultPollInterval((count, _) -> Duration.ofMillis(Math.min(100L * count, 800)));
   }
 
   private final Path binaries;
@@ -304,17 +303,21 @@ public final class ApiServer implements AutoCloseable {
    * @param folder a kustomization, from the root of the repository
    */
   public void applyFolder(String folder) {
-    var root = Path.of(System.getProperty("kserf.root", "../.."));
-    kubectl("apply", "-k", root.resolve(folder).toString());
+    kubectl("apply", "-k", ROOT.resolve(folder).toString());
+  }
+
+  /** Without validation, for which the server would first build its OpenAPI documents. */
+  private void createFolder(String folder) {
+    kubectl("apply", "--validate=false", "-k", ROOT.resolve(folder).toString());
   }
 
   private void applyManifests() {
-    applyFolder("deploy/base");
+    createFolder("deploy/base");
     // The API server makes this namespace itself, a moment after it is ready.
     await("namespace kube-node-lease")
         .atMost(Duration.ofSeconds(30))
-        .until(() -> tryKubectl("get", "namespace", "kube-node-lease").isPresent());
-    applyFolder("deploy/healing");
+        .until(() -> client().namespaces().withName("kube-node-lease").get() != null);
+    createFolder("deploy/healing");
     awaitServed(
         "serfclusters.kserf.io",
         "serfevents.kserf.io",
@@ -334,13 +337,21 @@ public final class ApiServer implements AutoCloseable {
 
   private void awaitReady() {
     await("the API server is ready")
-        .atMost(Duration.ofSeconds(60))
-        .pollInterval(Duration.ofMillis(200))
+        .atMost(Duration.ofMinutes(2))
+        .ignoreExceptionsInstanceOf(KubernetesClientException.class)
         .until(
             () -> {
-              assertThat(apiServer.isAlive()).as(apiServer.output()).isTrue();
-              return run("", "get", "--raw", "/readyz").exit() == 0;
+              assertThat(apiServer.isAlive()).as(apiServer::output).isTrue();
+              return isReady();
             });
+  }
+
+  private boolean isReady() {
+    var config = Config.fromKubeconfig(read(adminKubeconfig()));
+    config.setRequestRetryBackoffLimit(0);
+    try (var once = builder(config).build()) {
+      return "ok".equals(once.raw("/readyz"));
+    }
   }
 
   private LoggedProcess startEtcd() {
@@ -348,7 +359,8 @@ public final class ApiServer implements AutoCloseable {
     var peer = "http://127.0.0.1:" + FreePorts.free();
     return LoggedProcess.start(
         folder.resolve("etcd.log"),
-        FEWER_COLLECTIONS,
+        // With a second thread, etcd spends a third of its time on waking it.
+        Map.of("GOMAXPROCS", "1", "GOGC", GOGC),
         List.of(
             binaries.resolve("etcd").toString(),
             "--data-dir=" + folder.resolve("etcd"),
@@ -363,7 +375,7 @@ public final class ApiServer implements AutoCloseable {
   private LoggedProcess startApiServer() {
     return LoggedProcess.start(
         folder.resolve("kube-apiserver.log"),
-        FEWER_COLLECTIONS,
+        Map.of("GOGC", GOGC),
         List.of(
             binaries.resolve("kube-apiserver").toString(),
             "--etcd-servers=http://127.0.0.1:" + etcdPort,
@@ -374,9 +386,10 @@ public final class ApiServer implements AutoCloseable {
             "--authorization-mode=RBAC",
             "--token-auth-file=" + folder.resolve("tokens.csv"),
             "--service-account-issuer=https://kubernetes.default.svc",
-            "--service-account-key-file=" + folder.resolve("sa.pem"),
-            "--service-account-signing-key-file=" + folder.resolve("sa.pem"),
+            "--service-account-key-file=" + folder.resolve("sa.crt"),
+            "--service-account-signing-key-file=" + folder.resolve("sa.key"),
             "--endpoint-reconciler-type=none",
+            "--enable-priority-and-fairness=false",
             "--cert-dir=" + folder.resolve("certs")));
   }
 
@@ -393,18 +406,11 @@ public final class ApiServer implements AutoCloseable {
       var url = "https://127.0.0.1:" + port;
       Files.writeString(adminKubeconfig(), kubeconfig(url, ADMIN_TOKEN));
       Files.writeString(operatorKubeconfig(), kubeconfig(url, OPERATOR_TOKEN));
-      var keys = KeyPairGenerator.getInstance("RSA");
-      keys.initialize(2048);
-      Files.writeString(
-          folder.resolve("sa.pem"),
-          "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n"
-              .formatted(
-                  Base64.getMimeEncoder(64, new byte[] {'\n'})
-                      .encodeToString(keys.generateKeyPair().getPrivate().getEncoded())));
+      var signer = new OperatorTestAuthority().issue("service-accounts", false);
+      Files.writeString(folder.resolve("sa.crt"), signer.get("tls.crt"));
+      Files.writeString(folder.resolve("sa.key"), signer.get("tls.key"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has RSA", e);
     }
   }
 

@@ -80,6 +80,12 @@ public final class ManyNodes implements AutoCloseable {
         });
   }
 
+  /** Lets all agents report all of them as alive. */
+  public void seeEachOther() {
+    var members = names.stream().map(FakeAgent::alive).toList();
+    agents.forEach(agent -> agent.seesChange(members, members.getFirst()));
+  }
+
   private static String address(int i) {
     return "127.%d.%d.%d".formatted(LOOPBACK_NETWORK, i / 250, 1 + i % 250);
   }

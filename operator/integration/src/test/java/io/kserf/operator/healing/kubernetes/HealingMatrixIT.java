@@ -8,6 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -16,7 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * healing. No node that works may be healed, and every node that is gone must be. Each build runs a
  * few seeds; the profile {@code healing} runs thousands, and prints the table of docs/healing.md.
  */
-class HealingMatrixTest {
+@Order(Integer.MAX_VALUE) // It only computes, while the last other tests wait.
+class HealingMatrixIT {
   private static final long FIRST = firstSeed(System.getProperty("healing.seeds", "1-3"));
   private static final long LAST = lastSeed(System.getProperty("healing.seeds", "1-3"));
 
@@ -49,6 +53,7 @@ class HealingMatrixTest {
 
   @ParameterizedTest
   @EnumSource
+  @Execution(ExecutionMode.SAME_THREAD)
   void whateverBreaksOnlyNodesThatAreGoneAreHealed(Fault fault) {
     var oracles =
         LongStream.rangeClosed(FIRST, LAST)

@@ -10,7 +10,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /** Checks only that the benchmarks run and print figures; use kserf-bench to measure. */
-class BenchmarksTest {
+class BenchmarksIT {
   private static final String FIGURE = " +[0-9][0-9,.]*";
 
   @Test

@@ -3,25 +3,21 @@ package io.kserf.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.operator.agentclient.FakeAgent;
-import io.kserf.operator.agentclient.FakeKeys;
-import io.kserf.operator.encryption.KeyringSecret;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.ManyNodes;
 import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * The operator as it is shipped, with the heap that its image has, and many nodes with fake agents:
  * its status counts all members, and it sends few requests to the API server while nothing changes.
- * The profile {@code operator-benchmark} runs it with a thousand nodes.
+ * The profile {@code operator-benchmark} runs it; each build runs {@link AtRestIT}, with fewer
+ * nodes.
  */
-@Order(1)
-class ManyNodesIT {
-  private static final int NODES = Integer.getInteger("kserf.nodes", 100);
+class ManyNodesBenchmark {
+  private static final int NODES = 1_000;
   private static final Duration START = Duration.ofMinutes(4);
 
   /** Longer than the interval of periodic reconciliations. */
@@ -43,28 +39,14 @@ class ManyNodesIT {
         var manyNodes = new ManyNodes(fixture.client, fixture.namespace, NODES)) {
       manyNodes.createNodes();
       try (var operator = PackagedOperator.start(api.operatorKubeconfig(), Map.of())) {
-        fixture.cluster("tags: {role: node}");
-        fixture.fakeNodes.start(manyNodes);
-        reportAllMembers(fixture, manyNodes);
+        fixture.cluster("");
+        fixture.startAgents(manyNodes);
+        manyNodes.seeEachOther();
         fixture.awaitStatus(START, status -> ClusterFixture.has(status, NODES, 0));
         await("it has nothing to do").atMost(START).until(() -> requestsIn(api, WINDOW) <= 30);
         assertThat(operator.output()).doesNotContain("\tat ", "OutOfMemory");
         assertThat(operator.isAlive()).isTrue();
       }
-    }
-  }
-
-  private static void reportAllMembers(ClusterFixture fixture, ManyNodes manyNodes) {
-    var keyring = KeyringSecret.keyring(fixture.secret("fleet-keyring")).orElseThrow();
-    var keys = new FakeKeys();
-    var members =
-        manyNodes.names().stream()
-            .map(name -> FakeAgent.member(name, "alive", Map.of("role", "node")))
-            .toList();
-    for (var agent : manyNodes.agents()) {
-      keys.start(agent.agent().name(), keyring.keys());
-      agent.usesKeyrings(keys);
-      agent.seesChange(members, members.getFirst());
     }
   }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
  * noticed. Runs in its own JVM, so that no other garbage is in the figures, which are the same to a
  * tenth of a byte in each run.
  */
-class AgentFootprintTest {
+class AgentFootprintIT {
   private static final int MEMBERS = 10_000;
   private static AgentFootprint.Bytes bytes;
 
