@@ -106,7 +106,7 @@
       -XX:+UseSerialGC -Xmn64m -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5
       -XX:LoopUnrollLimit=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
     </test.virtual-time.options>
-    <!-- The agents of tests are short-lived, too: this saves half of their processor time. Profiles that measure agents clear it. -->
+    <!-- The agents of tests are short-lived, too: with this they compile less. Profiles that measure agents clear it. -->
     <test.agent.options>
       -XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000
       -XX:Tier0InvokeNotifyFreqLog=7 -XX:-AOTReplayTraining

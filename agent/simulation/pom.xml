@@ -22,7 +22,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- One test at a time: until code is optimised, two threads slow each other down by half. -->
+        <!-- Tests run one at a time, as Maven builds another module beside them. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

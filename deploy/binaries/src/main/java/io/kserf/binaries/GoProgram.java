@@ -65,7 +65,7 @@ public final class GoProgram {
     var folder = Path.of(System.getProperty("kserf.root")).resolve(module);
     var source = folder.resolve(sources);
     var program = folder.resolve("target").resolve(name);
-    // Without symbols, linking takes half the time.
+    // Tests need no symbols, so the linker need not write them.
     run("go", "-C", source.toString(), "build", "-ldflags=-s -w", "-o", program.toString(), main);
     return program;
   }

@@ -129,9 +129,10 @@ class LeaderElectionIT {
   }
 
   private void start(String name) {
-    var environment = new HashMap<>(PackagedOperator.WITH_LEADER_ELECTION);
-    environment.put("KSERF_INSTANCE", name);
-    operators.put(name, PackagedOperator.start(api.operatorKubeconfig(), environment));
+    operators.put(
+        name,
+        PackagedOperator.startWithElection(
+            api.operatorKubeconfig(), Map.of("KSERF_INSTANCE", name)));
   }
 
   private Optional<Lease> lease() {

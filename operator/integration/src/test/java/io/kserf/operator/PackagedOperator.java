@@ -25,9 +25,6 @@ final class PackagedOperator implements AutoCloseable {
    */
   static final int LEASE_SECONDS = Integer.getInteger("kserf.lease", 12);
 
-  static final Map<String, String> WITH_LEADER_ELECTION =
-      Map.of("KSERF_LEADER_ELECTION", "true", "KSERF_LEASE_DURATION", LEASE_SECONDS + "s");
-
   private static final Path JAR =
       Path.of(
           System.getProperty("kserf.root", "../.."), "operator/target/quarkus-app/quarkus-run.jar");
@@ -71,6 +68,14 @@ final class PackagedOperator implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** As {@link #start}, with leader election and a lease of {@link #LEASE_SECONDS}. */
+  static PackagedOperator startWithElection(Path kubeconfig, Map<String, String> environment) {
+    var all = new TreeMap<>(environment);
+    all.put("KSERF_LEADER_ELECTION", "true");
+    all.put("KSERF_LEASE_DURATION", LEASE_SECONDS + "s");
+    return start(kubeconfig, all);
   }
 
   void awaitLogged(String words) {

@@ -14,7 +14,6 @@ import io.kserf.rpc.RpcRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -263,9 +262,9 @@ class PackagedOperatorIT {
     api.applyFolder("deploy/namespaced");
     try (var fixture = new ClusterFixture(api, "kserf-system");
         var elsewhere = new ClusterFixture(api, "elsewhere")) {
-      var environment = new HashMap<>(PackagedOperator.WITH_LEADER_ELECTION);
-      environment.put("KSERF_WATCH_NAMESPACES", "kserf-system");
-      operator = PackagedOperator.start(api.operatorKubeconfig(), environment);
+      operator =
+          PackagedOperator.startWithElection(
+              api.operatorKubeconfig(), Map.of("KSERF_WATCH_NAMESPACES", "kserf-system"));
       operator.awaitLogged("this operator leads now");
       operator.awaitLogged("watching SerfClusters and what refers to them in kserf-system at");
       elsewhere.cluster("");

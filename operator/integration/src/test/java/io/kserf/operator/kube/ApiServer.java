@@ -63,8 +63,8 @@ public final class ApiServer implements AutoCloseable {
     // The warnings of operators are the only trace of a test that has failed once.
     ROOT_LOGGER.addHandler(new ConsoleHandler());
 
-    // Tests poll this server for what they wait for, less often the longer they wait. Four requests
-    // a second from each running test were half of the server's work.
+    // Tests poll this server for what they wait for, less often the longer they wait. At four
+    // requests a second from each test, polls were the server's most frequent requests.
     Awaitility.setDefaultPollInterval((count, _) -> Duration.ofMillis(Math.min(100L * count, 800)));
   }
 
@@ -307,17 +307,17 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /** Without validation, for which the server would first build its OpenAPI documents. */
-  private void createFolder(String folder) {
+  private void applyUnvalidated(String folder) {
     kubectl("apply", "--validate=false", "-k", ROOT.resolve(folder).toString());
   }
 
   private void applyManifests() {
-    createFolder("deploy/base");
+    applyUnvalidated("deploy/base");
     // The API server makes this namespace itself, a moment after it is ready.
     await("namespace kube-node-lease")
         .atMost(Duration.ofSeconds(30))
         .until(() -> client().namespaces().withName("kube-node-lease").get() != null);
-    createFolder("deploy/healing");
+    applyUnvalidated("deploy/healing");
     awaitServed(
         "serfclusters.kserf.io",
         "serfevents.kserf.io",
@@ -359,7 +359,7 @@ public final class ApiServer implements AutoCloseable {
     var peer = "http://127.0.0.1:" + FreePorts.free();
     return LoggedProcess.start(
         folder.resolve("etcd.log"),
-        // With a second thread, etcd spends a third of its time on waking it.
+        // One thread is enough, and takes less processor time.
         Map.of("GOMAXPROCS", "1", "GOGC", GOGC),
         List.of(
             binaries.resolve("etcd").toString(),
