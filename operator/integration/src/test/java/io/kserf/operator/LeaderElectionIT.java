@@ -3,6 +3,7 @@ package io.kserf.operator;
 import static io.kserf.operator.PackagedOperator.LEASE_SECONDS;
 import static io.kserf.operator.agentclient.FakeAgent.alive;
 import static io.kserf.operator.agentclient.FakeAgent.failed;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -39,11 +40,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Operators that survive a test are used by the next one, as each start takes seconds of processor
  * time. The API server is this class's own, as it is killed.
  */
-@Order(1)
+@Order(2) // After the busiest time, in which a start can take minutes.
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class LeaderElectionIT {
-  private static final Duration SOON = Duration.ofMinutes(3);
+  private static final Duration SOON = Duration.ofMinutes(5);
 
   private final Map<String, PackagedOperator> operators = new HashMap<>();
   private final Set<PackagedOperator> ended = new HashSet<>();
@@ -60,6 +61,8 @@ class LeaderElectionIT {
     start("two");
     node = fixture.fakeNodes.node("a");
     fixture.cluster("");
+    var agents = fixture.client.apps().daemonSets().inNamespace(fixture.namespace);
+    awaitThat("a leader has made the DaemonSet", () -> !agents.list().getItems().isEmpty());
     agent = fixture.fakeNodes.agent(node);
   }
 
@@ -95,11 +98,15 @@ class LeaderElectionIT {
   private void awaitThat(String what, BooleanSupplier condition) {
     await(what)
         .atMost(SOON)
-        .until(
+        .untilAsserted(
             () -> {
               restartEndedOperators();
-              return condition.getAsBoolean();
+              assertThat(condition.getAsBoolean()).as(this::logs).isTrue();
             });
+  }
+
+  private String logs() {
+    return operators.values().stream().map(PackagedOperator::output).collect(joining("\n"));
   }
 
   private void awaitCluster(int alive, int failed) {

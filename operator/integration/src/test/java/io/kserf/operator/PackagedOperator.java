@@ -28,7 +28,7 @@ final class PackagedOperator implements AutoCloseable {
   private static final Path JAR =
       Path.of(
           System.getProperty("kserf.root", "../.."), "operator/target/quarkus-app/quarkus-run.jar");
-  private static final Duration SOON = Duration.ofSeconds(120);
+  private static final Duration SOON = Duration.ofMinutes(4);
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private final int port = FreePorts.free();

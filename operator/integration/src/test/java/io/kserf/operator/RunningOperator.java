@@ -25,11 +25,15 @@ final class RunningOperator implements AutoCloseable {
 
   private static final Duration KEY_PATIENCE = Duration.ofMinutes(10);
 
-  /** The usual ones, but on a busy machine an event may return late in an agent's stream. */
+  /**
+   * The usual ones, but longer for what needs the processor. On a busy machine handshakes would
+   * time out, and their repetitions would keep it busy. An event may return late in an agent's
+   * stream.
+   */
   private static final AgentTimeouts AGENT_TIMEOUTS =
       new AgentTimeouts(
-          AgentTimeouts.DEFAULT.connect(),
-          AgentTimeouts.DEFAULT.call(),
+          Duration.ofSeconds(8),
+          Duration.ofSeconds(8),
           AgentTimeouts.DEFAULT.verifyAlive(),
           AgentTimeouts.DEFAULT.slowCall(),
           Duration.ofSeconds(10),
