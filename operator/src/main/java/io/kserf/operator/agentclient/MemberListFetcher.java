@@ -99,18 +99,26 @@ final class MemberListFetcher {
     return members.stream().flatMap(member -> observation(member).stream()).toList();
   }
 
+  /** Strings are interned, as each observer reports the same thousands of members. */
   private static Optional<MemberObservation> observation(RpcMember member) {
     return status(member.status())
         .map(
             status ->
                 new MemberObservation(
-                    member.name(),
-                    address(member.addr(), member.port()),
+                    member.name().intern(),
+                    address(member.addr(), member.port()).intern(),
                     status,
                     failureCause(member.failureCause()),
-                    member.tags(),
+                    interned(member.tags()),
                     new ProtocolVersions(
                         member.protocolMin(), member.protocolMax(), member.protocolCur())));
+  }
+
+  private static Map<String, String> interned(Map<String, String> tags) {
+    return tags.entrySet().stream()
+        .collect(
+            Collectors.toUnmodifiableMap(
+                tag -> tag.getKey().intern(), tag -> tag.getValue().intern()));
   }
 
   private static @Nullable ObservedFailureCause failureCause(String text) {

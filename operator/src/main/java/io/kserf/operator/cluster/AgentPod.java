@@ -54,15 +54,18 @@ record AgentPod(
    * One pod per node, sorted by the node's name. If a node has several, one that is not being
    * deleted.
    */
-  static List<AgentPod> of(Collection<Pod> pods) {
-    var first = Comparator.comparing(AgentPod::isDeleting);
+  static List<AgentPod> onePerNode(Collection<AgentPod> pods) {
     return pods.stream()
-        .sorted(first.thenComparing(pod -> pod.getMetadata().getUid()))
-        .flatMap(pod -> node(pod).map(node -> of(pod, node)).stream())
+        .sorted(Comparator.comparing(AgentPod::deleting).thenComparing(AgentPod::uid))
         .collect(Collectors.toMap(AgentPod::node, Function.identity(), (a, b) -> a, TreeMap::new))
         .values()
         .stream()
         .toList();
+  }
+
+  /** Empty if the pod is meant for no node. */
+  static Optional<AgentPod> of(Pod pod) {
+    return node(pod).map(node -> of(pod, node));
   }
 
   /** Where it runs or, before the scheduler has placed it, where its DaemonSet wants it. */
@@ -96,7 +99,7 @@ record AgentPod(
         pod.getSpec().getContainers().stream()
             .anyMatch(container -> container.getArgs().contains(AgentDaemonSet.RPC_TLS_FLAG)),
         pod.getMetadata().getUid(),
-        isDeleting(pod),
+        pod.getMetadata().getDeletionTimestamp() != null,
         PodTemplateRevision.idOf(pod.getMetadata()),
         status.stream()
             .flatMap(known -> known.getConditions().stream())
@@ -121,10 +124,6 @@ record AgentPod(
         .filter(c -> "PodScheduled".equals(c.getType()) && "False".equals(c.getStatus()))
         .flatMap(c -> Optional.ofNullable(c.getMessage()).stream())
         .findFirst();
-  }
-
-  private static boolean isDeleting(Pod pod) {
-    return pod.getMetadata().getDeletionTimestamp() != null;
   }
 
   private static int rpcPort(Pod pod) {

@@ -14,14 +14,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A node that takes part in a cluster.
+ * What a SerfCluster needs to know of a node.
  *
  * @param address the host IP of its pods: the first InternalIP or, without any, ExternalIP; empty
  *     while it has none
  * @param ready false if its condition Ready is False or Unknown
  */
 record ClusterNode(
-    String name, Optional<String> address, Map<String, String> labels, boolean ready) {
+    String name,
+    Optional<String> address,
+    Map<String, String> labels,
+    List<Taint> taints,
+    boolean ready) {
   /** The taints that Kubernetes lets the pods of every DaemonSet on the host's network tolerate. */
   private static final Set<String> TOLERATED_TAINTS =
       Stream.of(
@@ -43,19 +47,15 @@ record ClusterNode(
   }
 
   /** The nodes that run an agent, sorted by name. */
-  static List<ClusterNode> select(NodePlacement placement, Collection<Node> nodes) {
+  static List<ClusterNode> select(NodePlacement placement, Collection<ClusterNode> nodes) {
     return nodes.stream()
-        .filter(node -> placement.selector().matches(labelsOf(node)))
-        .filter(
-            node ->
-                node.getSpec().getTaints().stream()
-                    .allMatch(taint -> isTolerated(placement, taint)))
-        .map(ClusterNode::of)
+        .filter(node -> placement.selector().matches(node.labels))
+        .filter(node -> node.taints.stream().allMatch(taint -> isTolerated(placement, taint)))
         .sorted(Comparator.comparing(ClusterNode::name))
         .toList();
   }
 
-  private static ClusterNode of(Node node) {
+  static ClusterNode of(Node node) {
     var address =
         Stream.of("InternalIP", "ExternalIP")
             .flatMap(
@@ -64,11 +64,16 @@ record ClusterNode(
                         .filter(candidate -> type.equals(candidate.getType())))
             .map(NodeAddress::getAddress)
             .findFirst();
-    return new ClusterNode(node.getMetadata().getName(), address, labelsOf(node), isReady(node));
+    return new ClusterNode(
+        node.getMetadata().getName(),
+        address,
+        Map.copyOf(labelsOf(node)),
+        List.copyOf(node.getSpec().getTaints()),
+        isReady(node));
   }
 
   /** A node without the condition Ready counts as ready. */
-  static boolean isReady(Node node) {
+  private static boolean isReady(Node node) {
     return node.getStatus().getConditions().stream()
         .filter(condition -> "Ready".equals(condition.getType()))
         .allMatch(condition -> "True".equals(condition.getStatus()));

@@ -12,7 +12,6 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.operator.ResourceNames;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,7 +27,10 @@ public final class EventSources {
   static InformerEventSource<Node, SerfCluster> nodeSource(
       EventSourceContext<SerfCluster> context) {
     return nodeSource(
-        SerfCluster.class, EventSources::isRelevantChange, TrimmedItemStore.ofNodes(), context);
+        SerfCluster.class,
+        EventSources::isRelevantChange,
+        TrimmedItemStore.ofClusterNodes(),
+        context);
   }
 
   /** Watches all nodes. A relevant change of one triggers every object of the primary type. */
@@ -55,22 +57,23 @@ public final class EventSources {
             .withName("pods")
             .withLabelSelector(ResourceNames.OWNED_SELECTOR)
             .withSecondaryToPrimaryMapper(EventSources::clusterOf)
-            .withItemStore(TrimmedItemStore.ofPods())
+            .withItemStore(TrimmedItemStore.ofAgentPods())
             .withInformerListLimit(PAGE_SIZE)
             .build(),
         context);
   }
 
   /** Every node there is. */
-  static List<Node> nodes(Context<SerfCluster> context) {
-    return of(Node.class, context).list().toList();
+  static List<ClusterNode> nodes(Context<SerfCluster> context) {
+    return of(Node.class, context).list().map(TrimmedItemStore::clusterNode).toList();
   }
 
   /** The pods of a cluster's agents; not as a set, for which thousands of pods would be hashed. */
-  static List<Pod> pods(SerfCluster cluster, Context<SerfCluster> context) {
+  static List<AgentPod> pods(SerfCluster cluster, Context<SerfCluster> context) {
     var itself = Set.of(ResourceID.fromResource(cluster));
     return of(Pod.class, context)
         .list(cluster.getMetadata().getNamespace(), pod -> clusterOf(pod).equals(itself))
+        .flatMap(pod -> TrimmedItemStore.agentPod(pod).stream())
         .toList();
   }
 
@@ -101,10 +104,7 @@ public final class EventSources {
   }
 
   private static boolean isRelevantChange(Node updated, Node old) {
-    return !Objects.equals(updated.getMetadata().getLabels(), old.getMetadata().getLabels())
-        || !Objects.equals(updated.getSpec().getTaints(), old.getSpec().getTaints())
-        || ClusterNode.isReady(updated) != ClusterNode.isReady(old)
-        || !Objects.equals(updated.getStatus().getAddresses(), old.getStatus().getAddresses());
+    return !TrimmedItemStore.clusterNode(updated).equals(TrimmedItemStore.clusterNode(old));
   }
 
   private static Set<ResourceID> clusterOf(HasMetadata pod) {

@@ -19,7 +19,7 @@ record PodTemplateRevision(boolean seenByController, String id) {
   static final String HASH_ANNOTATION = "kserf.io/template";
 
   /** Set by {@code kubectl rollout restart}. */
-  static final String RESTART_ANNOTATION = "kubectl.kubernetes.io/restartedAt";
+  private static final String RESTART_ANNOTATION = "kubectl.kubernetes.io/restartedAt";
 
   static PodTemplateRevision of(Optional<DaemonSet> daemonSet) {
     return daemonSet

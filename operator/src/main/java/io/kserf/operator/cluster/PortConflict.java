@@ -1,7 +1,6 @@
 package io.kserf.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.api.v1alpha1.Ports;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.operator.Problem;
@@ -23,7 +22,7 @@ final class PortConflict {
 
   /** The conflict; empty if there is none, or if the others are younger. */
   static Optional<Problem> of(
-      SerfCluster cluster, Stream<SerfCluster> all, Collection<Node> nodes) {
+      SerfCluster cluster, Stream<SerfCluster> all, Collection<ClusterNode> nodes) {
     return all.filter(other -> BY_AGE.compare(other, cluster) < 0)
         .filter(other -> other.getMetadata().getDeletionTimestamp() == null)
         .filter(other -> other.getSpec().external() == null)
@@ -33,7 +32,7 @@ final class PortConflict {
   }
 
   private static Optional<Problem> conflict(
-      SerfCluster cluster, SerfCluster other, Collection<Node> nodes) {
+      SerfCluster cluster, SerfCluster other, Collection<ClusterNode> nodes) {
     var taken = ports(other.getSpec().ports());
     var port =
         ports(cluster.getSpec().ports()).stream().filter(taken::contains).sorted().findFirst();
@@ -57,7 +56,7 @@ final class PortConflict {
     return Set.of(ports.gossip(), ports.rpc(), ports.http());
   }
 
-  private static Set<String> nodeNames(SerfCluster cluster, Collection<Node> nodes) {
+  private static Set<String> nodeNames(SerfCluster cluster, Collection<ClusterNode> nodes) {
     return ClusterNode.select(cluster.getSpec().nodes(), nodes).stream()
         .map(ClusterNode::name)
         .collect(Collectors.toSet());

@@ -1,6 +1,5 @@
 package io.kserf.operator.cluster;
 
-import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -174,7 +173,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private record Resources(
       SerfCluster cluster,
       Instant now,
-      List<Node> allNodes,
+      List<ClusterNode> allNodes,
       List<ClusterNode> nodes,
       List<AgentPod> pods,
       Optional<DaemonSet> daemonSet,
@@ -202,7 +201,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         now,
         allNodes,
         ClusterNode.select(cluster.getSpec().nodes(), allNodes),
-        AgentPod.of(EventSources.pods(cluster, context)),
+        AgentPod.onePerNode(EventSources.pods(cluster, context)),
         daemonSet,
         keys,
         rpcTokenProvider.credentials(cluster, keys, context.getClient()),

@@ -1,58 +1,42 @@
 package io.kserf.operator.cluster;
 
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.kserf.operator.ResourceNames;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps only the fields of watched objects that the operator uses: thousands of full nodes and pods
- * would fill its memory. An object from here must not be written back.
+ * Keeps only what the operator uses of watched objects: thousands of full nodes and pods would fill
+ * its memory. An object from here must not be written back.
+ *
+ * <p>Objects are changed in place, as the informer passes the same object to its event handlers.
  */
 public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStore<R> {
   /** The prefix of the annotations that the operator reads. */
   private static final String ANNOTATION_PREFIX = "kserf.io/";
 
-  private static final Set<String> POD_CONDITIONS = Set.of("Ready", "PodScheduled");
+  /** The additional property that holds a record in place of spec and status. */
+  private static final String SUMMARY = "summary";
 
   private final Consumer<R> trim;
 
   private TrimmedItemStore(Consumer<R> trim) {
     super(Cache::metaNamespaceKeyFunc);
     this.trim = trim;
-  }
-
-  /** Keeps labels, addresses and taints, and whether a node is ready and schedulable. */
-  static TrimmedItemStore<Node> ofNodes() {
-    return ofNodes(Set.of(), Set.of());
-  }
-
-  /** As above, and with these annotations and types of conditions as well. */
-  public static TrimmedItemStore<Node> ofNodes(Set<String> annotations, Set<String> conditions) {
-    return new TrimmedItemStore<>(node -> trim(node, annotations, conditions));
-  }
-
-  /** With the fields that {@link AgentPod} needs. */
-  static TrimmedItemStore<Pod> ofPods() {
-    return new TrimmedItemStore<>(TrimmedItemStore::trim);
-  }
-
-  /** With everything except managed fields, which are larger than the rest if lists are long. */
-  public static <R extends HasMetadata> TrimmedItemStore<R> withoutManagedFields() {
-    return new TrimmedItemStore<>(whole -> {});
   }
 
   @Override
@@ -62,68 +46,94 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
     return super.put(key, object);
   }
 
-  private static void keepAnnotations(HasMetadata object, Set<String> others) {
-    var kept =
-        new TreeMap<>(Optional.ofNullable(object.getMetadata().getAnnotations()).orElse(Map.of()));
-    kept.keySet().removeIf(name -> !name.contains(ANNOTATION_PREFIX) && !others.contains(name));
-    object.getMetadata().setAnnotations(Map.copyOf(kept));
+  /** With everything except managed fields, which are larger than the rest if lists are long. */
+  public static <R extends HasMetadata> TrimmedItemStore<R> withoutManagedFields() {
+    return new TrimmedItemStore<>(whole -> {});
   }
 
-  private static void trim(Node node, Set<String> annotations, Set<String> conditions) {
-    keepAnnotations(node, annotations);
-    var spec = new NodeSpec();
-    spec.setTaints(node.getSpec().getTaints());
-    spec.setUnschedulable(node.getSpec().getUnschedulable());
-    var status = new NodeStatus();
-    status.setAddresses(node.getStatus().getAddresses());
-    status.setConditions(
-        node.getStatus().getConditions().stream()
-            .filter(
-                condition ->
-                    "Ready".equals(condition.getType()) || conditions.contains(condition.getType()))
-            .toList());
-    node.setSpec(spec);
-    node.setStatus(status);
+  /** With name and spec. */
+  public static TrimmedItemStore<Lease> ofLeases() {
+    return new TrimmedItemStore<>(lease -> keepMetadata(lease, _ -> false, _ -> false));
   }
 
-  private static void trim(Pod pod) {
-    keepAnnotations(pod, Set.of(PodTemplateRevision.RESTART_ANNOTATION));
-    var labels =
-        new TreeMap<>(
-            pod.getMetadata().getLabels()); // Never null: the pod was selected by a label.
-    labels.keySet().retainAll(Set.of(ResourceNames.INSTANCE_LABEL));
-    pod.getMetadata().setLabels(Map.copyOf(labels));
-    pod.getMetadata().setOwnerReferences(List.of());
-    var spec = new PodSpec();
-    spec.setNodeName(pod.getSpec().getNodeName());
-    if (spec.getNodeName() == null) {
-      spec.setAffinity(pod.getSpec().getAffinity()); // It names the pod's future node.
-    }
-    spec.setContainers(
-        pod.getSpec().getContainers().stream().map(TrimmedItemStore::trimmed).toList());
-    pod.setSpec(spec);
-    if (pod.getStatus() != null) {
-      var status = new PodStatus();
-      status.setHostIP(pod.getStatus().getHostIP());
-      status.setContainerStatuses(pod.getStatus().getContainerStatuses());
-      status.setConditions(
-          pod.getStatus().getConditions().stream()
-              .filter(condition -> POD_CONDITIONS.contains(condition.getType()))
-              .toList());
-      pod.setStatus(status);
-    }
+  /** With the label of the cluster, and {@link #agentPod}. */
+  static TrimmedItemStore<Pod> ofAgentPods() {
+    return new TrimmedItemStore<>(
+        pod -> {
+          pod.setAdditionalProperties(
+              AgentPod.of(pod).map(TrimmedItemStore::summary).orElse(Map.of()));
+          keepMetadata(pod, ResourceNames.INSTANCE_LABEL::equals, _ -> false);
+          pod.setSpec(null);
+          pod.setStatus(null);
+        });
   }
 
-  private static Container trimmed(Container container) {
-    var kept = new Container();
-    kept.setImage(container.getImage());
-    kept.setPorts(
-        container.getPorts().stream()
-            .filter(port -> AgentDaemonSet.RPC_PORT.equals(port.getName()))
-            .toList());
-    if (container.getArgs().contains(AgentDaemonSet.RPC_TLS_FLAG)) {
-      kept.setArgs(List.of(AgentDaemonSet.RPC_TLS_FLAG));
-    }
-    return kept;
+  /** What {@link AgentPod#of} returned for a pod of {@link #ofAgentPods} before it was trimmed. */
+  static Optional<AgentPod> agentPod(Pod trimmed) {
+    return Optional.ofNullable((AgentPod) trimmed.getAdditionalProperties().get(SUMMARY));
+  }
+
+  /** With {@link #clusterNode} only. */
+  static TrimmedItemStore<Node> ofClusterNodes() {
+    return new TrimmedItemStore<>(
+        node -> {
+          node.setAdditionalProperties(summary(ClusterNode.of(node)));
+          keepMetadata(node, _ -> false, _ -> false);
+          node.setSpec(null);
+          node.setStatus(null);
+        });
+  }
+
+  /** What {@link ClusterNode#of} returned for a node of {@link #ofClusterNodes}. */
+  static ClusterNode clusterNode(Node trimmed) {
+    return (ClusterNode) Objects.requireNonNull(trimmed.getAdditionalProperties().get(SUMMARY));
+  }
+
+  private static Map<String, Object> summary(Record summary) {
+    return Map.of(SUMMARY, summary);
+  }
+
+  /**
+   * With labels, taints, Kserf's annotations, and whether a node is ready and schedulable.
+   *
+   * @param annotations names of others to keep
+   * @param conditions types of others to keep
+   */
+  public static TrimmedItemStore<Node> ofNodes(Set<String> annotations, Set<String> conditions) {
+    return new TrimmedItemStore<>(
+        node -> {
+          keepMetadata(
+              node,
+              _ -> true,
+              name -> name.contains(ANNOTATION_PREFIX) || annotations.contains(name));
+          var spec = new NodeSpec();
+          spec.setTaints(List.copyOf(node.getSpec().getTaints()));
+          spec.setUnschedulable(node.getSpec().getUnschedulable());
+          node.setSpec(spec);
+          var status = new NodeStatus();
+          status.setConditions(
+              node.getStatus().getConditions().stream()
+                  .filter(it -> "Ready".equals(it.getType()) || conditions.contains(it.getType()))
+                  .toList());
+          node.setStatus(status);
+        });
+  }
+
+  /** Keeps the labels and annotations with these names, and neither owners nor finalizers. */
+  private static void keepMetadata(
+      HasMetadata object, Predicate<String> labels, Predicate<String> annotations) {
+    var metadata = object.getMetadata();
+    metadata.setLabels(keep(labels, metadata.getLabels()));
+    metadata.setAnnotations(keep(annotations, metadata.getAnnotations()));
+    metadata.setOwnerReferences(List.of());
+    metadata.setFinalizers(List.of());
+    metadata.setAdditionalProperties(Map.of());
+  }
+
+  private static Map<String, String> keep(
+      Predicate<String> names, @Nullable Map<String, String> all) {
+    return Objects.requireNonNullElse(all, Map.<String, String>of()).entrySet().stream()
+        .filter(entry -> names.test(entry.getKey()))
+        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 }

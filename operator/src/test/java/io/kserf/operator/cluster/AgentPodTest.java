@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AgentPodTest {
   @Test
   void anAgentsEndpointIsItsNodesAddressAndTheRpcPortOfItsPod() {
-    var pod = AgentPod.of(List.of(pod("uid", p -> p))).getFirst();
+    var pod = watched(pod("uid", p -> p)).orElseThrow();
 
     assertThat(pod.endpoint()).contains(new AgentEndpoint("node-1", "10.0.0.1:8373", "uid", true));
     assertThat(pod.ready()).isTrue();
@@ -27,14 +27,14 @@ class AgentPodTest {
     var pod =
         pod("uid", p -> p.editSpec().editContainer(0).withArgs("agent").endContainer().endSpec());
 
-    assertThat(AgentPod.of(List.of(pod)).getFirst().tls()).isFalse();
+    assertThat(watched(pod).orElseThrow().tls()).isFalse();
   }
 
   @Test
   void aPodWithoutAnAddressHasNoAgentYet() {
     var pod = pod("uid", p -> p.editStatus().withHostIP(null).endStatus());
 
-    assertThat(AgentPod.of(List.of(pod)).getFirst().endpoint()).isEmpty();
+    assertThat(watched(pod).orElseThrow().endpoint()).isEmpty();
   }
 
   @ParameterizedTest(name = "{0} is {1}")
@@ -49,24 +49,12 @@ class AgentPodTest {
     var pod =
         pod("uid", p -> p.editSpec().editContainer(0).withImage(image).endContainer().endSpec());
 
-    assertThat(AgentPod.of(List.of(pod)).getFirst().version().orElse("")).isEqualTo(version);
-  }
-
-  @Test
-  void aTrimmedPodKeepsAllFieldsThatAreRead() {
-    var before = AgentPod.of(List.of(pod("uid", p -> p)));
-    var kept = pod("uid", p -> p);
-
-    TrimmedItemStore.ofPods().put("here/pod", kept);
-
-    assertThat(AgentPod.of(List.of(kept))).isEqualTo(before);
-    assertThat(kept.getSpec().getVolumes()).isEmpty();
+    assertThat(watched(pod).orElseThrow().version().orElse("")).isEqualTo(version);
   }
 
   @Test
   void aPodWithoutANodeIsIgnored() {
-    assertThat(AgentPod.of(List.of(pod("uid", p -> p.editSpec().withNodeName(null).endSpec()))))
-        .isEmpty();
+    assertThat(watched(pod("uid", p -> p.editSpec().withNodeName(null).endSpec()))).isEmpty();
   }
 
   @Test
@@ -75,7 +63,9 @@ class AgentPodTest {
         pod("a", p -> p.editMetadata().withDeletionTimestamp("2026-01-01T00:00:00Z").endMetadata());
     var staying = pod("b", p -> p);
 
-    assertThat(AgentPod.of(List.of(going, staying)))
+    assertThat(
+            AgentPod.onePerNode(
+                List.of(watched(going).orElseThrow(), watched(staying).orElseThrow())))
         .singleElement()
         .extracting(AgentPod::uid)
         .isEqualTo("b");
@@ -101,8 +91,7 @@ class AgentPodTest {
                     .endContainerStatus()
                     .endStatus());
 
-    assertThat(AgentPod.of(List.of(pod)).getFirst().failure())
-        .contains("==> bind: address already in use");
+    assertThat(watched(pod).orElseThrow().failure()).contains("==> bind: address already in use");
   }
 
   @Test
@@ -124,7 +113,14 @@ class AgentPodTest {
                     .endState()
                     .endContainerStatus()
                     .endStatus());
-    return AgentPod.of(List.of(pod)).getFirst().failure();
+    return watched(pod).orElseThrow().failure();
+  }
+
+  /** As the reconciler reads it. */
+  private static Optional<AgentPod> watched(Pod pod) {
+    TrimmedItemStore.ofAgentPods().put("here/pod", pod);
+    assertThat(pod.getSpec()).isNull();
+    return TrimmedItemStore.agentPod(pod);
   }
 
   private static Pod pod(String uid, UnaryOperator<PodBuilder> change) {

@@ -46,30 +46,20 @@ class ClusterNodeTest {
   }
 
   @Test
-  void aTrimmedNodeKeepsAllFieldsThatAreRead() {
-    var full =
+  void aNodeIsReadyUnlessItsConditionSaysOtherwise() {
+    var notReady =
         new NodeBuilder(TAINTED)
-            .editSpec()
-            .withUnschedulable(true)
-            .withPodCIDR("10.1.0.0/24")
-            .endSpec()
             .editStatus()
             .addNewCondition()
             .withType("Ready")
             .withStatus("False")
             .endCondition()
-            .endStatus();
-    var kept = full.build();
+            .endStatus()
+            .build();
 
-    TrimmedItemStore.ofNodes().put("a", kept);
-
-    assertThat(ClusterNode.select(NodePlacement.DEFAULT, List.of(kept)))
-        .isEqualTo(ClusterNode.select(NodePlacement.DEFAULT, List.of(full.build())))
-        .singleElement()
+    assertThat(select(NodePlacement.DEFAULT, List.of(notReady, PLAIN)))
         .extracting(ClusterNode::ready)
-        .isEqualTo(false);
-    assertThat(kept.getSpec().getUnschedulable()).isTrue();
-    assertThat(kept.getSpec().getPodCIDR()).isNull();
+        .containsExactly(false, true);
   }
 
   @Test
@@ -109,11 +99,9 @@ class ClusterNodeTest {
                     .addNewTaint("NoExecute", "node.kubernetes.io/out-of-service", null, "yes")
                     .endSpec());
 
-    assertThat(
-            ClusterNode.select(
-                new NodePlacement(NodeSelector.LINUX, List.of()), List.of(outOfService)))
+    assertThat(select(new NodePlacement(NodeSelector.LINUX, List.of()), List.of(outOfService)))
         .isEmpty();
-    assertThat(ClusterNode.select(NodePlacement.DEFAULT, List.of(outOfService))).hasSize(1);
+    assertThat(select(NodePlacement.DEFAULT, List.of(outOfService))).hasSize(1);
   }
 
   @Test
@@ -131,14 +119,14 @@ class ClusterNodeTest {
 
   @Test
   void anAddressIsTheFirstInternalOneAsForItsPods() {
-    assertThat(ClusterNode.select(NodePlacement.DEFAULT, List.of(PLAIN)).getFirst().address())
+    assertThat(select(NodePlacement.DEFAULT, List.of(PLAIN)).getFirst().address())
         .contains("10.0.0.2");
     var dual =
         node(
             "d",
             "fd00::2",
             node -> node.editStatus().addNewAddress("10.0.0.2", "InternalIP").endStatus());
-    assertThat(ClusterNode.select(NodePlacement.DEFAULT, List.of(dual)).getFirst().address())
+    assertThat(select(NodePlacement.DEFAULT, List.of(dual)).getFirst().address())
         .contains("fd00::2");
     var outside =
         node(
@@ -148,12 +136,19 @@ class ClusterNodeTest {
                 node.editStatus()
                     .withAddresses(new NodeAddress("2001:db8::1", "ExternalIP"))
                     .endStatus());
-    assertThat(ClusterNode.select(NodePlacement.DEFAULT, List.of(outside)).getFirst().address())
+    assertThat(select(NodePlacement.DEFAULT, List.of(outside)).getFirst().address())
         .contains("2001:db8::1");
     var withoutAddress = node("n", "", node -> node.editStatus().withAddresses().endStatus());
-    assertThat(
-            ClusterNode.select(NodePlacement.DEFAULT, List.of(withoutAddress)).getFirst().address())
+    assertThat(select(NodePlacement.DEFAULT, List.of(withoutAddress)).getFirst().address())
         .isEmpty();
+  }
+
+  /** From the nodes as the reconciler reads them. */
+  private static List<ClusterNode> select(NodePlacement placement, List<Node> nodes) {
+    var store = TrimmedItemStore.ofClusterNodes();
+    nodes.forEach(node -> store.put(node.getMetadata().getName(), new NodeBuilder(node).build()));
+    return ClusterNode.select(
+        placement, store.values().map(TrimmedItemStore::clusterNode).toList());
   }
 
   private static NodePlacement nodes(NodeSelector selector) {
@@ -167,7 +162,7 @@ class ClusterNodeTest {
   }
 
   private static List<String> names(NodePlacement wanted) {
-    return ClusterNode.select(wanted, List.of(WINDOWS, UNREACHABLE, PLAIN, TAINTED)).stream()
+    return select(wanted, List.of(WINDOWS, UNREACHABLE, PLAIN, TAINTED)).stream()
         .map(ClusterNode::name)
         .toList();
   }

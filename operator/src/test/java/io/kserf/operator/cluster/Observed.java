@@ -55,7 +55,7 @@ final class Observed {
   }
 
   Observed node(String name, Map<String, String> labels) {
-    nodes.add(new ClusterNode(name, Optional.of(name), labels, true));
+    nodes.add(new ClusterNode(name, Optional.of(name), labels, List.of(), true));
     pods.add(
         new AgentPod(
             "pod-" + name,
@@ -160,7 +160,7 @@ final class Observed {
     nodes.replaceAll(
         there ->
             there.name().equals(node)
-                ? new ClusterNode(node, there.address(), there.labels(), false)
+                ? new ClusterNode(node, there.address(), there.labels(), there.taints(), false)
                 : there);
     return this;
   }

@@ -3,7 +3,6 @@ package io.kserf.operator.cluster;
 import static io.kserf.operator.cluster.SampleMembers.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.api.v1alpha1.ExternalCluster;
 import io.kserf.api.v1alpha1.NodePlacement;
 import io.kserf.api.v1alpha1.NodeSelector;
@@ -20,7 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PortConflictTest {
-  private static final List<Node> NODES = List.of(node("a", "10.0.0.1"), node("b", "10.0.0.2"));
+  private static final List<ClusterNode> NODES =
+      List.of(ClusterNode.of(node("a", "10.0.0.1")), ClusterNode.of(node("b", "10.0.0.2")));
 
   private final SerfCluster old = cluster("old", "2026-01-01T00:00:00Z", Ports.DEFAULT, Map.of());
   private final SerfCluster young =

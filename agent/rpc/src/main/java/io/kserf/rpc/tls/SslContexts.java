@@ -23,6 +23,9 @@ final class SslContexts {
   /** Older ones are not needed. */
   static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
+  /** By default the JDK keeps the sessions of the last 20,480 connections for a day. */
+  private static final int MAX_CLIENT_SESSIONS = 256;
+
   private SslContexts() {}
 
   /**
@@ -52,7 +55,9 @@ final class SslContexts {
         trust[i] = new NamedServerCheck(jdk, serverName);
       }
     }
-    return of(keyManager, trust);
+    var context = of(keyManager, trust);
+    context.getClientSessionContext().setSessionCacheSize(MAX_CLIENT_SESSIONS);
+    return context;
   }
 
   private static SSLContext of(

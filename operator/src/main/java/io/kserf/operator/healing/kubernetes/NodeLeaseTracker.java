@@ -79,7 +79,7 @@ final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHealingPolic
             .inNamespace(ResourceNames.NODE_LEASES)
             .withLimit(EventSources.PAGE_SIZE)
             .runnableInformer(0)
-            .itemStore(TrimmedItemStore.withoutManagedFields());
+            .itemStore(TrimmedItemStore.ofLeases());
     informer.exceptionHandler(
         (started, failure) -> {
           resetObservation(); // The watch was interrupted, or could not be started.
