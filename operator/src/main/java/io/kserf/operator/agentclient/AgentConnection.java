@@ -34,8 +34,9 @@ import org.slf4j.LoggerFactory;
  * list of members, so that the order in which events and responses arrive does not matter. Other
  * agents are only polled for whether they answer.
  *
- * <p>A thread of its own waits for the network. Only {@link #coordinate} and the {@code newClient}
- * methods block.
+ * <p>A thread of its own waits for the network. Between two polls there is none: the stacks of
+ * thousands of sleeping threads would take megabytes. Only {@link #coordinate} and the {@code
+ * newClient} methods block.
  */
 final class AgentConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentConnection.class);
@@ -48,11 +49,13 @@ final class AgentConnection implements AutoCloseable {
   private final WakeSignal wakeSignal = new WakeSignal();
   private final MemberListFetcher memberListFetcher;
   private final List<Consumer<RpcEvent.User>> userEventListeners = new CopyOnWriteArrayList<>();
-  private final Thread thread;
   private final AtomicBoolean isBeingVerified = new AtomicBoolean();
 
   /** Whether other agents have reported that a polled one has failed, since its last poll. */
   private volatile boolean isReportedFailed;
+
+  /** Null between two polls. */
+  private volatile @Nullable Thread thread;
 
   private volatile boolean closed;
   private volatile boolean observer;
@@ -84,7 +87,6 @@ final class AgentConnection implements AutoCloseable {
     this.memberListFetcher =
         new MemberListFetcher(agent.name(), timeouts.refresh(), System::nanoTime);
     this.report = AgentReport.unknown(agent, Instant.now());
-    this.thread = Thread.ofVirtual().name("agent-" + agent.name()).unstarted(this::run);
   }
 
   /**
@@ -99,7 +101,7 @@ final class AgentConnection implements AutoCloseable {
       Runnable changed) {
     var connection =
         new AgentConnection(agent, credentials, files, timeouts, connectionPolicy, changed);
-    connection.thread.start();
+    connection.startThread();
     return connection;
   }
 
@@ -232,26 +234,42 @@ final class AgentConnection implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    thread.interrupt();
+    wakeSignal.signal();
+    Optional.ofNullable(thread).ifPresent(Thread::interrupt);
+  }
+
+  private void startThread() {
+    var next = Thread.ofVirtual().name("agent-" + agent.name()).unstarted(this::run);
+    thread = next; // Before it reads whether this is closed, so that close cannot miss it.
+    next.start();
   }
 
   private void run() {
+    if (closed) {
+      return;
+    }
     try {
-      while (!closed) {
-        try {
-          if (shouldStayConnected()) {
-            stayConnected();
-          } else {
-            wakeSignal.await(poll());
-          }
-        } catch (RuntimeException e) {
-          LOG.warn("agent {}: internal error, connecting again", agent.name(), e);
-          markUnreachable(new RpcException("internal error: " + e, e));
-          Thread.sleep(timeouts.backoffMax());
-        }
+      var pause = connect();
+      thread = null;
+      wakeSignal.pause(pause).thenRun(this::startThread);
+    } catch (InterruptedException _) {
+      // It was closed.
+    }
+  }
+
+  /** Returns how long to wait until the next connection. */
+  private Duration connect() throws InterruptedException {
+    try {
+      if (!shouldStayConnected()) {
+        return poll();
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      stayConnected();
+      return Duration.ZERO;
+    } catch (RuntimeException e) {
+      LOG.warn("agent {}: internal error, connecting again", agent.name(), e);
+      markUnreachable(new RpcException("internal error: " + e, e));
+      Thread.sleep(timeouts.backoffMax());
+      return Duration.ZERO;
     }
   }
 
@@ -264,6 +282,7 @@ final class AgentConnection implements AutoCloseable {
     var reconnect =
         ReconnectOptions.of(options).withPauses(timeouts.backoffMin(), timeouts.backoffMax());
     EventSubscriber events = null;
+    connectionPolicy.awaitTurn();
     try (var connecting = ReconnectingRpcClient.open(reconnect, new ConnectionListener())) {
       client = connecting;
       while (!closed && shouldStayConnected()) {
@@ -298,16 +317,25 @@ final class AgentConnection implements AutoCloseable {
     boolean isUrgent = isReportedFailed;
     isReportedFailed = false;
     var permit = connectionPolicy.acquire(report.answers() && !isUrgent);
-    var limits =
-        isUrgent ? options.withTimeouts(timeouts.verifyAlive(), timeouts.verifyAlive()) : options;
-    var pauseAfterFailure = isUrgent ? timeouts.backoffMin() : timeouts.backoffMax();
-    try (var once = RpcClient.connect(limits)) {
-      return ask(once, false, _ -> {}) ? connectionPolicy.pollInterval() : pauseAfterFailure;
-    } catch (RpcException e) {
-      markUnreachable(e);
-      return pauseAfterFailure;
+    try {
+      if (isUrgent) {
+        var hurried = options.withTimeouts(timeouts.verifyAlive(), timeouts.verifyAlive());
+        return askOnce(hurried) ? connectionPolicy.pollInterval() : timeouts.backoffMin();
+      }
+      connectionPolicy.awaitTurn();
+      return askOnce(options) ? connectionPolicy.pollInterval() : timeouts.backoffMax();
     } finally {
       permit.release();
+    }
+  }
+
+  /** Returns whether the agent has answered. */
+  private boolean askOnce(RpcOptions limits) {
+    try (var once = RpcClient.connect(limits)) {
+      return ask(once, false, _ -> {});
+    } catch (RpcException e) {
+      markUnreachable(e);
+      return false;
     }
   }
 

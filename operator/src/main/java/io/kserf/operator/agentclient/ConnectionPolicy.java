@@ -24,6 +24,11 @@ final class ConnectionPolicy {
   /** A rack that loses its power must be noticed within seconds. */
   private static final int MAX_SILENT_POLLS = 64;
 
+  /** The least time between the beginnings of two connections; see {@link #awaitTurn}. */
+  private static final Duration TURN = Duration.ofMillis(10);
+
+  private final Semaphore turn = new Semaphore(1, true);
+
   private final Semaphore answering = new Semaphore(MAX_CONCURRENT_POLLS, true);
 
   /** Agents that do not answer hold a permit until a timeout: they must not delay the others. */
@@ -61,6 +66,22 @@ final class ConnectionPolicy {
   /** The pause between two polls of one agent. */
   Duration pollInterval() {
     return Duration.ofSeconds(1).multipliedBy(agentCount).dividedBy(POLLS_PER_SECOND);
+  }
+
+  /**
+   * Waits until another connection may begin. If many TLS handshakes began at once in an operator
+   * that is short of processor time, all would time out, and so would their repetitions.
+   *
+   * <p>The caller must be a virtual thread. It then wakes up only when the handshakes that are
+   * under way leave it a carrier thread, so that connections begin as fast as they are completed.
+   */
+  void awaitTurn() throws InterruptedException {
+    turn.acquire();
+    try {
+      Thread.sleep(TURN);
+    } finally {
+      turn.release();
+    }
   }
 
   /**

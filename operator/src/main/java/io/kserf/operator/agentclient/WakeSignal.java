@@ -1,21 +1,31 @@
 package io.kserf.operator.agentclient;
 
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** Wakes one sleeping thread. A signal while no thread sleeps is kept, and several count as one. */
+/** Ends the pause of one worker. A signal while it works is kept, and several count as one. */
 final class WakeSignal {
-  private final Semaphore signals = new Semaphore(0);
+  private volatile CompletableFuture<Boolean> signalled = new CompletableFuture<>();
 
   void signal() {
-    signals.release();
+    signalled.complete(true);
   }
 
-  /** Sleeps until a signal, at most this long. */
+  /** Begins a pause without a thread. It ends with true at a signal, or after this long. */
+  CompletableFuture<Boolean> pause(Duration atMost) {
+    return signalled
+        .completeOnTimeout(false, atMost.toNanos(), TimeUnit.NANOSECONDS)
+        .whenComplete((_, _) -> signalled = new CompletableFuture<>());
+  }
+
+  /** Sleeps during a {@link #pause}. */
   boolean await(Duration atMost) throws InterruptedException {
-    boolean signalled = signals.tryAcquire(atMost.toNanos(), TimeUnit.NANOSECONDS);
-    signals.drainPermits();
-    return signalled;
+    try {
+      return pause(atMost).get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a pause cannot fail", e);
+    }
   }
 }
