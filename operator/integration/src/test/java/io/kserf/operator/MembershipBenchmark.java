@@ -43,9 +43,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * docs/performance.md.
  */
 class MembershipBenchmark {
-  private static final Path JAR =
-      Path.of(
-          System.getProperty("kserf.root", "../.."), "operator/target/quarkus-app/quarkus-run.jar");
+  private static final Path OPERATOR =
+      Path.of(System.getProperty("kserf.root", "../.."), "operator");
+  private static final Path JAR = OPERATOR.resolve("target/quarkus-app/quarkus-run.jar");
   private static final int CHANGES = Integer.getInteger("membership.changes", 100);
 
   /** Warm-up, until the JVM has compiled the code for a change; an operator runs for months. */
@@ -254,9 +254,7 @@ class MembershipBenchmark {
             "0"),
         List.of(
             Path.of(System.getProperty("java.home"), "bin/java").toString(),
-            "-XX:+UseSerialGC",
-            "-XX:+UseCompactObjectHeaders",
-            "-XX:+ExitOnOutOfMemoryError",
+            "@" + OPERATOR.resolve("jvm.options"),
             "-XX:TrimNativeHeapInterval=30000",
             "-Xms8m",
             "-Xmx" + HEAP,
