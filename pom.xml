@@ -745,7 +745,7 @@
       <properties>
         <membership.sizes>100,5000</membership.sizes>
         <membership.changes>100</membership.changes>
-        <membership.heap>192m</membership.heap>
+        <membership.limit>384m</membership.limit>
         <membership.options/>
       </properties>
       <build>
@@ -769,7 +769,7 @@
               <systemPropertyVariables>
                 <membership.sizes>${membership.sizes}</membership.sizes>
                 <membership.changes>${membership.changes}</membership.changes>
-                <membership.heap>${membership.heap}</membership.heap>
+                <membership.limit>${membership.limit}</membership.limit>
                 <membership.options>${membership.options}</membership.options>
               </systemPropertyVariables>
             </configuration>

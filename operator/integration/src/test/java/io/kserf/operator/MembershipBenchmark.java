@@ -51,8 +51,8 @@ class MembershipBenchmark {
   /** Warm-up, until the JVM has compiled the code for a change; an operator runs for months. */
   private static final int FIRST_CHANGES = 30;
 
-  /** By default that of the operator's image with the chart's limit of memory. */
-  private static final String HEAP = System.getProperty("membership.heap", "192m");
+  /** The container's limit of memory, from which the heap follows; by default the chart's. */
+  private static final String LIMIT = System.getProperty("membership.limit", "384m");
 
   /** Number of external members. Only these fail and come back. */
   private static final int OUTSIDE = 20;
@@ -140,8 +140,8 @@ class MembershipBenchmark {
         seconds(began) / CHANGES,
         (cpuMillis(operator) - cpu) / (double) CHANGES);
     print(
-        "%d members: operator with -Xmx%s, %.1f MB of heap alive after a full collection, %.0f MB of memory in all",
-        size, HEAP, liveHeapBytes(operator) / 1e6, ownBytes(operator) / 1e6);
+        "%d members: operator with a limit of %s, %.1f MB of heap alive after a full collection, %.0f MB of memory in all",
+        size, LIMIT, liveHeapBytes(operator) / 1e6, ownBytes(operator) / 1e6);
     assertThat(operator.isAlive()).isTrue();
   }
 
@@ -256,8 +256,7 @@ class MembershipBenchmark {
             Path.of(System.getProperty("java.home"), "bin/java").toString(),
             "@" + OPERATOR.resolve("jvm.options"),
             "-XX:TrimNativeHeapInterval=30000",
-            "-Xms8m",
-            "-Xmx" + HEAP,
+            "-XX:MaxRAM=" + LIMIT,
             "-jar",
             JAR.toString()));
   }

@@ -286,7 +286,7 @@ public final class FakeAgent implements AutoCloseable {
   }
 
   private void admit(Socket accepted) {
-    try {
+    try (accepted) {
       var client = new Client(tls.isPresent() ? tls.get().handshake(accepted) : accepted);
       clients.add(client);
       if (server.isClosed()) { // It was accepted before, and is not among those that were closed.
