@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.marcnuri.helm.Helm;
+import io.kserf.binaries.Repository;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class ChartTest {
 
   @Test
   void helmHasNothingToSayAgainstIt() {
-    var result = new Helm(Repository.CHART).lint().strict().call();
+    var result = new Helm(Rendered.CHART).lint().strict().call();
 
     assertThat(result.isFailed()).as(String.join("\n", result.getMessages())).isFalse();
   }
@@ -24,7 +25,7 @@ class ChartTest {
     var version =
         Repository.read(Repository.path("pom.xml")).replaceAll("(?s).*<revision>(.*?)<.*", "$1");
 
-    assertThat(Repository.read(Repository.CHART.resolve("Chart.yaml")))
+    assertThat(Repository.read(Rendered.CHART.resolve("Chart.yaml")))
         .contains("\nversion: " + version + "\n", "\nappVersion: " + version + "\n");
   }
 
@@ -206,7 +207,7 @@ class ChartTest {
 
   @Test
   void artifactHubShowsDefinitionsOfTheChartAndSamplesOfTheRepository() {
-    var chart = ValuesTable.parse(Repository.read(Repository.CHART.resolve("Chart.yaml")));
+    var chart = ValuesTable.parse(Repository.read(Rendered.CHART.resolve("Chart.yaml")));
     var annotations = chart.path("annotations");
 
     assertThat(ValuesTable.parse(annotations.path("artifacthub.io/crds").asText()))

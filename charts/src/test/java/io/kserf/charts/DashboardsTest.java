@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.binaries.GoProgram;
+import io.kserf.binaries.Repository;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The dashboards for Grafana. PlaygroundIT checks that their queries find something. */
 class DashboardsTest {
-  private static final Path FOLDER = Repository.CHART.resolve("files/dashboards");
+  private static final Path FOLDER = Rendered.CHART.resolve("files/dashboards");
 
   @Test
   void grafanasOwnLibraryFindsNoMistake() throws Exception {

@@ -38,7 +38,7 @@ class Helm4Test {
   private static String helm(String... args) throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of(FetchedBinary.HELM.orSkip().toString()));
     command.addAll(List.of(args));
-    command.add(Repository.CHART.toString());
+    command.add(Rendered.CHART.toString());
     var process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

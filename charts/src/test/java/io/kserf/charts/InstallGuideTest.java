@@ -2,6 +2,7 @@ package io.kserf.charts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.binaries.Repository;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kserf.binaries.FetchedBinary;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;

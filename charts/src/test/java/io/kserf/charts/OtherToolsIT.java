@@ -3,6 +3,7 @@ package io.kserf.charts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.GoProgram;
+import io.kserf.binaries.Repository;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;

@@ -152,7 +152,7 @@ class ReleaseIT {
   }
 
   private static InstallCommand install() {
-    return new Helm(Repository.CHART)
+    return new Helm(Rendered.CHART)
         .install()
         .withName("kserf")
         .withNamespace(HOME)
@@ -160,7 +160,7 @@ class ReleaseIT {
   }
 
   private static UpgradeCommand upgrade() {
-    return new Helm(Repository.CHART)
+    return new Helm(Rendered.CHART)
         .upgrade()
         .withName("kserf")
         .withNamespace(HOME)

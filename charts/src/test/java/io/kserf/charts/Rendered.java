@@ -1,10 +1,14 @@
 package io.kserf.charts;
 
 import com.marcnuri.helm.Helm;
+import io.kserf.binaries.Repository;
+import java.nio.file.Path;
 import java.util.Map;
 
 /** The chart as {@code helm template} writes it, for a release that is called kserf. */
 final class Rendered {
+  static final Path CHART = Repository.path("charts/kserf");
+
   private Rendered() {}
 
   static ManifestObjects with(Map<String, Object> values) {
@@ -13,7 +17,7 @@ final class Rendered {
 
   static ManifestObjects in(String namespace, Map<String, Object> values) {
     var template =
-        new Helm(Repository.CHART)
+        new Helm(CHART)
             .template()
             .withName("kserf")
             .withNamespace(namespace)

@@ -3,6 +3,7 @@ package io.kserf.charts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class ValuesTest {
 
   @Test
   void theReadmeHasEveryValue() throws IOException {
-    var readme = Repository.CHART.resolve("README.md");
+    var readme = Rendered.CHART.resolve("README.md");
     var text = Repository.read(readme);
     var introduction = text.substring(0, text.indexOf(TABLE) + TABLE.length());
 
@@ -39,7 +40,7 @@ class ValuesTest {
 
   @Test
   void theSchemaKnowsNoValueThatValuesYamlLacks() {
-    var schema = ValuesTable.parse(Repository.read(Repository.CHART.resolve("values.schema.json")));
+    var schema = ValuesTable.parse(Repository.read(Rendered.CHART.resolve("values.schema.json")));
 
     assertHas(ValuesTable.parse(values()), schema, "");
   }
@@ -69,7 +70,7 @@ class ValuesTest {
   }
 
   private static String values() {
-    return Repository.read(Repository.CHART.resolve("values.yaml"));
+    return Repository.read(Rendered.CHART.resolve("values.yaml"));
   }
 
   private static void assertWritten(Path file, String content) throws IOException {

@@ -3,6 +3,7 @@ package io.kserf.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Repository;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,9 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class AgentProcess implements AutoCloseable {
   private static final Path LAUNCHER =
-      Path.of(
-          System.getProperty(
-              "kserf.binary", System.getProperty("kserf.root") + "/agent/bin/kserf"));
+      Path.of(System.getProperty("kserf.binary", Repository.path("agent/bin/kserf").toString()));
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final Process process;

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
+import io.kserf.binaries.Repository;
 import io.kserf.rpc.NativeSafety;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +26,7 @@ import org.junit.jupiter.api.Test;
 class NativeSafetyTest {
   @ArchTest static final ArchTests RULES = ArchTests.in(NativeSafety.class);
 
-  private static final Path MAIN =
-      Path.of(System.getProperty("kserf.root"), "agent/daemon/src/main");
+  private static final Path MAIN = Repository.path("agent/daemon/src/main");
   private static final String METADATA =
       "resources/META-INF/native-image/io.kserf/kserf-daemon/reachability-metadata.json";
   private static final Pattern DESCRIPTOR =

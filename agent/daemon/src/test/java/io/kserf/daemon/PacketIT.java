@@ -2,9 +2,9 @@ package io.kserf.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -12,18 +12,18 @@ import org.junit.jupiter.api.Test;
 
 /** {@code kserf packet} as a process, with the class path that the launcher gives it. */
 class PacketIT {
-  private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
   private static final String ENCRYPTED =
       "0133747a80ecbaedff01567f7123b0c09dd03aaf29561dd4ce2a657e53d3f68ab375cac80327";
 
   private static AgentProcess shell(String line) throws IOException {
     String script = line.replace("agent/bin/kserf", "\"$0\"");
-    return AgentProcess.start(ROOT, List.of("sh", "-c", script, AgentProcess.launcher()));
+    return AgentProcess.start(
+        Repository.ROOT, List.of("sh", "-c", script, AgentProcess.launcher()));
   }
 
   @Test
   void theExampleOfTheGuidePrintsWhatTheGuideSays() throws IOException, InterruptedException {
-    String guide = Files.readString(ROOT.resolve("docs/agent.md"));
+    String guide = Files.readString(Repository.path("docs/agent.md"));
     MatchResult example =
         Pattern.compile("(echo \\w+ \\| agent/bin/kserf packet decode)\n```\n\n```json\n(.+)\n```")
             .matcher(guide)

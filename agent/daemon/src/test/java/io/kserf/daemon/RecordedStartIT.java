@@ -3,6 +3,7 @@ package io.kserf.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,8 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 @DisabledIfSystemProperty(named = "kserf.aot.skip", matches = "true")
 class RecordedStartIT {
-  private static final Path LAUNCHER =
-      Path.of(System.getProperty("kserf.root"), "agent", "bin", "kserf");
+  private static final Path LAUNCHER = Repository.path("agent/bin/kserf");
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
   @TempDir Path folder;

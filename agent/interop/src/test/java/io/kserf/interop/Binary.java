@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.MissingPrerequisite;
+import io.kserf.binaries.Repository;
 import io.kserf.daemon.KserfWithoutAProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -24,7 +25,6 @@ public enum Binary {
   /** Our own. */
   KSERF;
 
-  private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
   private static final String NAMED = System.getProperty("kserf.binary", "");
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -84,10 +84,10 @@ public enum Binary {
     if (!NAMED.isEmpty()) {
       return Path.of(NAMED);
     }
-    if (!Files.exists(ROOT.resolve("agent/daemon/target/quarkus-app/quarkus-run.jar"))) {
+    if (!Files.exists(Repository.path("agent/daemon/target/quarkus-app/quarkus-run.jar"))) {
       throw MissingPrerequisite.skipOrFail(
           "kserf is not built: run ./mvnw package -pl agent/daemon -am, or the whole build");
     }
-    return ROOT.resolve("agent/bin/kserf");
+    return Repository.path("agent/bin/kserf");
   }
 }

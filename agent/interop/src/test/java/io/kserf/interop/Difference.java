@@ -1,5 +1,6 @@
 package io.kserf.interop;
 
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ enum Difference {
 
   /** Whether the list of differences contains it, with the reason. */
   boolean isListed() {
-    Path list = Path.of(System.getProperty("kserf.root"), "agent/DEVIATIONS.md");
+    Path list = Repository.path("agent/DEVIATIONS.md");
     try {
       return Files.readString(list).contains("\n| " + row + " | ");
     } catch (IOException e) {

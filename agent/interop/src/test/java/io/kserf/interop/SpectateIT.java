@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -163,8 +164,7 @@ class SpectateIT {
     MixedCluster.awaitAllAlive(server, other, client);
     var drained = new CopyOnWriteArrayList<String>();
     HttpServer nomad = nomadApi(drained);
-    Path script =
-        Path.of(System.getProperty("kserf.root"), "agent/examples/handlers/drain-nomad-client.sh");
+    Path script = Repository.path("agent/examples/handlers/drain-nomad-client.sh");
     String handler =
         "-event-handler=member-failed=NOMAD_ADDR=http://127.0.0.1:%d '%s'"
             .formatted(nomad.getAddress().getPort(), script);

@@ -2,6 +2,7 @@ package io.kserf.interop;
 
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.GoProgram;
+import io.kserf.binaries.Repository;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -16,8 +17,7 @@ enum ThirdPartyClient {
   PYTHON,
   NODE;
 
-  private static final Path INTEROP =
-      Path.of(System.getProperty("kserf.root")).resolve("agent/interop");
+  private static final Path INTEROP = Repository.path("agent/interop");
 
   private final Lazy<List<String>> command = new Lazy<>(this::prepare);
 

@@ -40,10 +40,7 @@ public final class Browser {
   public static void writePicture(ChromeDriver browser, String name) {
     var webp = Map.<String, Object>of("format", "webp", "quality", 80);
     var answer = browser.executeCdpCommand("Page.captureScreenshot", webp);
-    var folder =
-        Boolean.getBoolean("kserf.ui.write")
-            ? Path.of(System.getProperty("kserf.root"), "docs")
-            : Path.of("target");
+    var folder = Boolean.getBoolean("kserf.ui.write") ? Repository.path("docs") : Path.of("target");
     try {
       Files.write(folder.resolve(name), Base64.getDecoder().decode((String) answer.get("data")));
     } catch (IOException e) {

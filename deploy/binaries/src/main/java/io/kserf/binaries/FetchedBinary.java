@@ -62,7 +62,7 @@ public enum FetchedBinary {
 
   /** Returns its path, or nothing if it is unavailable. The first call may take minutes. */
   public Optional<Path> find() {
-    var fetch = Path.of(System.getProperty("kserf.root"), "deploy/binaries/fetch").toString();
+    var fetch = Repository.path("deploy/binaries/fetch").toString();
     try {
       // Its progress and errors go to the test's own output.
       Process process =

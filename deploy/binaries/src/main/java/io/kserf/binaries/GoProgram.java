@@ -62,7 +62,7 @@ public final class GoProgram {
   }
 
   private static Path buildOrSkip(String module, String sources, String main, String name) {
-    var folder = Path.of(System.getProperty("kserf.root")).resolve(module);
+    var folder = Repository.path(module);
     var source = folder.resolve(sources);
     var program = folder.resolve("target").resolve(name);
     // Tests need no symbols, so the linker need not write them.

@@ -1,6 +1,6 @@
 /**
- * For tests only: the third-party programs that they run, ports for them, and how tests are skipped
- * if a program is missing.
+ * For tests only: the third-party programs that they run, ports for them, the files of the
+ * repository, and how tests are skipped if a program is missing.
  */
 @NullMarked
 package io.kserf.binaries;

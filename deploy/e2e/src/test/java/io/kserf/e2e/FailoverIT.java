@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OnCluster.class)
 @Order(6)
 final class FailoverIT {
-  private static final Path RESOURCES = Fleet.ROOT.resolve("deploy/e2e/failover.yaml");
+  private static final Path RESOURCES = Repository.path("deploy/e2e/failover.yaml");
 
   /** Otherwise it says that the machine was not off. */
   private static final String REBOOTED = "\"outOfService: Reverted\"";

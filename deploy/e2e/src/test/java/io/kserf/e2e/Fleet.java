@@ -8,7 +8,7 @@ import io.kserf.api.v1alpha1.Condition;
 import io.kserf.api.v1alpha1.KserfClient;
 import io.kserf.api.v1alpha1.MemberCounts;
 import io.kserf.api.v1alpha1.SerfClusterStatus;
-import java.nio.file.Path;
+import io.kserf.binaries.Repository;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,6 @@ import java.util.Optional;
 /** A SerfCluster on every node of a real Kubernetes cluster, as the Helm chart installs it. */
 final class Fleet implements AutoCloseable {
   static final String NAMESPACE = "kserf-system";
-  static final Path ROOT = Path.of(System.getProperty("kserf.root"));
 
   final Cluster cluster;
   final Times times = new Times();
@@ -137,14 +136,14 @@ final class Fleet implements AutoCloseable {
 
   /** Creates the object in a file of deploy/samples, and returns its name. */
   String create(String sample) {
-    var file = ROOT.resolve("deploy/samples").resolve(sample).toString();
+    var file = Repository.path("deploy/samples").resolve(sample).toString();
     var created = kubectl("create", "-f", file, "-o", "name");
     return created.substring(created.indexOf('/') + 1);
   }
 
   /** As {@link #create}, for an object that has a name and may exist already. */
   void apply(String sample) {
-    kubectl("apply", "-f", ROOT.resolve("deploy/samples").resolve(sample).toString());
+    kubectl("apply", "-f", Repository.path("deploy/samples").resolve(sample).toString());
   }
 
   void patch(String object, String change) {

@@ -1,6 +1,7 @@
 package io.kserf.e2e;
 
 import io.kserf.binaries.MissingPrerequisite;
+import io.kserf.binaries.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +23,7 @@ final class Images {
    */
   static List<String> chart() {
     return List.of(
-        Fleet.ROOT.resolve("charts/kserf").toString(),
+        Repository.path("charts/kserf").toString(),
         "--namespace=" + Fleet.NAMESPACE,
         "--create-namespace",
         "--wait",
@@ -36,7 +37,7 @@ final class Images {
    */
   static Path archive(String name) {
     var architecture = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
-    var file = Fleet.ROOT.resolve("deploy/images/target/%s-%s.tar".formatted(name, architecture));
+    var file = Repository.path("deploy/images/target/%s-%s.tar".formatted(name, architecture));
     if (!Files.exists(file)) {
       throw MissingPrerequisite.skipOrFail(
           "there is no image %s: a line of deploy/images above may say why".formatted(file));

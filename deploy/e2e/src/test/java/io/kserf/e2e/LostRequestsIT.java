@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(7)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class LostRequestsIT {
-  private static final String HELLO = Fleet.ROOT.resolve("deploy/e2e/hello.yaml").toString();
+  private static final String HELLO = Repository.path("deploy/e2e/hello.yaml").toString();
   private static final int PORT = 8080;
 
   private final Fleet fleet;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.MissingPrerequisite;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 
 /** What {@code deploy/e2e/cluster} runs: kubelets in namespaces of this machine. */
 final class NamespaceCluster implements Cluster {
-  private static final Path FOLDER = Path.of(System.getProperty("kserf.root"), "deploy/e2e");
+  private static final Path FOLDER = Repository.path("deploy/e2e");
   private static final Path STATE = FOLDER.resolve("target/cluster");
 
   /** Whether the cluster keeps running after the tests, for the next run. */
@@ -63,7 +64,7 @@ final class NamespaceCluster implements Cluster {
   /** As a release does, but into the cluster's own registry, from which nodes pull all images. */
   @Override
   public List<String> publish() {
-    var publish = Fleet.ROOT.resolve("deploy/publish").toString();
+    var publish = Repository.path("deploy/publish").toString();
     var printed = run(new ProcessBuilder(publish, "--built", run("registry").strip() + "/kserf"));
     var install = printed.lines().toList().getLast().strip();
     var prefix = "helm install kserf ";

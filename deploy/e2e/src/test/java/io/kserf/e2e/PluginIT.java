@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.kserf.binaries.Repository;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -42,7 +43,7 @@ final class PluginIT {
   @BeforeEach
   void aGroupWithTheRole() throws IOException {
     await().atMost(Duration.ofMinutes(2)).until(fleet::isWhole);
-    var manifest = MANIFEST.matcher(Files.readString(Fleet.ROOT.resolve("docs/kubectl.md")));
+    var manifest = MANIFEST.matcher(Files.readString(Repository.path("docs/kubectl.md")));
     assertThat(manifest.find()).isTrue();
     var file = Files.writeString(folder.resolve("role.yaml"), manifest.group(1));
     fleet.kubectl("apply", "-f", file.toString());
@@ -161,7 +162,7 @@ final class PluginIT {
     var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
     var path =
         List.of(
-            Fleet.ROOT.resolve("agent/bin").toString(),
+            Repository.path("agent/bin").toString(),
             kubectl.getParent().toString(),
             System.getenv("PATH"));
     builder.environment().put("PATH", String.join(File.pathSeparator, path));

@@ -2,6 +2,7 @@ package io.kserf.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(OnCluster.class)
 @Order(11)
 final class TwoSitesIT {
-  private static final Path PAGE = Fleet.ROOT.resolve("docs/two-data-centres.md");
+  private static final Path PAGE = Repository.path("docs/two-data-centres.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w+\\n(.*?)^```");
   private static final Pattern LEADER_AND_AGE = Pattern.compile("node-\\d +\\w+$");
 
@@ -106,7 +107,7 @@ final class TwoSitesIT {
 
   /** Commands with {@code kubectl} run in east, all others in west. */
   private Process start(Path home, String commands) {
-    var path = Fleet.ROOT.resolve("agent/bin") + ":" + fleet.kubectl.file().getParent();
+    var path = Repository.path("agent/bin") + ":" + fleet.kubectl.file().getParent();
     var script =
         "cd %s; export PATH=%s:$PATH KUBECONFIG=%s JAVA_HOME=%s; exec 2>> errors; %s"
             .formatted(

@@ -3,6 +3,7 @@ package io.kserf.images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.GoProgram;
+import io.kserf.binaries.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -10,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** krew itself checks and installs what deploy/release/krew-manifest makes. */
 class KrewPluginIT {
-  private static final Path SCRIPT =
-      Path.of(System.getProperty("kserf.root"), "deploy/release/krew-manifest");
+  private static final Path SCRIPT = Repository.path("deploy/release/krew-manifest");
 
   @TempDir Path folder;
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.binaries.MissingPrerequisite;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 
 /** An image's archive taken apart, to be run without a container engine. */
 final class UnpackedImage {
-  private static final Path REPOSITORY = Path.of(System.getProperty("kserf.root"));
 
   final Path archive;
   final Path root;
@@ -44,7 +44,7 @@ final class UnpackedImage {
   }
 
   private static Path archive(String title) throws IOException {
-    Path target = REPOSITORY.resolve("deploy/images/target");
+    Path target = Repository.path("deploy/images/target");
     try (var files = Files.newDirectoryStream(target, title + "-{amd64,arm64}.tar")) {
       for (Path file : files) {
         return file;
@@ -77,7 +77,7 @@ final class UnpackedImage {
    */
   Process start(Path tmp, Path output, String javaOptions, String... words) throws IOException {
     var command = new ArrayList<String>();
-    command.add(REPOSITORY.resolve("deploy/images/run-in-rootfs").toString());
+    command.add(Repository.path("deploy/images/run-in-rootfs").toString());
     command.addAll(List.of(root.toString(), tmp.toString()));
     config.at("/config/Entrypoint").forEach(word -> command.add(word.asText()));
     command.addAll(List.of(words));

@@ -3,8 +3,8 @@ package io.kserf.images;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kserf.binaries.Repository;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** Images and packages can be built without root. Builds by root would not notice otherwise. */
@@ -17,8 +17,7 @@ class WithoutRootIT {
     var probe = new ProcessBuilder("sh", "-c", AS_NOBODY + "unshare -rm true").start();
     assumeTrue(probe.waitFor() == 0, "needs root, and user namespaces for other users");
     // As a text, since that user may not be allowed to read the repository.
-    var script =
-        Files.readString(Path.of(System.getProperty("kserf.root"), "deploy/images/run-in-rootfs"));
+    var script = Files.readString(Repository.path("deploy/images/run-in-rootfs"));
 
     var output =
         ShellCommand.run("sh", "-c", AS_NOBODY + "sh -c \"$0\" sh / /tmp echo inside", script);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.MissingPrerequisite;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,8 +82,7 @@ final class DebianMachine implements AutoCloseable {
 
   private static final String SUDO = "#!/bin/sh\nexec \"$@\"\n";
 
-  private static final Path TARGET =
-      Path.of(System.getProperty("kserf.root"), "deploy/packages/target");
+  private static final Path TARGET = Repository.path("deploy/packages/target");
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final Path root;

@@ -1,5 +1,6 @@
 package io.kserf.packages;
 
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Commands of the documentation. */
 final class GuideCommands {
-  private static final Path DOCS = Path.of(System.getProperty("kserf.root"), "docs");
+  private static final Path DOCS = Repository.path("docs");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```");
 
   private GuideCommands() {}

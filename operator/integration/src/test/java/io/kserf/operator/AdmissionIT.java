@@ -3,13 +3,13 @@ package io.kserf.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.Repository;
 import io.kserf.operator.Manifests.Accepted;
 import io.kserf.operator.Manifests.Refused;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.SharedApiServer;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(SharedApiServer.class)
 @Execution(ExecutionMode.SAME_THREAD)
 class AdmissionIT {
-  private static final Path ROOT = Path.of(System.getProperty("kserf.root", "../.."));
   private static final Map<Refused, String> REFUSALS = new HashMap<>();
   private static final Map<Accepted, String> OUTCOMES = new HashMap<>();
 
@@ -223,7 +222,7 @@ class AdmissionIT {
   @Test
   void everySampleIsAccepted() throws IOException {
     var kinds = new TreeSet<String>();
-    try (var files = Files.list(ROOT.resolve("deploy/samples"))) {
+    try (var files = Files.list(Repository.path("deploy/samples"))) {
       for (var file : files.toList()) {
         var text = Files.readString(file).replace("kserf-system", "admission");
         for (var manifest : text.split("\n---\n")) {

@@ -1,5 +1,6 @@
 package io.kserf.operator;
 
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,8 +9,7 @@ import java.util.regex.Pattern;
 
 /** Commands of the documentation, for tests that run them. */
 public final class DocumentedCommands {
-  private static final Path DOCS =
-      Path.of(System.getProperty("kserf.root", "../..")).resolve("docs");
+  private static final Path DOCS = Repository.path("docs");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```");
 
   private DocumentedCommands() {}

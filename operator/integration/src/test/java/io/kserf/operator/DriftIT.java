@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @OwnOperator
 class DriftIT {
-  private static final Path ROOT = Path.of(System.getProperty("kserf.root", "../.."));
 
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 
@@ -35,7 +35,7 @@ class DriftIT {
   @Test
   void theDefinitionsAreStoredAsTheyAreWritten() throws IOException {
     var yaml = new ObjectMapper(new YAMLFactory());
-    try (var files = Files.newDirectoryStream(ROOT.resolve("crds/manifests"), "serf*.yaml")) {
+    try (var files = Files.newDirectoryStream(Repository.path("crds/manifests"), "serf*.yaml")) {
       for (var file : files) {
         JsonNode stored = yaml.readTree(kubectl("get", "-f", file.toString(), "-o", "yaml"));
 
@@ -46,13 +46,13 @@ class DriftIT {
 
   @Test
   void theOperatorsManifestsChangeNothingTheSecondTime() {
-    assertUnchanged("-k", ROOT.resolve("deploy/base").toString());
+    assertUnchanged("-k", Repository.path("deploy/base").toString());
   }
 
   @Test
   void samplesChangeNothingTheSecondTimeAlsoAfterTheOperatorHasSeenThem(@TempDir Path folder)
       throws IOException {
-    try (var samples = Files.newDirectoryStream(ROOT.resolve("deploy/samples"))) {
+    try (var samples = Files.newDirectoryStream(Repository.path("deploy/samples"))) {
       for (var sample : samples) {
         var text = Files.readString(sample);
         if (!text.contains("generateName")) { // That is only for kubectl create.

@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.ObservedMember;
 import io.kserf.api.v1alpha1.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.api.v1alpha1.SerfMemberSlice;
+import io.kserf.binaries.Repository;
 import io.kserf.operator.agentclient.FakeAgent;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.LoggedProcess;
@@ -43,8 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * docs/performance.md.
  */
 class MembershipBenchmark {
-  private static final Path OPERATOR =
-      Path.of(System.getProperty("kserf.root", "../.."), "operator");
+  private static final Path OPERATOR = Repository.path("operator");
   private static final Path JAR = OPERATOR.resolve("target/quarkus-app/quarkus-run.jar");
   private static final int CHANGES = Integer.getInteger("membership.changes", 100);
 

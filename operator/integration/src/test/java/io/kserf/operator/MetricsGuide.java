@@ -1,5 +1,6 @@
 package io.kserf.operator;
 
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +13,7 @@ import java.util.regex.Pattern;
  * labels.
  */
 final class MetricsGuide {
-  private static final Path PAGE =
-      Path.of(System.getProperty("kserf.root", "../..")).resolve("docs/metrics.md");
+  private static final Path PAGE = Repository.path("docs/metrics.md");
   private static final Pattern ROW = Pattern.compile("^\\| `(serf_operator_[^`]+)` \\|.*");
   private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"");
 

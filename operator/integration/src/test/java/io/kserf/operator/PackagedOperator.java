@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.binaries.FreePorts;
+import io.kserf.binaries.Repository;
 import io.kserf.operator.kube.LoggedProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,9 +26,7 @@ final class PackagedOperator implements AutoCloseable {
    */
   static final int LEASE_SECONDS = Integer.getInteger("kserf.lease", 12);
 
-  private static final Path JAR =
-      Path.of(
-          System.getProperty("kserf.root", "../.."), "operator/target/quarkus-app/quarkus-run.jar");
+  private static final Path JAR = Repository.path("operator/target/quarkus-app/quarkus-run.jar");
   private static final Duration SOON = Duration.ofMinutes(4);
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 

@@ -7,12 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.api.v1alpha1.SerfEventStatus.Phase;
+import io.kserf.binaries.Repository;
 import io.kserf.operator.agentclient.AgentTimeouts;
 import io.kserf.operator.agentclient.FakeAgent;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.rpc.RpcRequest;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +86,7 @@ class PackagedOperatorIT {
     api.startAgain();
     operator.awaitLogged("waiting: the API server does not know serfservices: helm upgrade");
 
-    var manifests = Path.of(System.getProperty("kserf.root", "../.."), "crds/manifests");
+    var manifests = Repository.path("crds/manifests");
     api.kubectl("apply", "-f", manifests.resolve("serfservices.yaml").toString());
     operator.awaitLogged("the operator may not get nodes, list nodes, watch nodes");
 

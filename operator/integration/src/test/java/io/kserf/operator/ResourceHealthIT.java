@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.kserf.binaries.GoProgram;
+import io.kserf.binaries.Repository;
 import io.kserf.rpc.RpcQueryRecord;
 import io.kserf.rpc.RpcRequest;
 import java.io.IOException;
@@ -78,7 +79,7 @@ class ResourceHealthIT {
   static void prepare() throws IOException {
     program = GoProgram.buildOrSkip("operator/integration");
     var yaml = new ObjectMapper(new YAMLFactory());
-    var settings = Path.of(System.getProperty("kserf.root"), "deploy/argocd/argocd-cm.yaml");
+    var settings = Repository.path("deploy/argocd/argocd-cm.yaml");
     var customizations = yaml.readTree(settings.toFile()).at("/data/resource.customizations");
     script = folder.resolve("health.lua");
     Files.writeString(

@@ -2,6 +2,7 @@ package io.kserf.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,8 +12,7 @@ import java.util.List;
 
 /** The CEL rules in the manifests of the custom resources. */
 final class Rules {
-  private static final Path FOLDER =
-      Path.of(System.getProperty("kserf.root", "../..")).resolve("crds/manifests");
+  private static final Path FOLDER = Repository.path("crds/manifests");
 
   private final List<Rule> found = new ArrayList<>();
 

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.binaries.FetchedBinary;
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -34,8 +35,6 @@ final class Playground implements AutoCloseable {
   /** Far longer than anything takes, unless other builds run on the machine. */
   private static final Duration DEADLINE = Duration.ofMinutes(5);
 
-  private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
-
   private final Path folder;
   private final String network;
   private final Path binaries;
@@ -48,7 +47,8 @@ final class Playground implements AutoCloseable {
     this.network = network;
     this.binaries = binaries;
     this.serf = serf;
-    machine = NewMachine.create(cache, List.of(ROOT.toAbsolutePath().normalize(), binaries));
+    machine =
+        NewMachine.create(cache, List.of(Repository.ROOT.toAbsolutePath().normalize(), binaries));
   }
 
   /**
@@ -306,7 +306,7 @@ final class Playground implements AutoCloseable {
   /** Runs a program of {@code deploy/local}. */
   private Output script(Duration limit, String name, String... args) {
     String[] command =
-        Stream.concat(Stream.of(ROOT + "/deploy/local/" + name), Stream.of(args))
+        Stream.concat(Stream.of(Repository.ROOT + "/deploy/local/" + name), Stream.of(args))
             .toArray(String[]::new);
     var builder =
         new ProcessBuilder(machine.map(there -> there.command(command)).orElse(List.of(command)));

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.binaries.Browser;
+import io.kserf.binaries.Repository;
 import io.kserf.operator.DocumentedCommands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -239,7 +240,7 @@ class PlaygroundIT {
   void eachQueryOfTheDashboardsFindsSomethingAfterAHealing() throws IOException {
     assumeThat(prometheus).isNotNull();
     var queries = new ArrayList<String>();
-    var folder = Path.of(System.getProperty("kserf.root"), "charts/kserf/files/dashboards");
+    var folder = Repository.path("charts/kserf/files/dashboards");
     for (var name : List.of("clusters.json", "healing.json")) {
       var dashboard = new ObjectMapper().readTree(folder.resolve(name).toFile());
       queries.addAll(dashboard.path("panels").findValuesAsText("expr"));

@@ -2,6 +2,7 @@ package io.kserf.daemon.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * exist. Other tests cover what these commands do.
  */
 class DocumentedCommandsTest {
-  private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(sh|console)\\n(.*?)^```");
   private static final Pattern COMMENT = Pattern.compile("(^|\\s+)# .*$");
   private static final Pattern WORD = Pattern.compile("'[^']*'|\"[^\"]*\"|[^\\s'\"|;&]+|[|;&]+");
@@ -27,12 +27,12 @@ class DocumentedCommandsTest {
   record Line(Path page, String text) {
     @Override
     public String toString() {
-      return ROOT.relativize(page) + ": " + text;
+      return Repository.ROOT.relativize(page) + ": " + text;
     }
   }
 
   static Stream<Line> lines() throws IOException {
-    try (var files = Files.walk(ROOT, 3)) {
+    try (var files = Files.walk(Repository.ROOT, 3)) {
       var pages =
           files
               .filter(
@@ -87,7 +87,7 @@ class DocumentedCommandsTest {
     words.stream()
         .filter(word -> FILE.matcher(word).matches() && !word.contains("/target/"))
         .flatMap(word -> Stream.of(word.split(",")))
-        .forEach(file -> assertThat(ROOT.resolve(file)).exists());
+        .forEach(file -> assertThat(Repository.path(file)).exists());
     if (words.isEmpty()) {
       return;
     }
@@ -113,7 +113,7 @@ class DocumentedCommandsTest {
   }
 
   private static void profiles(List<String> words) throws IOException {
-    var poms = Files.readString(ROOT.resolve("pom.xml"));
+    var poms = Files.readString(Repository.path("pom.xml"));
     for (var word : words) {
       if (word.startsWith("-P")) {
         assertThat(poms).contains("<id>" + word.substring(2) + "</id>");

@@ -2,6 +2,7 @@ package io.kserf.daemon.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.binaries.Repository;
 import io.kserf.daemon.ProgramFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,8 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
 class LauncherTest {
-  private static final Path LAUNCHER =
-      Path.of(System.getProperty("kserf.root"), "agent", "bin", "kserf");
+  private static final Path LAUNCHER = Repository.path("agent/bin/kserf");
 
   @TempDir Path folder;
   private final Map<String, String> environment = new HashMap<>();

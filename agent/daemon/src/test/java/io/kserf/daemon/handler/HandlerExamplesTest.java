@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.kserf.binaries.Repository;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.ClusterEvent.Members.Kind;
 import io.kserf.serf.FailureCause;
@@ -33,8 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The example scripts, run as the agent runs them; and the guides, which show them. */
 class HandlerExamplesTest {
-  private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
-  private static final Path SCRIPTS = ROOT.resolve("agent/examples/handlers");
+  private static final Path SCRIPTS = Repository.path("agent/examples/handlers");
   private static final SerfMember SELF = member("balancer", "127.83.9.9", Map.of());
   private static final String EMPTY_POOL = "server 127.0.0.1:65535;\n";
 
@@ -279,8 +279,8 @@ class HandlerExamplesTest {
   @Test
   void theGuidesShowTheScriptsAsTheyAre() throws IOException {
     String guide =
-        Files.readString(ROOT.resolve("docs/agent.md"))
-            + Files.readString(ROOT.resolve("docs/spectator.md"));
+        Files.readString(Repository.path("docs/agent.md"))
+            + Files.readString(Repository.path("docs/spectator.md"));
     try (Stream<Path> scripts = Files.list(SCRIPTS)) {
       assertThat(scripts)
           .hasSize(4)

@@ -1,5 +1,6 @@
 package io.kserf.daemon.http;
 
+import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** Reads docs/metrics.md, and what an agent serves, in the same form. */
 public final class MetricsPage {
-  private static final Path FILE = Path.of(System.getProperty("kserf.root"), "docs", "metrics.md");
+  private static final Path FILE = Repository.path("docs/metrics.md");
   private static final Pattern ROW =
       Pattern.compile("\\| `(serf_agent_[^`]+)` \\| (\\w+) \\| (.*) \\| (.*) \\|");
   private static final Pattern COMMENT = Pattern.compile("# (HELP|TYPE) (serf_agent_\\S+) (.*)");

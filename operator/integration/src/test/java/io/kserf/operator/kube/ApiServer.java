@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.FreePorts;
+import io.kserf.binaries.Repository;
 import io.kserf.operator.certificates.OperatorTestAuthority;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -39,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * controller and no kubelet: a test makes nodes and pods itself.
  */
 public final class ApiServer implements AutoCloseable {
-  private static final Path ROOT = Path.of(System.getProperty("kserf.root", "../.."));
   private static final String ADMIN_TOKEN = "admin-of-a-test";
   private static final String OPERATOR_TOKEN = "operator-of-a-test";
   private static final String OPERATOR = "system:serviceaccount:kserf-system:kserf-operator";
@@ -303,12 +303,12 @@ public final class ApiServer implements AutoCloseable {
    * @param folder a kustomization, from the root of the repository
    */
   public void applyFolder(String folder) {
-    kubectl("apply", "-k", ROOT.resolve(folder).toString());
+    kubectl("apply", "-k", Repository.path(folder).toString());
   }
 
   /** Without validation, for which the server would first build its OpenAPI documents. */
   private void applyUnvalidated(String folder) {
-    kubectl("apply", "--validate=false", "-k", ROOT.resolve(folder).toString());
+    kubectl("apply", "--validate=false", "-k", Repository.path(folder).toString());
   }
 
   private void applyManifests() {

@@ -1,0 +1,38 @@
+package io.kserf.binaries;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** The files of this repository. Maven names its folder in the property {@code kserf.root}. */
+public final class Repository {
+  /** The top folder, as an absolute path. */
+  public static final Path ROOT =
+      Path.of(
+              Objects.requireNonNull(
+                  System.getProperty("kserf.root"),
+                  "run the test with ./mvnw, or set -Dkserf.root to the repository's folder"))
+          .toAbsolutePath();
+
+  private Repository() {}
+
+  /** The absolute path of a file or folder, such as {@code docs/metrics.md}. */
+  public static Path path(String file) {
+    return ROOT.resolve(file);
+  }
+
+  /**
+   * A file's text.
+   *
+   * @throws UncheckedIOException if it cannot be read
+   */
+  public static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
