@@ -135,9 +135,9 @@ final class AgentConnection implements AutoCloseable {
     return observer;
   }
 
-  /** The agent may be back: ends the pause before the next attempt to connect. */
+  /** The agent may be back: if the last attempt to connect has failed, ends the pause after it. */
   void reconnectNow() {
-    if (!report.answers()) {
+    if (report.problem() != null) {
       Optional.ofNullable(client).ifPresent(ReconnectingRpcClient::reconnectNow);
       wakeSignal.signal();
     }
@@ -240,7 +240,7 @@ final class AgentConnection implements AutoCloseable {
 
   private void startThread() {
     var next = Thread.ofVirtual().name("agent-" + agent.name()).unstarted(this::run);
-    thread = next; // Before it reads whether this is closed, so that close cannot miss it.
+    thread = next; // Set before the thread checks closed, so that close() can interrupt it.
     next.start();
   }
 
@@ -282,7 +282,7 @@ final class AgentConnection implements AutoCloseable {
     var reconnect =
         ReconnectOptions.of(options).withPauses(timeouts.backoffMin(), timeouts.backoffMax());
     EventSubscriber events = null;
-    connectionPolicy.awaitTurn();
+    connectionPolicy.answering.awaitTurn();
     try (var connecting = ReconnectingRpcClient.open(reconnect, new ConnectionListener())) {
       client = connecting;
       while (!closed && shouldStayConnected()) {
@@ -314,19 +314,15 @@ final class AgentConnection implements AutoCloseable {
 
   /** Connects, asks once, and returns how long to wait until the next time. */
   private Duration poll() throws InterruptedException {
-    boolean isUrgent = isReportedFailed;
-    isReportedFailed = false;
-    var permit = connectionPolicy.acquire(report.answers() && !isUrgent);
-    try {
-      if (isUrgent) {
-        var hurried = options.withTimeouts(timeouts.verifyAlive(), timeouts.verifyAlive());
-        return askOnce(hurried) ? connectionPolicy.pollInterval() : timeouts.backoffMin();
-      }
-      connectionPolicy.awaitTurn();
-      return askOnce(options) ? connectionPolicy.pollInterval() : timeouts.backoffMax();
-    } finally {
-      permit.release();
+    if (isReportedFailed) {
+      isReportedFailed = false;
+      var limits = options.withTimeouts(timeouts.verifyAlive(), timeouts.verifyAlive());
+      boolean answers = connectionPolicy.urgent.run(() -> askOnce(limits));
+      return answers ? connectionPolicy.pollInterval() : timeouts.backoffMin();
     }
+    var queue = report.answers() ? connectionPolicy.answering : connectionPolicy.silent;
+    boolean answers = queue.run(() -> askOnce(options));
+    return answers ? connectionPolicy.pollInterval() : timeouts.backoffMax();
   }
 
   /** Returns whether the agent has answered. */

@@ -19,20 +19,14 @@ final class ConnectionPolicy {
   /** There is no event when an agent begins to suspect a member. */
   private static final Duration SUSPECTS_INTERVAL = Duration.ofSeconds(1);
 
-  private static final int MAX_CONCURRENT_POLLS = 16;
+  /** For agents that answered their last request. */
+  final ConnectionQueue answering = new ConnectionQueue(16);
 
-  /** A rack that loses its power must be noticed within seconds. */
-  private static final int MAX_SILENT_POLLS = 64;
+  /** For the others. They may keep their place until a timeout, and must not delay the first. */
+  final ConnectionQueue silent = new ConnectionQueue(64);
 
-  /** The least time between the beginnings of two connections; see {@link #awaitTurn}. */
-  private static final Duration TURN = Duration.ofMillis(10);
-
-  private final Semaphore turn = new Semaphore(1, true);
-
-  private final Semaphore answering = new Semaphore(MAX_CONCURRENT_POLLS, true);
-
-  /** Agents that do not answer hold a permit until a timeout: they must not delay the others. */
-  private final Semaphore silent = new Semaphore(MAX_SILENT_POLLS, true);
+  /** For agents that others report failed: a rack without power must be noticed within seconds. */
+  final ConnectionQueue urgent = new ConnectionQueue(64);
 
   private final BooleanSupplier suspectsWanted;
   private volatile int agentCount;
@@ -69,30 +63,42 @@ final class ConnectionPolicy {
   }
 
   /**
-   * Waits until another connection may begin. If many TLS handshakes began at once in an operator
+   * Lets connections begin one after another. If many TLS handshakes began at once in an operator
    * that is short of processor time, all would time out, and so would their repetitions.
-   *
-   * <p>The caller must be a virtual thread. It then wakes up only when the handshakes that are
-   * under way leave it a carrier thread, so that connections begin as fast as they are completed.
    */
-  void awaitTurn() throws InterruptedException {
-    turn.acquire();
-    try {
-      Thread.sleep(TURN);
-    } finally {
-      turn.release();
-    }
-  }
+  static final class ConnectionQueue {
+    /** The least time between the beginnings of two connections. */
+    private static final Duration TURN = Duration.ofMillis(10);
 
-  /**
-   * Waits until another agent may be polled.
-   *
-   * @param answers whether the agent will probably answer
-   * @return to be released after the poll
-   */
-  Semaphore acquire(boolean answers) throws InterruptedException {
-    var permits = answers ? answering : silent;
-    permits.acquire();
-    return permits;
+    private final Semaphore turn = new Semaphore(1, true);
+    private final Semaphore polls;
+
+    private ConnectionQueue(int maxConcurrentPolls) {
+      polls = new Semaphore(maxConcurrentPolls, true);
+    }
+
+    /**
+     * Waits until another connection may begin. The caller must be a virtual thread: handshakes
+     * occupy the carrier threads, so its sleep lasts longer if they are slow.
+     */
+    void awaitTurn() throws InterruptedException {
+      turn.acquire();
+      try {
+        Thread.sleep(TURN);
+      } finally {
+        turn.release();
+      }
+    }
+
+    /** Runs a poll in its turn, once few enough are under way, and returns its result. */
+    boolean run(BooleanSupplier poll) throws InterruptedException {
+      polls.acquire();
+      try {
+        awaitTurn();
+        return poll.getAsBoolean();
+      } finally {
+        polls.release();
+      }
+    }
   }
 }

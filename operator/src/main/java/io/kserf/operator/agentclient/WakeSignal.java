@@ -13,15 +13,18 @@ final class WakeSignal {
     signalled.complete(true);
   }
 
-  /** Begins a pause without a thread. It ends with true at a signal, or after this long. */
+  /** Completes with true at a signal, and with false after this long. One pause at a time. */
   CompletableFuture<Boolean> pause(Duration atMost) {
     return signalled
         .completeOnTimeout(false, atMost.toNanos(), TimeUnit.NANOSECONDS)
         .whenComplete((_, _) -> signalled = new CompletableFuture<>());
   }
 
-  /** Sleeps during a {@link #pause}. */
+  /** As {@link #pause}, but blocks. An interrupt comes before a signal that is waiting. */
   boolean await(Duration atMost) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
     try {
       return pause(atMost).get();
     } catch (ExecutionException e) {

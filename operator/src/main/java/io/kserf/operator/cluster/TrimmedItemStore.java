@@ -46,17 +46,17 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
     return super.put(key, object);
   }
 
-  /** With everything except managed fields, which are larger than the rest if lists are long. */
+  /** Keeps everything except managed fields, which are larger than the rest if lists are long. */
   public static <R extends HasMetadata> TrimmedItemStore<R> withoutManagedFields() {
     return new TrimmedItemStore<>(whole -> {});
   }
 
-  /** With name and spec. */
+  /** Keeps name and spec. */
   public static TrimmedItemStore<Lease> ofLeases() {
     return new TrimmedItemStore<>(lease -> keepMetadata(lease, _ -> false, _ -> false));
   }
 
-  /** With the label of the cluster, and {@link #agentPod}. */
+  /** Keeps the cluster's label and {@link #agentPod}. Spec and status become null. */
   static TrimmedItemStore<Pod> ofAgentPods() {
     return new TrimmedItemStore<>(
         pod -> {
@@ -73,7 +73,7 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
     return Optional.ofNullable((AgentPod) trimmed.getAdditionalProperties().get(SUMMARY));
   }
 
-  /** With {@link #clusterNode} only. */
+  /** Keeps {@link #clusterNode}. Spec and status become null. */
   static TrimmedItemStore<Node> ofClusterNodes() {
     return new TrimmedItemStore<>(
         node -> {
@@ -94,10 +94,10 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
   }
 
   /**
-   * With labels, taints, Kserf's annotations, and whether a node is ready and schedulable.
+   * Keeps labels, taints, Kserf's annotations, and whether a node is ready and schedulable.
    *
-   * @param annotations names of others to keep
-   * @param conditions types of others to keep
+   * @param annotations further annotations to keep
+   * @param conditions types of further conditions to keep
    */
   public static TrimmedItemStore<Node> ofNodes(Set<String> annotations, Set<String> conditions) {
     return new TrimmedItemStore<>(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 final class StringInterning implements KubernetesClientObjectMapperCustomizer {
-  /** That of a label's value. Longer strings are rarely kept. */
+  /** The maximum length of a label value. Longer strings are rarely kept. */
   private static final int MAX_LENGTH = 63;
 
   @Override
