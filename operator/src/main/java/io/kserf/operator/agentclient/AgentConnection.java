@@ -51,9 +51,6 @@ final class AgentConnection implements AutoCloseable {
   private final List<Consumer<RpcEvent.User>> userEventListeners = new CopyOnWriteArrayList<>();
   private final AtomicBoolean isBeingVerified = new AtomicBoolean();
 
-  /** Whether other agents have reported that a polled one has failed, since its last poll. */
-  private volatile boolean isReportedFailed;
-
   /** Null between two polls. */
   private volatile @Nullable Thread thread;
 
@@ -145,17 +142,18 @@ final class AgentConnection implements AutoCloseable {
 
   /**
    * The agent counts as unreachable unless it answers within {@link AgentTimeouts#verifyAlive},
-   * even if it is busy with other requests.
+   * even if it is busy with other requests. An agent that still waits for its first poll is asked
+   * as well: its answer may prevent a healing.
    */
   void verifyAlive() {
     var current = client;
-    if (!report.answers()) {
+    boolean awaitsFirstPoll = current == null && report.problem() == null;
+    if (!(report.answers() || awaitsFirstPoll) || !isBeingVerified.compareAndSet(false, true)) {
       return;
     }
     if (current == null) {
-      isReportedFailed = true;
-      wakeSignal.signal();
-    } else if (isBeingVerified.compareAndSet(false, true)) {
+      Thread.ofVirtual().name("verify-" + agent.name()).start(this::verifyOnNewConnection);
+    } else {
       current
           .async()
           .within(timeouts.verifyAlive())
@@ -165,6 +163,19 @@ final class AgentConnection implements AutoCloseable {
                 isBeingVerified.set(false);
                 timeoutIn(failure).ifPresent(timeout -> giveUp(current, timeout));
               });
+    }
+  }
+
+  private void verifyOnNewConnection() {
+    var limits = options.withTimeouts(timeouts.verifyAlive(), timeouts.verifyAlive());
+    try {
+      if (!connectionPolicy.urgent.run(() -> closed || askOnce(limits))) {
+        wakeSignal.signal(); // It is polled as a silent agent from now on.
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      isBeingVerified.set(false);
     }
   }
 
@@ -314,12 +325,6 @@ final class AgentConnection implements AutoCloseable {
 
   /** Connects, asks once, and returns how long to wait until the next time. */
   private Duration poll() throws InterruptedException {
-    if (isReportedFailed) {
-      isReportedFailed = false;
-      var limits = options.withTimeouts(timeouts.verifyAlive(), timeouts.verifyAlive());
-      boolean answers = connectionPolicy.urgent.run(() -> askOnce(limits));
-      return answers ? connectionPolicy.pollInterval() : timeouts.backoffMin();
-    }
     var queue = report.answers() ? connectionPolicy.answering : connectionPolicy.silent;
     boolean answers = queue.run(() -> askOnce(options));
     return answers ? connectionPolicy.pollInterval() : timeouts.backoffMax();

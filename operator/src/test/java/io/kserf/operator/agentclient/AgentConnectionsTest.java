@@ -3,81 +3,32 @@ package io.kserf.operator.agentclient;
 import static io.kserf.operator.agentclient.FakeAgent.alive;
 import static io.kserf.operator.agentclient.FakeAgent.failed;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.operator.agentclient.AgentSession.UserEventReceipt;
-import io.kserf.operator.membership.ClusterView;
-import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcMember;
 import io.kserf.rpc.RpcRequest;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class AgentConnectionsTest {
-  private static final AgentTimeouts QUICK =
+class AgentConnectionsTest extends AgentConnectionsFixture {
+  /** Other requests and the next connection add no problems of their own. */
+  private static final AgentTimeouts ONLY_VERIFYING_TIMES_OUT =
       new AgentTimeouts(
-          Duration.ofMillis(300),
-          Duration.ofMillis(300),
-          Duration.ofMillis(200),
-          Duration.ofSeconds(2),
-          Duration.ofSeconds(1),
-          Duration.ofMillis(400),
-          Duration.ofMillis(10),
-          Duration.ofMillis(20),
-          Duration.ofMillis(100));
-
-  private static final AgentTimeouts SELDOM_POLLED =
-      new AgentTimeouts(
-          QUICK.connect(),
-          QUICK.call(),
+          Duration.ofMinutes(10),
+          Duration.ofMinutes(10),
           QUICK.verifyAlive(),
           QUICK.slowCall(),
           QUICK.echo(),
-          Duration.ofMinutes(10),
+          QUICK.refresh(),
           QUICK.debounce(),
           QUICK.backoffMin(),
           QUICK.backoffMax());
-
-  /**
-   * With these, agents do not count as unreachable on a busy machine, and are polled again only
-   * after an event in their streams.
-   */
-  static final AgentTimeouts PATIENT =
-      new AgentTimeouts(
-          Duration.ofMinutes(1),
-          Duration.ofMinutes(1),
-          Duration.ofMinutes(1),
-          Duration.ofMinutes(1),
-          Duration.ofMinutes(1),
-          Duration.ofMinutes(10),
-          QUICK.debounce(),
-          QUICK.backoffMin(),
-          QUICK.backoffMax());
-
-  private final AtomicInteger changes = new AtomicInteger();
-  private AgentConnections cluster = new AgentConnections(QUICK, changes::incrementAndGet);
-  private final List<FakeAgent> agents = new ArrayList<>();
-
-  @AfterEach
-  void close() {
-    cluster.close();
-    agents.forEach(FakeAgent::close);
-  }
 
   @Test
   void anAgentsViewIsKnownOnceItIsConnected() {
@@ -181,19 +132,7 @@ class AgentConnectionsTest {
   @Test
   void anAgentThatOthersReportAsFailedHasToAnswerSoonDespiteOtherCalls() {
     var a = start("a");
-    cluster =
-        new AgentConnections(
-            new AgentTimeouts(
-                Duration.ofMinutes(10), // The next connection must not add a problem of its own.
-                Duration.ofMinutes(10),
-                QUICK.verifyAlive(),
-                QUICK.slowCall(),
-                QUICK.echo(),
-                QUICK.refresh(),
-                QUICK.debounce(),
-                QUICK.backoffMin(),
-                QUICK.backoffMax()),
-            changes::incrementAndGet);
+    cluster = new AgentConnections(ONLY_VERIFYING_TIMES_OUT, changes::incrementAndGet);
     clusterOf(a);
     awaitThat(() -> view().isAlive("a"));
     var received = a.received();
@@ -324,8 +263,7 @@ class AgentConnectionsTest {
 
   @Test
   void ofVeryManyAgentsAllArePolledAndFewStayConnected() {
-    int many = ConnectionPolicy.MAX_CONNECTIONS + 20;
-    var all = IntStream.range(0, many).mapToObj(i -> start("a%03d".formatted(i))).toList();
+    var all = startMany(ConnectionPolicy.MAX_CONNECTIONS + 20);
 
     clusterOf(all.toArray(FakeAgent[]::new));
 
@@ -343,8 +281,7 @@ class AgentConnectionsTest {
 
   @Test
   void anAgentThatWasOnlyPolledIsPolledAgainWhenACommandFails() {
-    int many = ConnectionPolicy.MAX_CONNECTIONS + 20;
-    var all = IntStream.range(0, many).mapToObj(i -> start("a%03d".formatted(i))).toList();
+    var all = startMany(ConnectionPolicy.MAX_CONNECTIONS + 20);
     clusterOf(all.toArray(FakeAgent[]::new));
     awaitThat(() -> cluster.reports().stream().allMatch(AgentReport::answers));
     var dead = all.getLast();
@@ -353,6 +290,30 @@ class AgentConnectionsTest {
     cluster.submit(List.of(new AgentCommand.Join(dead.agent().name(), List.of("10.0.0.9:7946"))));
 
     awaitThat(() -> !report(dead.agent().name()).answers());
+  }
+
+  @Test
+  void anAgentThatIsOnlyPolledHasToAnswerSoonIfOthersReportItAsFailed() {
+    var all = startMany(ConnectionPolicy.MAX_CONNECTIONS + 1);
+    cluster = new AgentConnections(ONLY_VERIFYING_TIMES_OUT, changes::incrementAndGet);
+    clusterOf(all.toArray(FakeAgent[]::new));
+    awaitThat(() -> report("a100").answers());
+    all.getLast().hangs();
+
+    cluster.verifyAlive(List.of("a100"));
+
+    awaitThat(() -> !report("a100").answers());
+  }
+
+  @Test
+  void anAgentThatOthersReportAsFailedDoesNotWaitForItsFirstPoll() {
+    var all = startMany(200);
+    all.subList(0, 199).forEach(FakeAgent::hangs);
+    patientClusterOf(all.toArray(FakeAgent[]::new));
+
+    cluster.verifyAlive(List.of("a199"));
+
+    awaitThat(() -> report("a199").answers());
   }
 
   @Test
@@ -368,65 +329,6 @@ class AgentConnectionsTest {
   }
 
   @Test
-  void anEventIsSentOnceAndItsLamportTimeIsReturned() {
-    var a = start("a");
-    var b = start("b");
-    patientClusterOf(a, b);
-    awaitVoters(2);
-
-    var sent = broadcast(cluster);
-
-    assertThat(sent.lamportTime()).hasValue(1);
-    assertThat(Stream.of(a, b).filter(of -> !of.requests(RpcRequest.Event.class).isEmpty()))
-        .singleElement()
-        .satisfies(of -> assertThat(of.agent().name()).isEqualTo(sent.sentBy()))
-        .satisfies(of -> assertThat(of.requests(RpcRequest.Event.class)).hasSize(1));
-  }
-
-  @Test
-  void agentsThatHangArePassedOverAndTheirLateConnectionsAreClosed() {
-    var a = start("a");
-    var b = start("b");
-    var c = start("c");
-    patientClusterOf(a, b, c);
-    awaitVoters(3);
-    a.hangs();
-    b.hangs();
-
-    var sent = broadcast(cluster);
-
-    assertThat(sent.sentBy()).isEqualTo("c");
-    a.wakes();
-    b.wakes();
-    awaitThat(() -> a.connections() == 2 && a.connected() == 1);
-    awaitThat(() -> b.connections() == 2 && b.connected() == 1);
-  }
-
-  @Test
-  void anAgentThatRefusesConnectionsIsPassedOverAtOnce() {
-    var a = start("a");
-    var b = start("b");
-    patientClusterOf(a, b);
-    awaitVoters(2);
-    a.close();
-
-    assertThat(broadcast(cluster).sentBy()).isEqualTo("b");
-  }
-
-  @Test
-  void howeverManyAgentsHangAMessageWaitsForOneDeadline() {
-    var all = IntStream.range(0, 30).mapToObj(i -> start("a%02d".formatted(i))).toList();
-    cluster = new AgentConnections(SELDOM_POLLED, changes::incrementAndGet);
-    clusterOf(all.toArray(FakeAgent[]::new));
-    awaitThat(() -> cluster.reports().stream().allMatch(AgentReport::answers));
-    all.forEach(FakeAgent::hangs);
-
-    assertThatThrownBy(() -> broadcast(cluster))
-        .isInstanceOf(NoReachableAgentException.class)
-        .hasMessage("no agent answers within 300 ms");
-  }
-
-  @Test
   void aClosedClusterConnectsToNoAgent() {
     var a = start("a");
     cluster.close();
@@ -435,34 +337,6 @@ class AgentConnectionsTest {
 
     assertThat(cluster.reports()).isEmpty();
     assertThat(cluster.agentsNotAccepting(FakeAgent.credentials("token"))).isEmpty();
-  }
-
-  @Test
-  void withoutAnyAgentNothingIsSent() {
-    assertThatThrownBy(() -> broadcast(cluster)).isInstanceOf(NoReachableAgentException.class);
-  }
-
-  @Test
-  void aRejectedEventIsReportedWithTheAgentsMessage() {
-    var a = start("a");
-    patientClusterOf(a);
-    awaitThat(() -> report("a").answers());
-    a.refuses("user event exceeds configured limit of 512 bytes before encoding");
-
-    assertThatThrownBy(() -> broadcast(cluster))
-        .isInstanceOfSatisfying(RpcException.class, e -> assertThat(e.refused()).isTrue())
-        .hasMessageContaining("exceeds configured limit");
-  }
-
-  @Test
-  void aLostResponseIsNotTakenForARejection() {
-    var a = start("a");
-    patientClusterOf(a);
-    awaitThat(() -> report("a").answers());
-    a.losesAnswers(true);
-
-    assertThatThrownBy(() -> broadcast(cluster))
-        .isInstanceOfSatisfying(RpcException.class, e -> assertThat(e.refused()).isFalse());
   }
 
   @Test
@@ -511,68 +385,5 @@ class AgentConnectionsTest {
                     .contains(new RpcRequest.Tags(Map.of("role", "web"), List.of("old"))));
     assertThat(a.requests(RpcRequest.Join.class)).hasSize(1);
     assertThat(cluster.commandFailures()).isEmpty();
-  }
-
-  private FakeAgent start(String name) {
-    var agent = FakeAgent.start(name, "token");
-    agents.add(agent);
-    return agent;
-  }
-
-  private void clusterOf(FakeAgent... agents) {
-    cluster.update(
-        Arrays.stream(agents).map(FakeAgent::agent).toList(),
-        Map.of(),
-        FakeAgent.credentials("token"));
-  }
-
-  private void patientClusterOf(FakeAgent... agents) {
-    cluster = new AgentConnections(PATIENT, changes::incrementAndGet);
-    clusterOf(agents);
-  }
-
-  /** Waits until so many agents report their view; returns their names. */
-  private SortedSet<String> awaitVoters(int wanted) {
-    var last = new AtomicReference<ClusterView>();
-    awaitThat(
-        () -> {
-          last.set(view());
-          return last.get().voters().size() == wanted;
-        });
-    return last.get().voters();
-  }
-
-  /** A busy machine may have reported another problem before. */
-  private void awaitProblem(String agent, String words) {
-    awaitThat(
-        () ->
-            !report(agent).answers()
-                && Objects.requireNonNullElse(report(agent).problem(), "").contains(words));
-  }
-
-  private AgentReport report(String agent) {
-    return cluster.reports().stream()
-        .filter(report -> report.agent().name().equals(agent))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private ClusterView view() {
-    return ClusterView.merge(
-        cluster.reports().stream().flatMap(report -> report.viewIfAsked().stream()).toList());
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static void awaitThat(Callable<Boolean> condition) {
-    await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(10)).until(condition);
-  }
-
-  private static UserEventReceipt broadcast(AgentConnections cluster) {
-    try (var session = cluster.openSession()) {
-      return session.broadcast("deploy", bytes("v1"), true);
-    }
   }
 }

@@ -26,7 +26,7 @@ class KeyringClientTest {
 
   private final AtomicInteger changes = new AtomicInteger();
   private final AgentConnections cluster =
-      new AgentConnections(AgentConnectionsTest.PATIENT, changes::incrementAndGet);
+      new AgentConnections(AgentConnectionsFixture.PATIENT, changes::incrementAndGet);
   private final List<FakeAgent> agents = new ArrayList<>();
 
   @AfterEach
