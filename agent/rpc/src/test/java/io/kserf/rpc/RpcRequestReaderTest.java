@@ -134,6 +134,15 @@ class RpcRequestReaderTest {
   }
 
   @Test
+  void theValuesOfAllListsOfAMessageCountTogether() {
+    String join = "82a7436f6d6d616e64a46a6f696ea353657102";
+    String list = "dc9c40" + "c0".repeat(40_000);
+    assertMalformed(
+        "a list or map of 40000 values, where 25532 are left",
+        join + "82a141" + list + "a142" + list); // two unknown fields
+  }
+
+  @Test
   void secretsAreNotPrinted() {
     assertThat(List.of(new RpcRequest.Auth("s3cret"), new RpcRequest.InstallKey("s3cret")))
         .asString()
