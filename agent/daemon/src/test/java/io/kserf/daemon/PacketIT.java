@@ -18,7 +18,7 @@ class PacketIT {
   private static AgentProcess shell(String line) throws IOException {
     String script = line.replace("agent/bin/kserf", "\"$0\"");
     return AgentProcess.start(
-        Repository.ROOT, List.of("sh", "-c", script, AgentProcess.launcher()));
+        Repository.root(), List.of("sh", "-c", script, AgentProcess.launcher()));
   }
 
   @Test

@@ -8,19 +8,19 @@ import java.util.Objects;
 
 /** The files of this repository. Maven names its folder in the property {@code kserf.root}. */
 public final class Repository {
-  /** The top folder, as an absolute path. */
-  public static final Path ROOT =
-      Path.of(
-              Objects.requireNonNull(
-                  System.getProperty("kserf.root"),
-                  "run the test with ./mvnw, or set -Dkserf.root to the repository's folder"))
-          .toAbsolutePath();
-
   private Repository() {}
+
+  /** The top folder, as an absolute path. */
+  public static Path root() {
+    String folder = System.getProperty("kserf.root");
+    Objects.requireNonNull(
+        folder, "run the test with ./mvnw, or set -Dkserf.root to the repository's folder");
+    return Path.of(folder).toAbsolutePath();
+  }
 
   /** The absolute path of a file or folder, such as {@code docs/metrics.md}. */
   public static Path path(String file) {
-    return ROOT.resolve(file);
+    return root().resolve(file);
   }
 
   /**

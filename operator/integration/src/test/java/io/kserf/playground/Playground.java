@@ -48,7 +48,7 @@ final class Playground implements AutoCloseable {
     this.binaries = binaries;
     this.serf = serf;
     machine =
-        NewMachine.create(cache, List.of(Repository.ROOT.toAbsolutePath().normalize(), binaries));
+        NewMachine.create(cache, List.of(Repository.root().toAbsolutePath().normalize(), binaries));
   }
 
   /**
@@ -306,7 +306,7 @@ final class Playground implements AutoCloseable {
   /** Runs a program of {@code deploy/local}. */
   private Output script(Duration limit, String name, String... args) {
     String[] command =
-        Stream.concat(Stream.of(Repository.ROOT + "/deploy/local/" + name), Stream.of(args))
+        Stream.concat(Stream.of(Repository.root() + "/deploy/local/" + name), Stream.of(args))
             .toArray(String[]::new);
     var builder =
         new ProcessBuilder(machine.map(there -> there.command(command)).orElse(List.of(command)));

@@ -147,7 +147,7 @@ final class AgentConnection implements AutoCloseable {
    */
   void verifyAlive() {
     var current = client;
-    boolean awaitsFirstPoll = current == null && report.problem() == null;
+    boolean awaitsFirstPoll = current == null && !report.answers() && report.problem() == null;
     if (!(report.answers() || awaitsFirstPoll) || !isBeingVerified.compareAndSet(false, true)) {
       return;
     }

@@ -27,12 +27,12 @@ class DocumentedCommandsTest {
   record Line(Path page, String text) {
     @Override
     public String toString() {
-      return Repository.ROOT.relativize(page) + ": " + text;
+      return Repository.root().relativize(page) + ": " + text;
     }
   }
 
   static Stream<Line> lines() throws IOException {
-    try (var files = Files.walk(Repository.ROOT, 3)) {
+    try (var files = Files.walk(Repository.root(), 3)) {
       var pages =
           files
               .filter(
