@@ -85,9 +85,7 @@ class NameConflictTest {
   void invalidVotesAreNotCounted() {
     Node node = cluster.start("node");
     Stranger stranger = Stranger.among(cluster, node);
-    stranger.claim("node");
-    cluster.advance(Duration.ofSeconds(1));
-    QueryMessage vote = stranger.received(QueryMessage.class).getFirst();
+    QueryMessage vote = voteAfterAClaimBy(stranger);
     assertThat(vote.name()).isEqualTo("_serf_conflict");
     assertThat(new String(vote.payload(), UTF_8)).isEqualTo("node");
 
@@ -105,12 +103,32 @@ class NameConflictTest {
   }
 
   @Test
+  void halfOfTheVotesAreNoMajority() {
+    Node node = cluster.start("node");
+    Stranger stranger = Stranger.among(cluster, node);
+    QueryMessage vote = voteAfterAClaimBy(stranger);
+    byte[] address = {10, 0, 0, 1};
+
+    var known = new ConflictResponse.Known("node", address, 7946, Map.of(), 1, new byte[6]);
+    stranger.send(answer(vote, "a", new ConflictResponse(known).encode()));
+    stranger.send(answer(vote, "b", new ConflictResponse(null).encode()));
+    cluster.advance(Duration.ofSeconds(4));
+
+    assertThat(node.seen.lostConflicts)
+        .containsExactly("minority in name conflict resolution, quiting [1 / 2]");
+  }
+
+  private QueryMessage voteAfterAClaimBy(Stranger stranger) {
+    stranger.claim("node");
+    cluster.advance(Duration.ofSeconds(1));
+    return stranger.received(QueryMessage.class).getFirst();
+  }
+
+  @Test
   void aMappedAddressIsTheSameAddress() {
     Node node = cluster.start("node");
     Stranger stranger = Stranger.among(cluster, node);
-    stranger.claim("node");
-    cluster.advance(Duration.ofSeconds(1));
-    QueryMessage vote = stranger.received(QueryMessage.class).getFirst();
+    QueryMessage vote = voteAfterAClaimBy(stranger);
     byte[] mapped = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, (byte) 0xff, (byte) 0xff, 10, 0, 0, 1};
 
     var known = new ConflictResponse.Known("node", mapped, 7946, Map.of(), 1, new byte[6]);
