@@ -34,6 +34,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * No figure is asserted: run it on a quiet machine with the profile {@code operator-benchmark}, see
  * docs/performance.md.
  */
+@Isolated("ManyNodesBenchmark uses the same addresses, and would change the times")
 class MembershipBenchmark {
   private static final Path OPERATOR = Repository.path("operator");
   private static final Path JAR = OPERATOR.resolve("target/quarkus-app/quarkus-run.jar");
