@@ -147,8 +147,8 @@ final class AgentConnection implements AutoCloseable {
    */
   void verifyAlive() {
     var current = client;
-    boolean awaitsFirstPoll = current == null && !report.answers() && report.problem() == null;
-    if (!(report.answers() || awaitsFirstPoll) || !isBeingVerified.compareAndSet(false, true)) {
+    boolean mayAnswer = current == null ? report.problem() == null : report.answers();
+    if (!mayAnswer || !isBeingVerified.compareAndSet(false, true)) {
       return;
     }
     if (current == null) {

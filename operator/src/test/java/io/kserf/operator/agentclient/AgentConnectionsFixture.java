@@ -75,8 +75,28 @@ abstract class AgentConnectionsFixture {
   }
 
   void patientClusterOf(FakeAgent... agents) {
-    cluster = new AgentConnections(PATIENT, changes::incrementAndGet);
+    useTimeouts(PATIENT);
     clusterOf(agents);
+  }
+
+  /** Replaces the connections by new ones, without any agent yet. */
+  void useTimeouts(AgentTimeouts timeouts) {
+    cluster.close();
+    cluster = new AgentConnections(timeouts, changes::incrementAndGet);
+  }
+
+  /** As {@link #QUICK}, with these pauses. */
+  static AgentTimeouts quickWithPauses(Duration refresh, Duration backoffMin, Duration backoffMax) {
+    return new AgentTimeouts(
+        QUICK.connect(),
+        QUICK.call(),
+        QUICK.verifyAlive(),
+        QUICK.slowCall(),
+        QUICK.echo(),
+        refresh,
+        QUICK.debounce(),
+        backoffMin,
+        backoffMax);
   }
 
   /** Waits until so many agents report their view; returns their names. */

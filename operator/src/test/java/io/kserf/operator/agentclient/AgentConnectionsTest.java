@@ -132,7 +132,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   @Test
   void anAgentThatOthersReportAsFailedHasToAnswerSoonDespiteOtherCalls() {
     var a = start("a");
-    cluster = new AgentConnections(ONLY_VERIFYING_TIMES_OUT, changes::incrementAndGet);
+    useTimeouts(ONLY_VERIFYING_TIMES_OUT);
     clusterOf(a);
     awaitThat(() -> view().isAlive("a"));
     var received = a.received();
@@ -167,19 +167,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     var a = start("a");
     a.cutsAnswers(true);
     var spaced = Duration.ofMinutes(5);
-    cluster =
-        new AgentConnections(
-            new AgentTimeouts(
-                QUICK.connect(),
-                QUICK.call(),
-                QUICK.verifyAlive(),
-                QUICK.slowCall(),
-                QUICK.echo(),
-                QUICK.refresh(),
-                QUICK.debounce(),
-                spaced,
-                spaced),
-            changes::incrementAndGet);
+    useTimeouts(quickWithPauses(QUICK.refresh(), spaced, spaced));
     clusterOf(a);
 
     awaitThat(() -> report("a").problem() != null);
@@ -295,7 +283,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   @Test
   void anAgentThatIsOnlyPolledHasToAnswerSoonIfOthersReportItAsFailed() {
     var all = startMany(ConnectionPolicy.MAX_CONNECTIONS + 1);
-    cluster = new AgentConnections(ONLY_VERIFYING_TIMES_OUT, changes::incrementAndGet);
+    useTimeouts(ONLY_VERIFYING_TIMES_OUT);
     clusterOf(all.toArray(FakeAgent[]::new));
     awaitThat(() -> report("a100").answers());
     all.getLast().hangs();

@@ -14,16 +14,7 @@ import org.junit.jupiter.api.Test;
 /** How an agent is chosen for an event, and what the operator learns of it. */
 class AgentSessionTest extends AgentConnectionsFixture {
   private static final AgentTimeouts SELDOM_POLLED =
-      new AgentTimeouts(
-          QUICK.connect(),
-          QUICK.call(),
-          QUICK.verifyAlive(),
-          QUICK.slowCall(),
-          QUICK.echo(),
-          Duration.ofMinutes(10),
-          QUICK.debounce(),
-          QUICK.backoffMin(),
-          QUICK.backoffMax());
+      quickWithPauses(Duration.ofMinutes(10), QUICK.backoffMin(), QUICK.backoffMax());
 
   @Test
   void anEventIsSentOnceAndItsLamportTimeIsReturned() {
@@ -74,7 +65,7 @@ class AgentSessionTest extends AgentConnectionsFixture {
   @Test
   void howeverManyAgentsHangAMessageWaitsForOneDeadline() {
     var all = startMany(30);
-    cluster = new AgentConnections(SELDOM_POLLED, changes::incrementAndGet);
+    useTimeouts(SELDOM_POLLED);
     clusterOf(all.toArray(FakeAgent[]::new));
     awaitThat(() -> cluster.reports().stream().allMatch(AgentReport::answers));
     all.forEach(FakeAgent::hangs);
