@@ -1,8 +1,9 @@
 package io.kserf.daemon;
 
+import io.kserf.daemon.os.Libc;
+import io.quarkus.runtime.ImageMode;
 import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
@@ -40,7 +41,7 @@ final class ExecutablePages {
 
   /** Does nothing on a JVM, whose executable is small. */
   static void releaseRegularly() {
-    if (System.getProperty("org.graalvm.nativeimage.imagecode") != null) {
+    if (ImageMode.current().isNativeImage()) {
       Thread.ofVirtual().name("kserf-pages").start(ExecutablePages::run);
     }
   }
@@ -52,10 +53,9 @@ final class ExecutablePages {
           readOnly(
               Files.readAllLines(SELF.resolve("smaps")),
               Files.readSymbolicLink(SELF.resolve("exe")).toString());
-      var linker = Linker.nativeLinker();
       MethodHandle madvise =
-          linker.downcallHandle(
-              linker.defaultLookup().findOrThrow("madvise"),
+          Libc.function(
+              "madvise",
               FunctionDescriptor.of(
                   ValueLayout.JAVA_INT,
                   ValueLayout.ADDRESS,

@@ -16,6 +16,7 @@ final class SystemdNotifier {
   private SystemdNotifier() {}
 
   /** Does nothing if systemd does not wait for this process. */
+  @SuppressWarnings("restricted")
   static void notifyReady(Log log) {
     if (System.getenv("NOTIFY_SOCKET") == null) {
       return;

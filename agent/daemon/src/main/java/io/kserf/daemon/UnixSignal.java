@@ -1,8 +1,7 @@
 package io.kserf.daemon;
 
-import io.kserf.daemon.cli.IgnoredSignal;
+import io.kserf.daemon.os.Signals;
 import java.util.function.Consumer;
-import sun.misc.Signal;
 
 /**
  * The signals that an agent handles. By default the JVM would exit at once with a code above 128:
@@ -27,9 +26,7 @@ enum UnixSignal {
    */
   static void forwardTo(Consumer<UnixSignal> caught) {
     for (UnixSignal signal : values()) {
-      var jvmSignal = new Signal(signal.jvmName);
-      IgnoredSignal.restore(jvmSignal);
-      Signal.handle(jvmSignal, _ -> caught.accept(signal));
+      Signals.handle(signal.jvmName, () -> caught.accept(signal));
     }
   }
 

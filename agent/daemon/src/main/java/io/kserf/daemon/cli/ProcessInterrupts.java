@@ -1,8 +1,8 @@
 package io.kserf.daemon.cli;
 
+import io.kserf.daemon.os.Signals;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import sun.misc.Signal;
 
 /**
  * Ctrl-C of this process. By default the JVM would exit with 130. Here the command is notified, and
@@ -15,9 +15,7 @@ final class ProcessInterrupts implements Interrupts {
 
   @Override
   public void onInterrupt(Runnable action) {
-    var signal = new Signal("INT");
-    IgnoredSignal.restore(signal);
-    Signal.handle(signal, _ -> interrupt(action));
+    Signals.handle("INT", () -> interrupt(action));
   }
 
   private static void interrupt(Runnable action) {

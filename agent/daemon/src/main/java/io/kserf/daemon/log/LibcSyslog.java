@@ -1,11 +1,11 @@
 package io.kserf.daemon.log;
 
+import io.kserf.daemon.os.Libc;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
@@ -45,16 +45,14 @@ final class LibcSyslog implements Syslog {
           "Unix syslog delivery error (no syslog daemon is at /dev/log: start one, or leave out"
               + " -syslog)");
     }
-    Linker linker = Linker.nativeLinker();
-    SymbolLookup libc = linker.defaultLookup();
     MethodHandle openlog =
-        linker.downcallHandle(
-            libc.findOrThrow("openlog"),
+        Libc.function(
+            "openlog",
             FunctionDescriptor.ofVoid(
                 ValueLayout.ADDRESS, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
     MethodHandle syslog =
-        linker.downcallHandle(
-            libc.findOrThrow("syslog"),
+        Libc.function(
+            "syslog",
             FunctionDescriptor.ofVoid(
                 ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS),
             Linker.Option.firstVariadicArg(FIXED_PARAMETERS));

@@ -1,8 +1,8 @@
 package io.kserf.daemon.cli.doctor;
 
+import io.kserf.daemon.os.Libc;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.Locale;
@@ -26,17 +26,12 @@ record KernelClock(boolean isSynchronised, long maxErrorMicros) {
       return Optional.empty();
     }
     try (Arena arena = Arena.ofConfined()) {
-      Linker linker = Linker.nativeLinker();
-      var adjtimex = linker.defaultLookup().find("adjtimex");
-      if (adjtimex.isEmpty()) {
-        return Optional.empty();
-      }
-      var call =
-          linker.downcallHandle(
-              adjtimex.get(), FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
+      var adjtimex =
+          Libc.function(
+              "adjtimex", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
       // All zeros: its first field says what to change.
       MemorySegment timex = arena.allocate(STRUCT_BYTES, Long.BYTES);
-      int state = (int) call.invokeExact(timex);
+      int state = (int) adjtimex.invokeExact(timex);
       if (state < 0) {
         return Optional.empty();
       }
@@ -46,7 +41,7 @@ record KernelClock(boolean isSynchronised, long maxErrorMicros) {
               state != TIME_ERROR && (status & STA_UNSYNC) == 0,
               timex.get(ValueLayout.JAVA_LONG, MAX_ERROR_OFFSET)));
     } catch (Throwable e) {
-      return Optional.empty(); // Not permitted to this JVM, or not built into this program.
+      return Optional.empty(); // libc lacks the function, or this JVM may not call it.
     }
   }
 }
