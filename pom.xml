@@ -96,6 +96,8 @@
     <spotless.version>3.11.0</spotless.version>
     <google-java-format.version>1.35.0</google-java-format.version>
 
+    <!-- Quarkus adds the options that its modules' tests need. -->
+    <argLine/>
     <!-- The JVMs of tests are short-lived, and spend most of their time loading and compiling classes. -->
     <test.jvm.options>
       -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
@@ -287,7 +289,7 @@
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <!-- Linking string concatenation at run time would cost the command line a tenth of its start. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>-Xlint:all,-processing,-serial,-requires-automatic,-exports</arg>
+              <arg>-Xlint:all,-classfile,-processing,-serial,-requires-automatic,-exports</arg>
               <arg>-Xdoclint:all,-missing</arg>
               <!-- Only these checks: the others took a fifth of all compiling. Most are for libraries that Kserf does not use. -->
               <arg>
@@ -345,7 +347,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
-            <argLine>${test.jvm.options} -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</argLine>
+            <argLine>@{argLine} ${test.jvm.options} -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</argLine>
             <systemPropertyVariables>
               <kserf.root>${kserf.root}</kserf.root>
               <kserf.aot.skip>${kserf.aot.skip}</kserf.aot.skip>
@@ -359,7 +361,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
-            <argLine>${test.jvm.options}</argLine>
+            <argLine>@{argLine} ${test.jvm.options}</argLine>
             <systemPropertyVariables>
               <kserf.root>${kserf.root}</kserf.root>
               <kserf.aot.skip>${kserf.aot.skip}</kserf.aot.skip>

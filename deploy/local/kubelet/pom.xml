@@ -24,6 +24,7 @@
   </dependencies>
 
   <build>
+    <finalName>kubelet-standin</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -46,7 +47,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <finalName>kubelet-standin</finalName>
           <archive>
             <manifest>
               <mainClass>io.kserf.playground.KubeletStandIn</mainClass>

@@ -123,10 +123,8 @@ final class Daemon {
       throws InterruptedException {
     consoleLog.heading("Starting Serf agent...");
     try (Agent agent = Agent.start(config, log, telemetry);
-        @SuppressWarnings("unused") // Other agents can discover this one until it ends.
-            Discovery discovery = startDiscovery(agent);
-        @SuppressWarnings("unused") // The web page is there until the agent ends.
-            UiPort ui = openUi(agent)) {
+        Discovery _ = startDiscovery(agent);
+        UiPort _ = openUi(agent)) {
       agent.serf().stopped().thenAccept(reason -> signals.add(new LifecycleSignal.Stopped(reason)));
       consoleLog.heading("Starting Serf agent RPC...");
       try (RpcServer rpc =

@@ -95,7 +95,7 @@ public final class FailureHandler implements AutoCloseable {
   public static void main(String[] args) {
     Duration grace = Duration.ofSeconds(30);
     try (Serf serf = Serf.create(SerfConfig.lan().name(args[0]).bind(args[1]));
-        var handler = start(serf, grace, failed -> System.out.println("gone: " + failed.name()))) {
+        var _ = start(serf, grace, failed -> System.out.println("gone: " + failed.name()))) {
       serf.join(List.of(args[2]));
       serf.awaitStop();
     }

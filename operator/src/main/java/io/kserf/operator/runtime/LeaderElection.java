@@ -71,6 +71,7 @@ public final class LeaderElection {
   }
 
   /** Empty if there is only one operator. */
+  @SuppressWarnings("deprecation") // The builder lets only tests turn off the exit.
   Optional<LeaderElectionConfiguration> configuration() {
     return config.leaderElection()
         ? Optional.of(

@@ -94,7 +94,7 @@ final class SocketFile {
       throw new IOException(
           "something else is there (remove it, or give -rpc-socket another path)");
     }
-    try (var other = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
+    try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
       throw new IOException(
           "a running agent listens there (stop that one, or give -rpc-socket another path)");
     } catch (ConnectException e) {
