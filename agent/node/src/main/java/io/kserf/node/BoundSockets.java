@@ -25,7 +25,12 @@ import org.jspecify.annotations.Nullable;
 record BoundSockets(ServerSocketChannel tcp, DatagramChannel udp, InetSocketAddress localAddress) {
   // Needed as a port that is free for TCP may be in use for UDP. The same number as in memberlist.
   private static final int ATTEMPTS_AT_ANY_PORT = 10;
-  private static final int ACCEPT_BACKLOG = 128;
+
+  /**
+   * While the process stands still, the connections of probes wait here, some five a second. With a
+   * full queue the port is silent, and other members take the machine for lost.
+   */
+  private static final int ACCEPT_BACKLOG = 1024;
 
   /** Binds TCP, then UDP. Port 0 takes a number that is free for both. */
   static BoundSockets bind(HostPort bind) {

@@ -1,8 +1,10 @@
 package io.kserf.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kserf.serf.SerfException;
 import java.net.BindException;
@@ -14,6 +16,8 @@ import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,6 +36,27 @@ class BoundSocketsTest {
           .isEqualTo(new InetSocketAddress("127.71.3.1", port));
       assertThat(boundSockets.udp().getLocalAddress())
           .isEqualTo(new InetSocketAddress("127.71.3.1", port));
+    } finally {
+      boundSockets.close();
+    }
+  }
+
+  /** Other members must find the port open as long as they wait for the process. */
+  @Test
+  void theKernelAcceptsAMinuteOfProbesWhileTheProcessStandsStill() throws Exception {
+    int probes = 300;
+    Path limit = Path.of("/proc/sys/net/core/somaxconn");
+    assumeTrue(
+        Files.exists(limit) && Integer.parseInt(Files.readAllLines(limit).getFirst()) >= probes,
+        "the kernel allows only a short queue");
+    BoundSockets boundSockets = BoundSockets.bind(new HostPort("127.71.3.1", 0));
+    try {
+      for (int i = 0; i < probes; i++) {
+        try (var probe = new Socket()) {
+          assertThatNoException()
+              .isThrownBy(() -> probe.connect(boundSockets.localAddress(), 5_000));
+        }
+      }
     } finally {
       boundSockets.close();
     }

@@ -124,7 +124,8 @@ final class FailureDetector {
       }
       case Result.NoAck noAck -> {
         localHealth.worsen(noAck.missingNacks());
-        membership.onProbeFailed(target, neighbourWatch.certainPort(target.name(), noAck.port()));
+        membership.onProbeFailed(
+            target, neighbourWatch.reportablePort(target.name(), noAck.port()));
       }
       case Result.NotSent(SwimException cause) ->
           context.log(

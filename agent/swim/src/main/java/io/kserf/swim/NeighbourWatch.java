@@ -11,9 +11,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes the next few members on a ring in each probe interval. All members form the same ring, so
- * as many others watch each of them, and notice together and at once that it is gone. Random probes
- * alone would take a second on average, and now and then five.
+ * Probes the next {@value #NEIGHBOURS} members on a ring in each probe interval. All members form
+ * the same ring, so each is watched by {@value #NEIGHBOURS} others, which notice its failure within
+ * one interval. Random probes alone would take a second on average, and now and then five.
+ * HashiCorp's members are on the ring, too, but watch no neighbours.
  *
  * <p>That a neighbour's port is closed or silent counts only if it has accepted a connection
  * before, and if at least half of the neighbours respond. Otherwise a firewall or this member's own
@@ -89,8 +90,8 @@ final class NeighbourWatch {
     return List.copyOf(nearest.values());
   }
 
-  /** What a regular probe of any member proves, which comes too rarely to prove silence. */
-  PortState certainPort(String name, PortState port) {
+  /** The port state that a regular probe may report: never silence, which needs probes in a row. */
+  PortState reportablePort(String name, PortState port) {
     Neighbour neighbour = neighbours.get(name);
     boolean hasAcceptedConnection = neighbour != null && neighbour.hasAcceptedConnection;
     return switch (port) {
@@ -100,7 +101,7 @@ final class NeighbourWatch {
     };
   }
 
-  private boolean mostRespond() {
+  private boolean atLeastHalfRespond() {
     long responding = neighbours.values().stream().filter(other -> other.responds).count();
     return 2 * responding >= neighbours.size();
   }
@@ -133,7 +134,7 @@ final class NeighbourWatch {
     private void onResult(Member target, Result result) {
       switch (result) {
         case Result.Ack _, Result.LateAck _, Result.StreamAck _ -> onAnswer(target);
-        case Result.NoAck noAck -> onSilence(target, noAck.port());
+        case Result.NoAck noAck -> onNoAck(target, noAck.port());
         case Result.NotSent _ -> responds = false;
       }
     }
@@ -146,7 +147,7 @@ final class NeighbourWatch {
       }
     }
 
-    private void onSilence(Member target, PortState port) {
+    private void onNoAck(Member target, PortState port) {
       responds = false;
       if (port != PortState.SILENT || target.incarnation() != silentIncarnation) {
         silentProbes = 0;
@@ -156,7 +157,7 @@ final class NeighbourWatch {
         silentProbes++;
       }
       // A process that stands still is accused by regular probes only, as often as in Serf.
-      if (port != PortState.OPEN && mostRespond()) {
+      if (port != PortState.OPEN && atLeastHalfRespond()) {
         boolean isCertain = port == PortState.CLOSED || silentProbes >= MIN_SILENT_PROBES;
         membership.onProbeFailed(
             target, hasAcceptedConnection && isCertain ? port : PortState.UNKNOWN);

@@ -22,8 +22,8 @@ import java.util.Map;
  *   <li>Otherwise, if one member finds it closed, the timeout is halved.
  * </ul>
  *
- * <p>What a member finds later counts only if it is a later constant of {@link PortState}. So all
- * members end with the same, whatever the order in which gossip brings the messages.
+ * <p>A member's report replaces its earlier one only in the order open, closed, silent: gossip may
+ * bring an old report after a new one.
  */
 final class SuspicionTimeout {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -134,9 +134,15 @@ final class SuspicionTimeout {
     return unreachableCount() >= quorum;
   }
 
-  /** What the port did. If it was closed for one member, the machine is there. */
+  /**
+   * What the port did. If it was closed for one member, the machine is there. Once the failure is
+   * certain, a report of an open port is outdated.
+   */
   PortState port() {
-    return ports.values().stream().min(Comparator.naturalOrder()).orElse(PortState.UNKNOWN);
+    return ports.values().stream()
+        .filter(port -> port != PortState.OPEN || !isCertain())
+        .min(Comparator.naturalOrder())
+        .orElse(PortState.UNKNOWN);
   }
 
   /** Why the suspect has failed, for the log. */

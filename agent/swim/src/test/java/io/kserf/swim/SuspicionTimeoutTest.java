@@ -161,6 +161,17 @@ class SuspicionTimeoutTest {
     assertThat(suspicion.port()).isEqualTo(PortState.OPEN);
   }
 
+  /** The process hung first, and then its machine lost its power. */
+  @Test
+  void aPortThatWasOpenBeforeTheFailureBecameCertainIsNotItsCause() {
+    SuspicionTimeout suspicion = suspicion(0);
+    suspicion.confirm("b", PortState.OPEN);
+    suspicion.confirm("c", PortState.SILENT);
+    suspicion.confirm("d", PortState.SILENT);
+    suspicion.confirm("e", PortState.SILENT);
+    assertThat(suspicion.port()).isEqualTo(PortState.SILENT);
+  }
+
   private static SuspicionTimeout suspicion(int expected) {
     return new SuspicionTimeout("a", 9, expected, 4 * SECOND, 24 * SECOND, 0);
   }
