@@ -34,9 +34,8 @@ import org.slf4j.LoggerFactory;
  * list of members, so that the order in which events and responses arrive does not matter. Other
  * agents are only polled for whether they answer.
  *
- * <p>A thread of its own waits for the network. Between two polls there is none: the stacks of
- * thousands of sleeping threads would take megabytes. Only {@link #coordinate} and the {@code
- * newClient} methods block.
+ * <p>Each poll runs on a new virtual thread. No thread waits between two polls, because thousands
+ * of stacks would take megabytes. Only {@link #coordinate} and the {@code newClient} methods block.
  */
 final class AgentConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentConnection.class);
@@ -56,6 +55,7 @@ final class AgentConnection implements AutoCloseable {
 
   private volatile boolean closed;
   private volatile boolean observer;
+  private volatile boolean wasPolled;
   private volatile AgentReport report; // written by updateReport only
   private volatile List<BlockedPath> blockedPaths = List.of();
   private Instant pathsReadAt = Instant.MIN; // used by the thread only
@@ -143,11 +143,11 @@ final class AgentConnection implements AutoCloseable {
   /**
    * The agent counts as unreachable unless it answers within {@link AgentTimeouts#verifyAlive},
    * even if it is busy with other requests. An agent that still waits for its first poll is asked
-   * as well: its answer may prevent a healing.
+   * as well, also repeatedly: its answer may prevent a healing.
    */
   void verifyAlive() {
     var current = client;
-    boolean mayAnswer = current == null ? report.problem() == null : report.answers();
+    boolean mayAnswer = report.answers() || current == null && !wasPolled;
     if (!mayAnswer || !isBeingVerified.compareAndSet(false, true)) {
       return;
     }
@@ -327,6 +327,7 @@ final class AgentConnection implements AutoCloseable {
   private Duration poll() throws InterruptedException {
     var queue = report.answers() ? connectionPolicy.answering : connectionPolicy.silent;
     boolean answers = queue.run(() -> askOnce(options));
+    wasPolled = true;
     return answers ? connectionPolicy.pollInterval() : timeouts.backoffMax();
   }
 
@@ -354,11 +355,12 @@ final class AgentConnection implements AutoCloseable {
         updateBlockedPaths(stats);
       } else {
         calls.stats();
-        updateReport(last -> last.answering(null, Instant.now()));
+        // A check on a connection of its own may end after the agent has become an observer.
+        updateReport(last -> last.answering(observer ? last.view() : null, Instant.now()));
       }
       return true;
     } catch (RpcException e) {
-      // At once: if the connection was lost, there may be a new one soon.
+      // Closes the connection only after a timeout. After other errors it may be a new one already.
       if (e.getCause() instanceof TimeoutException) {
         giveUp.accept(e);
       }

@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
  * How the operator checks agents that are not observers. It stays connected to up to {@value
  * #MAX_CONNECTIONS} agents. If there are more, it polls them over short connections, a few at a
  * time and {@value #POLLS_PER_SECOND} a second on average, so that neither memory nor handshakes
- * grow with the cluster. Thread-safe.
+ * grow with the cluster. First polls and retries begin at up to 100 a second. Thread-safe.
  */
 final class ConnectionPolicy {
   /** The most agents to which the operator stays connected. */
@@ -22,7 +22,9 @@ final class ConnectionPolicy {
   /** For agents that answered their last request. */
   final ConnectionQueue answering = new ConnectionQueue(16);
 
-  /** For the others. They may keep their place until a timeout, and must not delay the first. */
+  /**
+   * For agents that were never asked or did not answer. Their timeouts must not delay the others.
+   */
   final ConnectionQueue silent = new ConnectionQueue(64);
 
   /** For agents that others report failed: a rack without power must be noticed within seconds. */
@@ -68,7 +70,7 @@ final class ConnectionPolicy {
    */
   static final class ConnectionQueue {
     /** The least time between the beginnings of two connections. */
-    private static final Duration TURN = Duration.ofMillis(10);
+    static final Duration TURN = Duration.ofMillis(10);
 
     private final Semaphore turn = new Semaphore(1, true);
     private final Semaphore polls;

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentConnectionsTest extends AgentConnectionsFixture {
   /** Other requests and the next connection add no problems of their own. */
@@ -302,6 +304,63 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     cluster.verifyAlive(List.of("a199"));
 
     awaitThat(() -> report("a199").answers());
+  }
+
+  /** An operator that has just started is busy, and may miss the short limit itself. */
+  @Test
+  void anAgentThatMissesACheckBeforeItsFirstPollIsAskedAgain() {
+    var all = startMany(200);
+    all.forEach(FakeAgent::hangs);
+    useTimeouts(ONLY_VERIFYING_TIMES_OUT);
+    clusterOf(all.toArray(FakeAgent[]::new));
+    cluster.verifyAlive(List.of("a199"));
+    awaitProblem("a199", "did not answer");
+
+    all.getLast().wakes();
+
+    awaitThat(
+        () -> {
+          cluster.verifyAlive(List.of("a199"));
+          return report("a199").answers();
+        });
+  }
+
+  @Test
+  void aCheckThatEndsAfterItsAgentHasBecomeAnObserverKeepsTheView() {
+    var a = start("a");
+    var polling = new ConnectionPolicy(() -> false);
+    polling.setAgentCount(5_000);
+    try (var files = new TlsFiles();
+        var connection =
+            AgentConnection.start(
+                a.agent(), FakeAgent.credentials("token"), files, PATIENT, polling, () -> {})) {
+      awaitThat(() -> connection.report().answers() && a.connected() == 0);
+      var received = a.received();
+      a.answersAfter(Duration.ofSeconds(1));
+      connection.verifyAlive();
+      awaitThat(() -> a.received() > received);
+
+      a.answersAfter(Duration.ZERO);
+      connection.setObserver(true);
+
+      // The check's connection is closed, and the observer's is left.
+      awaitThat(() -> a.connections() == 3 && a.connected() == 1);
+      awaitThat(() -> connection.report().view() != null);
+    }
+  }
+
+  /** Handshakes that begin at once all time out if the operator is short of processor time. */
+  @ParameterizedTest
+  @ValueSource(ints = {ConnectionPolicy.MAX_CONNECTIONS, ConnectionPolicy.MAX_CONNECTIONS + 20})
+  void connectionsBeginOneAfterAnother(int agentCount) {
+    var all = startMany(agentCount);
+    long began = System.nanoTime();
+
+    patientClusterOf(all.toArray(FakeAgent[]::new));
+
+    awaitThat(() -> all.stream().allMatch(agent -> agent.connections() > 0));
+    assertThat(Duration.ofNanos(System.nanoTime() - began))
+        .isGreaterThanOrEqualTo(ConnectionPolicy.ConnectionQueue.TURN.multipliedBy(agentCount));
   }
 
   @Test
