@@ -30,8 +30,9 @@ final class ResponseBodies {
       }
       case RpcResponse.Coordinate b -> coordinate(out, b.coordinate());
       case RpcResponse.PortProbed b ->
-          out.struct(2)
+          out.struct(3)
               .strings("Answering", b.probe().answering())
+              .strings("AnsweringPartly", b.probe().answeringPartly())
               .strings("Silent", b.probe().silent());
       case RpcResponse.ViewsCompared b -> comparison(out, b.comparison());
       case RpcResponse.LogLine b -> out.struct(1).field("Log", b.log());
@@ -156,7 +157,8 @@ final class ResponseBodies {
 
   static RpcResponse.PortProbed portProbed(MsgpackStruct body) {
     return new RpcResponse.PortProbed(
-        new RpcPortProbe(body.strings("Answering"), body.strings("Silent")));
+        new RpcPortProbe(
+            body.strings("Answering"), body.strings("AnsweringPartly"), body.strings("Silent")));
   }
 
   static RpcResponse.ViewsCompared viewsCompared(MsgpackStruct body) {

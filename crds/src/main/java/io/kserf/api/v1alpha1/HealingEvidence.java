@@ -45,7 +45,8 @@ public record HealingEvidence(
         Integer probePort,
     @JsonPropertyDescription(
             "Tags of the member with further IP addresses of its node, such as of a storage"
-                + " network. The node is down only if probePort is silent there as well.")
+                + " network. The node is down only if probePort is silent there as well, and has"
+                + " answered there before: no Lease can replace that.")
         @Size(max = 4)
         List<String> addressTags) {
   private static final int KUBELET_PORT = 10250;

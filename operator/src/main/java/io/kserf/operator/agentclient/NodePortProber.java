@@ -51,8 +51,8 @@ public final class NodePortProber implements AutoCloseable {
   private volatile int probedMembers;
 
   /**
-   * When each node last answered there. Agents remember that, too, for the next operator; but an
-   * agent that was replaced has forgotten it.
+   * When each node last answered at all of its addresses. Agents remember that, too, for the next
+   * operator; but an agent that was replaced has forgotten it.
    */
   private final Map<PortProbeTarget, Map<String, Long>> lastAnswers = new ConcurrentHashMap<>();
 
@@ -110,7 +110,7 @@ public final class NodePortProber implements AutoCloseable {
     var known = lastAnswers(target);
     var probes = askAll(target, nodes.stream().sorted().toList());
     long now = System.nanoTime();
-    probes.forEach(probe -> probe.answering().forEach(node -> known.put(node, now)));
+    probes.forEach(probe -> probe.answeringFully().forEach(node -> known.put(node, now)));
     return PortProbeResult.count(target.port(), nodes, probes, known.keySet());
   }
 
@@ -154,14 +154,16 @@ public final class NodePortProber implements AutoCloseable {
 
   private static RpcPortProbe ask(RpcClient client, PortProbeTarget target, List<String> nodes) {
     var answering = new ArrayList<String>();
+    var answeringPartly = new ArrayList<String>();
     var silent = new ArrayList<String>();
     for (int from = 0; from < nodes.size(); from += RpcRequest.ProbePort.MAX_NODES) {
       var some = nodes.subList(from, Math.min(from + RpcRequest.ProbePort.MAX_NODES, nodes.size()));
       var probe = client.probePort(some, target.port(), target.addressTags());
       answering.addAll(probe.answering());
+      answeringPartly.addAll(probe.answeringPartly());
       silent.addAll(probe.silent());
     }
-    return new RpcPortProbe(answering, silent);
+    return new RpcPortProbe(answering, answeringPartly, silent);
   }
 
   private void probeLoop() throws InterruptedException {
@@ -220,18 +222,18 @@ public final class NodePortProber implements AutoCloseable {
   /**
    * One agent probes all other nodes, and a second one probes the first: no node probes itself.
    *
-   * @return the nodes that answer
+   * @return the nodes that answer at all of their addresses
    */
   private static List<String> probe(
       List<String> nodes, PortProbeTarget target, List<AgentConnection> probers) {
     var firstProber = probers.getFirst().agent().name();
     var others = nodes.stream().filter(node -> !node.equals(firstProber)).toList();
-    var answering = ask(probers.getFirst(), target, others).answering();
+    var answering = ask(probers.getFirst(), target, others).answeringFully();
     if (probers.size() < 2 || !nodes.contains(firstProber)) {
       return answering;
     }
     var second = ask(probers.get(1), target, List.of(firstProber));
-    return Stream.concat(answering.stream(), second.answering().stream()).toList();
+    return Stream.concat(answering.stream(), second.answeringFully().stream()).toList();
   }
 
   @Override

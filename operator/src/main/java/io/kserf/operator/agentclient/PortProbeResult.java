@@ -29,22 +29,26 @@ public record PortProbeResult(int port, int agents, int answered) {
   }
 
   /**
-   * @param probes one of each agent; an agent that got no answer at all does not count
-   * @param answered nodes of which the operator knows that they have answered before
-   * @return results by node, without those that have never answered
+   * One answer at any address counts. Silence counts only if the node has answered at all of its
+   * addresses before, and only for agents that reach another node at all addresses now.
+   *
+   * @param probes one of each agent
+   * @param answered nodes of which the operator knows that they have answered at all addresses
+   * @return results by node, without those for which nothing counts
    */
   public static Map<String, PortProbeResult> count(
       int port, Collection<String> nodes, Collection<RpcPortProbe> probes, Set<String> answered) {
-    var usable = probes.stream().filter(probe -> !probe.answering().isEmpty()).toList();
+    var working = probes.stream().filter(probe -> !probe.answeringFully().isEmpty()).toList();
     var results = new HashMap<String, PortProbeResult>();
     for (var node : nodes) {
-      int answers = (int) usable.stream().filter(probe -> probe.answering().contains(node)).count();
-      boolean hasAnswered =
-          answers > 0
-              || answered.contains(node)
-              || usable.stream().anyMatch(probe -> probe.silent().contains(node));
-      if (hasAnswered && !usable.isEmpty()) {
-        results.put(node, new PortProbeResult(port, usable.size(), answers));
+      int answers = (int) probes.stream().filter(probe -> probe.answering().contains(node)).count();
+      int silent =
+          (int) working.stream().filter(probe -> !probe.answering().contains(node)).count();
+      boolean hasAnsweredBefore =
+          answered.contains(node)
+              || working.stream().anyMatch(probe -> probe.silent().contains(node));
+      if (answers > 0 || hasAnsweredBefore && silent > 0) {
+        results.put(node, new PortProbeResult(port, answers + silent, answers));
       }
     }
     return results;

@@ -169,6 +169,13 @@ public final class NodeHealthEvaluator {
       evidence.add(new Evidence(EvidenceSource.AGENT, Signal.UP, "its agent answers the operator"));
     }
     node.portProbe().map(this::portEvidence).ifPresent(evidence::add);
+    if (settings.requiresSilentPort() && node.portProbe().isEmpty()) {
+      evidence.add(
+          new Evidence(
+              EvidenceSource.PORT,
+              Signal.NONE,
+              "it is not known to be silent at all addresses of evidence.addressTags"));
+    }
     if (settings.requiresStaleLease() || node.portProbe().isEmpty()) {
       evidence.add(leaseEvidence(node)); // It replaces an unknown probe result.
     }

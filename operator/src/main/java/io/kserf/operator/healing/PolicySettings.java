@@ -12,6 +12,8 @@ import java.util.Optional;
  * @param failedFor how long a member has to be failed
  * @param minObservers how many other agents have to report the failure, at least 1
  * @param requiresStaleLease whether the node's Lease has to be overdue as well
+ * @param requiresSilentPort whether an overdue Lease cannot replace a port probe: a Lease says
+ *     nothing about the node's further addresses
  * @param requiresNotReady whether the node must not be Ready as well
  * @param maxUnhealthy how many nodes may be unhealthy at the same time, 1 or more
  * @param maxUnhealthyPerZone how many of them may be in one zone, 1 or more
@@ -29,6 +31,7 @@ public record PolicySettings(
     Duration failedFor,
     int minObservers,
     boolean requiresStaleLease,
+    boolean requiresSilentPort,
     boolean requiresNotReady,
     int maxUnhealthy,
     int maxUnhealthyPerZone,

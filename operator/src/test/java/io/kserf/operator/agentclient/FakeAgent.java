@@ -54,6 +54,7 @@ public final class FakeAgent implements AutoCloseable {
   private volatile Map<String, RpcCoordinate> coordinates = Map.of();
   private volatile List<RpcQueryRecord> answers = List.of();
   private volatile Set<String> reachable = Set.of();
+  private volatile Set<String> partlyReachable = Set.of();
   private final Set<String> answeredProbes = ConcurrentHashMap.newKeySet();
   private volatile Map<String, String> udpFailures = Map.of();
   private volatile Map<String, String> suspects = Map.of();
@@ -175,6 +176,11 @@ public final class FakeAgent implements AutoCloseable {
     reachable = Set.of(nodes);
   }
 
+  /** Sets the nodes whose second address never answers it. */
+  void missesSecondAddressOf(String... nodes) {
+    partlyReachable = Set.of(nodes);
+  }
+
   /** As if the agent had restarted. */
   void forgetsProbes() {
     answeredProbes.clear();
@@ -183,8 +189,10 @@ public final class FakeAgent implements AutoCloseable {
   private RpcPortProbe probe(List<String> nodes) {
     var answering = nodes.stream().filter(reachable::contains).toList();
     answeredProbes.addAll(answering);
+    answeredProbes.removeAll(partlyReachable);
     return new RpcPortProbe(
         answering,
+        answering.stream().filter(partlyReachable::contains).toList(),
         nodes.stream()
             .filter(node -> answeredProbes.contains(node) && !answering.contains(node))
             .toList());

@@ -87,6 +87,32 @@ class NodePortProberTest {
     assertThat(nodePortProber.probe(PORT, OTHERS)).isEmpty();
   }
 
+  /** It may still write to its disks over the second network. */
+  @Test
+  void aMachineWhoseSecondAddressHasNeverAnsweredIsNotSilent() {
+    List.of(a, b).forEach(agent -> agent.missesSecondAddressOf("d"));
+    registerPort();
+    a.reaches("b");
+    b.reaches("a");
+
+    awaitProbe(found -> assertThat(found).containsOnlyKeys("c"));
+  }
+
+  @Test
+  void anAgentWithoutTheSecondNetworkCountsOnlyIfItGetsAnAnswer() {
+    registerPort();
+    a.missesSecondAddressOf("b", "c", "d");
+    a.reaches("b", "c");
+    b.reaches("a");
+
+    awaitProbe(
+        found ->
+            assertThat(found)
+                .containsOnly(
+                    Map.entry("c", new PortProbeResult(PORT.port(), 2, 1)),
+                    Map.entry("d", new PortProbeResult(PORT.port(), 1, 0))));
+  }
+
   /** The leader may have run on the machine that is lost. */
   @Test
   void anOperatorThatStartsAfterAMachineWasLostKnowsThatItIsSilent() {

@@ -81,6 +81,21 @@ class NodeHealthEvaluatorTest {
   }
 
   @Test
+  void anOverdueLeaseDoesNotReplaceTheProbeOfFurtherAddresses() {
+    var settings = PolicySettingsBuilder.builder(RULES).requiresSilentPort(true).build();
+    var unknown = dead(1);
+    var silent =
+        NodeSnapshotBuilder.builder(unknown)
+            .portProbe(Optional.of(new PortProbeResult(10250, 4, 0)))
+            .build();
+    var evaluator = new NodeHealthEvaluator(snapshot(unknown), settings);
+
+    assertThat(evaluator.diagnose(unknown).kind()).isEqualTo(Kind.UNCONFIRMED);
+    assertThat(evaluator.diagnose(unknown).reason()).contains("evidence.addressTags");
+    assertThat(evaluator.diagnose(silent).kind()).isEqualTo(Kind.NODE_DOWN);
+  }
+
+  @Test
   void aMachineThatAnswersHasOnlyLostItsAgent() {
     assertThat(diagnoseByPort(dead(1), 4, 4).kind()).isEqualTo(Kind.AGENT_DOWN);
     assertThat(diagnoseByPort(dead(1), 4, 1).kind()).isEqualTo(Kind.PARTITIONED);

@@ -59,22 +59,27 @@ final class PortProber {
     members.forEach(member -> addresses.put(member, addresses(member, port, addressTags)));
     var answeringAddresses = answering(addresses.values().stream().flatMap(List::stream).toList());
     var answering = new ArrayList<String>();
+    var answeringPartly = new ArrayList<String>();
     var silent = new ArrayList<String>();
     long now = nanoTime.getAsLong();
     lastAnswers.values().removeIf(at -> now - at > MEMORY_NANOS);
     answeringAddresses.forEach(address -> lastAnswers.put(address, now));
     addresses.forEach(
         (member, all) -> {
+          boolean hasEveryTag = all.size() == 1 + addressTags.size();
           if (all.stream().anyMatch(answeringAddresses::contains)) {
             answering.add(member.name());
-          } else if (all.size() > addressTags.size() && lastAnswers.keySet().containsAll(all)) {
+            if (!hasEveryTag || !answeringAddresses.containsAll(all)) {
+              answeringPartly.add(member.name());
+            }
+          } else if (hasEveryTag && lastAnswers.keySet().containsAll(all)) {
             silent.add(member.name());
             if (!member.isAlive()) {
               all.forEach(address -> lastAnswers.put(address, now));
             }
           }
         });
-    return new RpcPortProbe(answering.stream().sorted().toList(), silent);
+    return new RpcPortProbe(answering.stream().sorted().toList(), answeringPartly, silent);
   }
 
   private static List<InetSocketAddress> addresses(

@@ -65,7 +65,7 @@ class PortProberTest {
       MemberStatus status, int port, List<String> answering, List<String> silent)
       throws InterruptedException {
     assertThat(prober.probe(member(status), port, List.of()))
-        .isEqualTo(new RpcPortProbe(answering, silent));
+        .isEqualTo(new RpcPortProbe(answering, List.of(), silent));
   }
 
   @Test
@@ -104,11 +104,25 @@ class PortProberTest {
       assertProbe(FAILED, port, List.of(), List.of("a"));
 
       var storage = prober.probe(member(FAILED), port, List.of("storage"));
-      assertThat(storage).as("refused there").isEqualTo(new RpcPortProbe(List.of("a"), List.of()));
+      assertThat(storage)
+          .as("refused there")
+          .isEqualTo(new RpcPortProbe(List.of("a"), List.of("a"), List.of()));
       for (String unknown : List.of("broken", "missing")) {
         assertThat(prober.probe(member(FAILED), port, List.of(unknown)))
-            .isEqualTo(new RpcPortProbe(List.of(), List.of()));
+            .isEqualTo(new RpcPortProbe(List.of(), List.of(), List.of()));
       }
+    }
+  }
+
+  @Test
+  void aHostAnswersFullyOnlyIfItHasEveryAddress() throws Exception {
+    try (var open = listen()) {
+      int port = open.getLocalPort();
+      var storage = prober.probe(member(ALIVE), port, List.of("storage"));
+      var missing = prober.probe(member(ALIVE), port, List.of("missing"));
+
+      assertThat(storage.answeringFully()).containsExactly("a");
+      assertThat(missing).isEqualTo(new RpcPortProbe(List.of("a"), List.of("a"), List.of()));
     }
   }
 

@@ -8,10 +8,14 @@ import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.cluster.EventSources;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 
 /** Reads nodes and Leases from the API server and the operator's watch. */
 record KubernetesNodeReader(Context<SerfHealingPolicy> context) implements NodeReader {
+  private static final int CONCURRENT_READS = 16;
+
   @Override
   public Optional<Node> watched(String name) {
     return EventSources.of(Node.class, context).get(new ResourceID(name));
@@ -23,9 +27,14 @@ record KubernetesNodeReader(Context<SerfHealingPolicy> context) implements NodeR
   }
 
   @Override
-  public Optional<Lease> lease(String node) {
-    return Optional.ofNullable(
-        context.getClient().leases().inNamespace(ResourceNames.NODE_LEASES).withName(node).get());
+  public Collection<Lease> leases(List<String> nodes) {
+    var leases = context.getClient().leases().inNamespace(ResourceNames.NODE_LEASES);
+    return nodes.stream()
+        .gather(
+            Gatherers.mapConcurrent(
+                CONCURRENT_READS, node -> Optional.ofNullable(leases.withName(node).get())))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   @Override

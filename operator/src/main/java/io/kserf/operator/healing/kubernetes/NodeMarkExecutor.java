@@ -184,7 +184,7 @@ final class NodeMarkExecutor implements StepExecutor {
         read(watched.getMetadata().getName())
             .filter(
                 node -> {
-                  var changedAt = lastChangeOfTaints(node).orElse(now);
+                  var changedAt = lastChangeOfTaints(node, now);
                   return isChangedWithin(
                       OVERWRITE_WINDOW, changedAt, taint.get(), step, policy, node);
                 })
@@ -210,8 +210,11 @@ final class NodeMarkExecutor implements StepExecutor {
             .isPresent();
   }
 
-  /** When a client last wrote the node's taints; empty if the API server does not know. */
-  private static Optional<Instant> lastChangeOfTaints(Node node) {
+  /**
+   * When a client last wrote the node's taints. The API server keeps no time for an empty list:
+   * that counts as changed now, so in doubt a removed taint stays away.
+   */
+  private static Instant lastChangeOfTaints(Node node, Instant now) {
     return node.getMetadata().getManagedFields().stream()
         .filter(
             written ->
@@ -219,7 +222,8 @@ final class NodeMarkExecutor implements StepExecutor {
                         instanceof Map<?, ?> spec
                     && spec.containsKey("f:taints"))
         .map(written -> Instant.parse(written.getTime()))
-        .max(Comparator.naturalOrder());
+        .max(Comparator.naturalOrder())
+        .orElse(now);
   }
 
   /** When the policy did the step on the node, or undid it; empty if it did not. */

@@ -3,6 +3,7 @@ package io.kserf.operator.healing.kubernetes;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /** The nodes of a Kubernetes cluster and their Leases, as its API server has them. */
@@ -13,9 +14,9 @@ interface NodeReader {
   /** A node as it is now. */
   Optional<Node> read(String name);
 
-  /** The Lease that a node's kubelet renews, as it is now. */
-  Optional<Lease> lease(String node);
+  /** The Leases that the kubelets of these nodes renew, as they are now; one request for each. */
+  Collection<Lease> leases(List<String> nodes);
 
-  /** All of these Leases. */
+  /** The Leases of all nodes, in one request. */
   Collection<Lease> leases();
 }

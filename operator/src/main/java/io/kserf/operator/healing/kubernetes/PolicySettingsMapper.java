@@ -36,6 +36,7 @@ final class PolicySettingsMapper {
         Durations.parse(spec.trigger().duration()),
         spec.evidence().minObservers(),
         spec.evidence().nodeLease() == HealingEvidence.Lease.STALE,
+        !spec.evidence().addressTags().isEmpty(),
         spec.evidence().nodeReady() == HealingEvidence.Ready.NOT_TRUE,
         limit(spec.limits().maxUnhealthy(), selected),
         Objects.requireNonNullElse(spec.limits().maxUnhealthyPerZone(), Integer.MAX_VALUE),

@@ -34,8 +34,14 @@ import java.util.stream.Collectors;
  * member has failed are read again, as the watch may lag behind.
  */
 final class SnapshotCollector {
-  /** Up to this many Leases are read one by one; for more, all are listed. */
-  private static final int MAX_SINGLE_READS = 20;
+  /** So many Leases are always read one by one. */
+  private static final int MIN_SINGLE_READS = 20;
+
+  /**
+   * If a larger share of the nodes has failed, all Leases are listed. A list of thousands may take
+   * so long that it is no evidence, so one failed rack must not cause it.
+   */
+  private static final double MAX_SHARE_OF_SINGLE_READS = 0.05;
 
   private static final Set<String> CONTROL_PLANE_LABELS =
       Set.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
@@ -229,11 +235,9 @@ final class SnapshotCollector {
       return Optional.empty();
     }
     var requestedAt = Instant.now(clock).truncatedTo(ChronoUnit.MILLIS);
-    leases.readLeases(
-        () ->
-            failed.size() > MAX_SINGLE_READS
-                ? nodeReader.leases()
-                : failed.stream().flatMap(node -> nodeReader.lease(node).stream()).toList());
+    boolean areMany =
+        failed.size() > Math.max(MIN_SINGLE_READS, MAX_SHARE_OF_SINGLE_READS * members.size());
+    leases.readLeases(() -> areMany ? nodeReader.leases() : nodeReader.leases(failed));
     if (leases.areOverdue(alive)) {
       leases.readLeases(nodeReader::leases); // The watch may lag behind.
     }

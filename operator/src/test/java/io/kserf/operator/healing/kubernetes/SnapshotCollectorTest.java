@@ -20,12 +20,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SnapshotCollectorTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
@@ -45,6 +48,7 @@ class SnapshotCollectorTest {
       };
 
   private final ControlPlane controlPlane = new ControlPlane();
+  private int leaseLists;
   private final NodeReader nodeReader =
       new NodeReader() {
         @Override
@@ -58,12 +62,13 @@ class SnapshotCollectorTest {
         }
 
         @Override
-        public Optional<Lease> lease(String node) {
-          return Optional.of(controlPlane.lease(node));
+        public Collection<Lease> leases(List<String> nodes) {
+          return nodes.stream().map(controlPlane::lease).toList();
         }
 
         @Override
         public Collection<Lease> leases() {
+          leaseLists++;
           return controlPlane.leases();
         }
       };
@@ -112,6 +117,27 @@ class SnapshotCollectorTest {
 
     assertThat(snapshot.leasesReadAt()).contains(NOW);
     assertThat(snapshot.nodes().getFirst().lease()).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 20, 0", "100, 21, 1", "1000, 50, 0", "1000, 51, 1"})
+  void allLeasesAreListedOnlyIfManyOfTheNodesHaveFailed(int nodes, int failed, int lists) {
+    var members = new ArrayList<ObservedMember>();
+    for (int i = 0; i < nodes; i++) {
+      controlPlane.register("n" + i);
+      controlPlane.renew("n" + i, Duration.ofSeconds(40), CLOCK);
+      members.add(
+          member("n" + i, i < failed ? ObservedMemberStatus.FAILED : ObservedMemberStatus.ALIVE));
+    }
+
+    var snapshot =
+        new SnapshotCollector(new NodeLeaseTracker(ControlPlane.UNUSED_CLIENT, CLOCK), CLOCK, CLOCK)
+            .collect(TargetMatcher.of(MemberSelector.ALL), members, SILENT, List.of(), nodeReader);
+
+    assertThat(leaseLists).isEqualTo(lists);
+    assertThat(snapshot.nodes())
+        .filteredOn(node -> node.hasFailed() && node.lease().isPresent())
+        .hasSize(failed);
   }
 
   /**

@@ -90,6 +90,8 @@ final class ProbingAgents implements NodeReports {
 
   private static RpcPortProbe probe(List<String> nodes, Set<String> answering) {
     return new RpcPortProbe(
-        List.copyOf(answering), nodes.stream().filter(node -> !answering.contains(node)).toList());
+        List.copyOf(answering),
+        List.of(),
+        nodes.stream().filter(node -> !answering.contains(node)).toList());
   }
 }

@@ -18,6 +18,7 @@ import io.kserf.operator.membership.TargetMatcher;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -184,8 +185,13 @@ final class SimulatedOperator implements HealingContext, NodeReader, SimulatedCl
   }
 
   @Override
-  public Optional<Lease> lease(String node) {
-    return ask(() -> Optional.ofNullable(simulatedCluster.controlPlane.lease(node)));
+  public Collection<Lease> leases(List<String> nodes) {
+    return ask(
+        () ->
+            nodes.stream()
+                .map(simulatedCluster.controlPlane::lease)
+                .filter(Objects::nonNull)
+                .toList());
   }
 
   @Override
