@@ -116,7 +116,8 @@ spec:
                   addressTags:
                     description: "Tags of the member with further IP addresses of\
                       \ its node, such as of a storage network. The node is down only\
-                      \ if probePort is silent there as well."
+                      \ if probePort is silent there as well, and has answered there\
+                      \ before: no Lease can replace that."
                     items:
                       type: "string"
                     maxItems: 4
@@ -744,10 +745,11 @@ spec:
                 description: "Ready: the policy is active. HealingAllowed: a node\
                   \ that is down would be healed. StormActive: more nodes are unhealthy\
                   \ than limits.maxUnhealthy allows, so no healing begins or continues.\
-                  \ StepsUsable: a dry run of the steps found no problem. NodesReported:\
-                  \ the condition of nodes and the readiness of their pods could be\
-                  \ written. Reconciling: the operator is not finished, or waits for\
-                  \ something. Stalled: it cannot finish until you change something."
+                  \ StepsUsable: a preflight check of the steps found no problem.\
+                  \ NodesReported: the condition of nodes and the readiness of their\
+                  \ pods could be written. Reconciling: the operator is not finished,\
+                  \ or waits for something. Stalled: it cannot finish until you change\
+                  \ something."
                 items:
                   properties:
                     lastTransitionTime:

@@ -37,9 +37,9 @@ public record SerfHealingPolicyStatus(
     @JsonPropertyDescription(
             "Ready: the policy is active. HealingAllowed: a node that is down would be"
                 + " healed. StormActive: more nodes are unhealthy than limits.maxUnhealthy"
-                + " allows, so no healing begins or continues. StepsUsable: a dry run of the"
-                + " steps found no problem. NodesReported: the condition of nodes and the readiness"
-                + " of their pods could be written."
+                + " allows, so no healing begins or continues. StepsUsable: a preflight check of"
+                + " the steps found no problem. NodesReported: the condition of nodes and the"
+                + " readiness of their pods could be written."
                 + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)

@@ -416,7 +416,7 @@ class HealingStepsIT {
             + " containers: [{name: a, image: a, command: sh}]}}}}, {cordon: {}}]");
 
     var condition =
-        healing.awaitCondition("heal", "StepsUsable", "DryRunFailed").condition("StepsUsable");
+        healing.awaitCondition("heal", "StepsUsable", "PreflightFailed").condition("StepsUsable");
     assertThat(condition.orElseThrow().message())
         .contains(
             "step 1: Secret none needs a key hmac",

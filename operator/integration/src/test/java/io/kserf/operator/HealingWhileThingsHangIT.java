@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class HealingWhileThingsHangIT {
   private static final int STEPS = 6;
 
-  /** The dry run of each hangs for half a minute, and they run one after another. */
+  /** The preflight check of each hangs for half a minute, and they run one after another. */
   private static final String JOBS =
       String.join(
           ", ",

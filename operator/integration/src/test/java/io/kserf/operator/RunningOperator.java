@@ -66,6 +66,10 @@ final class RunningOperator implements AutoCloseable {
     return start(clients, Constants.WATCH_ALL_NAMESPACE_SET, KEY_PATIENCE);
   }
 
+  static RunningOperator ofNamespaces(Supplier<KubernetesClient> clients, String... namespaces) {
+    return start(clients, Set.of(namespaces), KEY_PATIENCE);
+  }
+
   private static RunningOperator start(
       Supplier<KubernetesClient> clients, Set<String> namespaces, Duration keyPatience) {
     var operator = operator(clients.get(), namespaces, keyPatience);

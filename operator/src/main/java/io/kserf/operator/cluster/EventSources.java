@@ -51,16 +51,10 @@ public final class EventSources {
         context);
   }
 
-  static InformerEventSource<Pod, SerfCluster> podSource(EventSourceContext<SerfCluster> context) {
-    return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(Pod.class, SerfCluster.class)
-            .withName("pods")
-            .withLabelSelector(ResourceNames.OWNED_SELECTOR)
-            .withSecondaryToPrimaryMapper(EventSources::clusterOf)
-            .withItemStore(TrimmedItemStore.ofAgentPods())
-            .withInformerListLimit(PAGE_SIZE)
-            .build(),
-        context);
+  static List<InformerEventSource<Pod, SerfCluster>> podSources(
+      EventSourceContext<SerfCluster> context) {
+    return OwnedObjectWatches.sources(
+        Pod.class, TrimmedItemStore::ofAgentPods, EventSources::clusterOf, context);
   }
 
   /** Every node there is. */
@@ -71,13 +65,16 @@ public final class EventSources {
   /** The pods of a cluster's agents; not as a set, for which thousands of pods would be hashed. */
   static List<AgentPod> pods(SerfCluster cluster, Context<SerfCluster> context) {
     var itself = Set.of(ResourceID.fromResource(cluster));
-    return of(Pod.class, context)
-        .list(cluster.getMetadata().getNamespace(), pod -> clusterOf(pod).equals(itself))
+    return OwnedObjectWatches.list(
+            Pod.class,
+            cluster.getMetadata().getNamespace(),
+            pod -> clusterOf(pod).equals(itself),
+            context)
         .flatMap(pod -> TrimmedItemStore.agentPod(pod).stream())
         .toList();
   }
 
-  /** The watch of a type. */
+  /** The watch of a type without a namespace. */
   public static <R extends HasMetadata, P extends HasMetadata> InformerEventSource<R, P> of(
       Class<R> type, Context<P> context) {
     return (InformerEventSource<R, P>) context.eventSourceRetriever().getEventSourceFor(type);

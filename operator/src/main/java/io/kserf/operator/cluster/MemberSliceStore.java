@@ -1,6 +1,5 @@
 package io.kserf.operator.cluster;
 
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
@@ -21,15 +20,12 @@ import java.util.TreeMap;
 final class MemberSliceStore {
   private MemberSliceStore() {}
 
-  static InformerEventSource<SerfMemberSlice, SerfCluster> source(
+  static List<InformerEventSource<SerfMemberSlice, SerfCluster>> sources(
       EventSourceContext<SerfCluster> context) {
-    return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(SerfMemberSlice.class, SerfCluster.class)
-            .withName("slices")
-            .withLabelSelector(ResourceNames.OWNED_SELECTOR)
-            .withSecondaryToPrimaryMapper(Mappers.fromOwnerReferences(SerfCluster.class, false))
-            .withItemStore(TrimmedItemStore.withoutManagedFields())
-            .build(),
+    return OwnedObjectWatches.sources(
+        SerfMemberSlice.class,
+        TrimmedItemStore::withoutManagedFields,
+        Mappers.fromOwnerReferences(SerfCluster.class, false),
         context);
   }
 
@@ -62,9 +58,7 @@ final class MemberSliceStore {
       if (slice.getMembers().isEmpty()) {
         context.getClient().resource(slice).delete();
       } else {
-        context
-            .resourceOperations()
-            .serverSideApply(slice, EventSources.of(SerfMemberSlice.class, context));
+        OwnedObjectWatches.apply(SerfMemberSlice.class, slice, context);
       }
     }
   }

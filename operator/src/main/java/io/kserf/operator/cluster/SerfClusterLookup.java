@@ -55,8 +55,8 @@ public final class SerfClusterLookup {
   /** All members of a cluster, from its slices. */
   public static List<ObservedMember> members(
       String namespace, String name, Context<? extends HasMetadata> context) {
-    return EventSources.of(SerfMemberSlice.class, context)
-        .list(namespace, slice -> name.equals(nameIn(slice)))
+    return OwnedObjectWatches.list(
+            SerfMemberSlice.class, namespace, slice -> name.equals(nameIn(slice)), context)
         .flatMap(slice -> slice.getMembers().stream())
         .toList();
   }

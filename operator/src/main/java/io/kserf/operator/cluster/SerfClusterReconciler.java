@@ -318,11 +318,11 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
       EventSourceContext<SerfCluster> context) {
     var sources = new ArrayList<EventSource<?, SerfCluster>>();
     sources.addAll(owned.eventSources(context));
+    sources.addAll(EventSources.podSources(context));
+    sources.addAll(MemberSliceStore.sources(context));
     sources.addAll(
         List.of(
             EventSources.nodeSource(context),
-            EventSources.podSource(context),
-            MemberSliceStore.source(context),
             KeySecretPoller.source(context),
             externalClusterReconciler.eventSource(),
             agents));

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Objects are changed in place, as the informer passes the same object to its event handlers.
  */
 public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStore<R> {
-  /** The prefix of the annotations that the operator reads. */
-  private static final String ANNOTATION_PREFIX = "kserf.io/";
+  /** Of the annotations that the operator reads. Subdomains match, too: healing.kserf.io/. */
+  private static final String ANNOTATION_DOMAIN = "kserf.io/";
 
   /** The additional property that holds a record in place of spec and status. */
   private static final String SUMMARY = "summary";
@@ -105,7 +105,7 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
           keepMetadata(
               node,
               _ -> true,
-              name -> name.contains(ANNOTATION_PREFIX) || annotations.contains(name));
+              name -> name.contains(ANNOTATION_DOMAIN) || annotations.contains(name));
           var spec = new NodeSpec();
           spec.setTaints(List.copyOf(node.getSpec().getTaints()));
           spec.setUnschedulable(node.getSpec().getUnschedulable());

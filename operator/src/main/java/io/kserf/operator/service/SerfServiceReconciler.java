@@ -24,6 +24,7 @@ import io.kserf.operator.Problem;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.StatusPatcher;
 import io.kserf.operator.cluster.EventSources;
+import io.kserf.operator.cluster.OwnedObjectWatches;
 import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.cluster.TrimmedItemStore;
 import jakarta.inject.Singleton;
@@ -31,6 +32,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -131,9 +133,7 @@ public final class SerfServiceReconciler implements Reconciler<SerfService> {
     desired.forEach(
         (sliceName, slice) -> {
           if (!isUpToDate(existing.get(sliceName), slice)) {
-            context
-                .resourceOperations()
-                .serverSideApply(slice, EventSources.of(EndpointSlice.class, context));
+            OwnedObjectWatches.apply(EndpointSlice.class, slice, context);
           }
         });
     existing.forEach(
@@ -158,20 +158,19 @@ public final class SerfServiceReconciler implements Reconciler<SerfService> {
   @Override
   public List<EventSource<?, SerfService>> prepareEventSources(
       EventSourceContext<SerfService> context) {
-    return List.of(members(context), policies(context), endpointSlices(context));
+    var sources = new ArrayList<EventSource<?, SerfService>>(members(context));
+    sources.addAll(endpointSlices(context));
+    sources.add(policies(context));
+    return sources;
   }
 
   /** The members of a cluster concern every SerfService that refers to it. */
-  private static InformerEventSource<SerfMemberSlice, SerfService> members(
+  private static List<InformerEventSource<SerfMemberSlice, SerfService>> members(
       EventSourceContext<SerfService> context) {
-    return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(SerfMemberSlice.class, SerfService.class)
-            .withName("members")
-            .withLabelSelector(ResourceNames.OWNED_SELECTOR)
-            .withSecondaryToPrimaryMapper(
-                slice -> servicesOf(SerfClusterLookup.clusterOf(slice), context))
-            .withItemStore(TrimmedItemStore.withoutManagedFields())
-            .build(),
+    return OwnedObjectWatches.sources(
+        SerfMemberSlice.class,
+        TrimmedItemStore::withoutManagedFields,
+        slice -> servicesOf(SerfClusterLookup.clusterOf(slice), context),
         context);
   }
 
@@ -196,15 +195,12 @@ public final class SerfServiceReconciler implements Reconciler<SerfService> {
         .orElse(List.of());
   }
 
-  private static InformerEventSource<EndpointSlice, SerfService> endpointSlices(
+  private static List<InformerEventSource<EndpointSlice, SerfService>> endpointSlices(
       EventSourceContext<SerfService> context) {
-    return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(EndpointSlice.class, SerfService.class)
-            .withName("endpoint-slices")
-            .withLabelSelector(ResourceNames.OWNED_SELECTOR)
-            .withSecondaryToPrimaryMapper(Mappers.fromOwnerReferences(SerfService.class, false))
-            .withItemStore(TrimmedItemStore.withoutManagedFields())
-            .build(),
+    return OwnedObjectWatches.sources(
+        EndpointSlice.class,
+        TrimmedItemStore::withoutManagedFields,
+        Mappers.fromOwnerReferences(SerfService.class, false),
         context);
   }
 

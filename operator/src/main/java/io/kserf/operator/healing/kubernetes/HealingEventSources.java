@@ -1,7 +1,6 @@
 package io.kserf.operator.healing.kubernetes;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -11,8 +10,8 @@ import io.kserf.api.v1alpha1.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.ObservedMember;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfMemberSlice;
-import io.kserf.operator.ResourceNames;
 import io.kserf.operator.cluster.EventSources;
+import io.kserf.operator.cluster.OwnedObjectWatches;
 import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.cluster.TrimmedItemStore;
 import java.time.Duration;
@@ -29,17 +28,13 @@ final class HealingEventSources {
   /**
    * @param namespaces the only ones whose SerfClusters the operator manages; empty for all
    */
-  static InformerEventSource<SerfMemberSlice, SerfHealingPolicy> members(
+  static List<InformerEventSource<SerfMemberSlice, SerfHealingPolicy>> members(
       Set<String> namespaces, EventSourceContext<SerfHealingPolicy> context) {
-    return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(SerfMemberSlice.class, SerfHealingPolicy.class)
-            .withName("members")
-            .withNamespaces(namespaces.isEmpty() ? Constants.WATCH_ALL_NAMESPACE_SET : namespaces)
-            .withLabelSelector(ResourceNames.OWNED_SELECTOR)
-            .withSecondaryToPrimaryMapper(
-                slice -> policiesOf(SerfClusterLookup.clusterOf(slice), context))
-            .withItemStore(TrimmedItemStore.withoutManagedFields())
-            .build(),
+    return OwnedObjectWatches.sources(
+        SerfMemberSlice.class,
+        namespaces.isEmpty() ? Constants.WATCH_ALL_NAMESPACE_SET : namespaces,
+        TrimmedItemStore::withoutManagedFields,
+        slice -> policiesOf(SerfClusterLookup.clusterOf(slice), context),
         context);
   }
 

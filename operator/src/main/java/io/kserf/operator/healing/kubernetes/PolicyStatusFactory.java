@@ -45,11 +45,11 @@ final class PolicyStatusFactory {
   }
 
   /**
-   * The status with the result of the steps' dry run.
+   * The status with the result of the steps' {@link PreflightCheck}.
    *
    * @param problems a line for each step that would fail
    */
-  SerfHealingPolicyStatus withDryRun(List<String> problems) {
+  SerfHealingPolicyStatus withPreflightResult(List<String> problems) {
     var otherConditions =
         previous.conditions().stream().filter(condition -> !condition.type().equals(STEPS_USABLE));
     var usable =
@@ -57,9 +57,9 @@ final class PolicyStatusFactory {
             .set(
                 STEPS_USABLE,
                 problems.isEmpty(),
-                problems.isEmpty() ? "DryRunSucceeded" : "DryRunFailed",
+                problems.isEmpty() ? "PreflightPassed" : "PreflightFailed",
                 problems.isEmpty()
-                    ? "the dry run of the steps found no problem"
+                    ? "the preflight check of the steps found no problem"
                     : String.join("; ", problems))
             .list();
     return SerfHealingPolicyStatusBuilder.builder(previous)

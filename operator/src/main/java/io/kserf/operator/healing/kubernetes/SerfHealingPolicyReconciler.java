@@ -41,6 +41,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,7 +81,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   private final StatusPatcher<SerfHealingPolicy, SerfHealingPolicyStatus> statusPatcher;
   private final HealingPermissions permissions;
   private final KubernetesHealingContext.Services services;
-  private final DryRun dryRun;
+  private final PreflightCheck preflightCheck;
   private final BackgroundRequests<String, List<String>> nodeChanges = new BackgroundRequests<>();
 
   /** One for each policy. */
@@ -112,7 +113,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
             new NodeConditionReporter(clock),
             new BackgroundRequests<>(),
             clock);
-    this.dryRun = new DryRun(clock);
+    this.preflightCheck = new PreflightCheck(clock);
   }
 
   @Override
@@ -137,10 +138,11 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     }
     leases().startWatch();
     var status = withDrainedNodes(policy, context);
-    var dryRunProblems = dryRun.problems(policy, context.getClient());
-    if (dryRunProblems.isPresent()) {
+    var stepProblems = preflightCheck.problems(policy, context.getClient());
+    if (stepProblems.isPresent()) {
       status =
-          new PolicyStatusFactory(policy, status, clock.instant()).withDryRun(dryRunProblems.get());
+          new PolicyStatusFactory(policy, status, clock.instant())
+              .withPreflightResult(stepProblems.get());
     }
     var healingContext =
         new KubernetesHealingContext(
@@ -277,7 +279,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     }
     var id = ResourceID.fromResource(policy);
     services.controlPlane().release(policy, context.getClient());
-    dryRun.forget(policy);
+    preflightCheck.forget(policy);
     snapshotCollectors.remove(id);
     agentsOf(policy).ifPresent(agents -> AgentNodeReports.forget(policy, agents));
     if (context.isPrimaryResourceDeleted()) {
@@ -319,12 +321,12 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
                         cluster.getNamespace().orElseThrow(), cluster.getName()),
                     context)
                 .forEach(suspicions::propagateEvent));
-    return List.of(
-        suspicions,
-        HealingEventSources.members(namespaces, context),
-        HealingEventSources.nodes(context),
-        leases(),
-        recreatedPolicies);
+    var sources =
+        new ArrayList<EventSource<?, SerfHealingPolicy>>(
+            HealingEventSources.members(namespaces, context));
+    sources.addAll(
+        List.of(suspicions, HealingEventSources.nodes(context), leases(), recreatedPolicies));
+    return sources;
   }
 
   private static SerfHealingPolicyStatus statusOf(SerfHealingPolicy policy) {

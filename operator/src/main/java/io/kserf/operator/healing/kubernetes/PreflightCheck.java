@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * server accepts their Jobs and has Cluster API, and that their Secrets exist. While it does not
  * answer, the last result counts. Thread-safe.
  */
-final class DryRun {
+final class PreflightCheck {
   private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
 
   /**
@@ -35,16 +35,16 @@ final class DryRun {
       Set.of(HttpURLConnection.HTTP_BAD_REQUEST, 422, HttpURLConnection.HTTP_INTERNAL_ERROR);
 
   private final Clock clock;
-  private final Map<String, Trial> trials = new ConcurrentHashMap<>();
-  private final BackgroundRequests<String, Trial> running = new BackgroundRequests<>();
+  private final Map<String, Result> results = new ConcurrentHashMap<>();
+  private final BackgroundRequests<String, Result> running = new BackgroundRequests<>();
 
-  private record Trial(List<HealingStep> steps, List<String> problems, Instant at) {
+  private record Result(List<HealingStep> steps, List<String> problems, Instant at) {
     boolean isFresh(SerfHealingPolicy policy, Instant now) {
       return steps.equals(policy.getSpec().steps()) && now.isBefore(at.plus(REPEAT_INTERVAL));
     }
   }
 
-  DryRun(Clock clock) {
+  PreflightCheck(Clock clock) {
     this.clock = clock;
   }
 
@@ -56,18 +56,18 @@ final class DryRun {
   Optional<List<String>> problems(SerfHealingPolicy policy, KubernetesClient client) {
     var id = policy.getMetadata().getUid();
     var now = clock.instant();
-    var last = trials.get(id);
+    var last = results.get(id);
     if (last == null || !last.isFresh(policy, now)) {
       running
           .result(id, () -> run(policy, BackgroundRequests.withLongTimeout(client)))
-          .ifPresent(trial -> trials.put(id, trial));
+          .ifPresent(result -> results.put(id, result));
     }
-    return Optional.ofNullable(trials.get(id))
-        .filter(trial -> trial.steps().equals(policy.getSpec().steps()))
-        .map(Trial::problems);
+    return Optional.ofNullable(results.get(id))
+        .filter(result -> result.steps().equals(policy.getSpec().steps()))
+        .map(Result::problems);
   }
 
-  private Trial run(SerfHealingPolicy policy, KubernetesClient client) {
+  private Result run(SerfHealingPolicy policy, KubernetesClient client) {
     var steps = policy.getSpec().steps();
     var problems =
         IntStream.range(0, steps.size())
@@ -75,11 +75,11 @@ final class DryRun {
                 i -> problem(policy, i, client).map(why -> "step %d: %s".formatted(i + 1, why)))
             .flatMap(Optional::stream)
             .toList();
-    return new Trial(steps, problems, clock.instant());
+    return new Result(steps, problems, clock.instant());
   }
 
   void forget(SerfHealingPolicy policy) {
-    trials.remove(policy.getMetadata().getUid());
+    results.remove(policy.getMetadata().getUid());
   }
 
   private Optional<String> problem(SerfHealingPolicy policy, int index, KubernetesClient client) {
