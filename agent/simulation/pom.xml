@@ -12,6 +12,10 @@
   <artifactId>kserf-simulation</artifactId>
   <name>Kserf: simulation in virtual time</name>
 
+  <properties>
+    <tests.without-simulation>*PageTest,ClassNamesTest</tests.without-simulation>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kserf</groupId>
@@ -28,6 +32,25 @@
         <configuration>
           <argLine>${test.virtual-time.options}</argLine>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <includes>${tests.without-simulation}</includes>
+            </configuration>
+          </execution>
+          <!-- Whole clusters are simulated by ./mvnw verify, or by ./mvnw test -Dtest=NAME. -->
+          <execution>
+            <id>simulations</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <excludes>${tests.without-simulation}</excludes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- For bin/kserf-sim. -->
