@@ -50,6 +50,11 @@
       <artifactId>re2j</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.graalvm.sdk</groupId>
+      <artifactId>nativeimage</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-binaries</artifactId>
       <scope>test</scope>

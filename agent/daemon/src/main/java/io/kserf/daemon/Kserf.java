@@ -1,5 +1,6 @@
 package io.kserf.daemon;
 
+import io.quarkus.runtime.ImageMode;
 import java.util.List;
 import java.util.Set;
 
@@ -14,6 +15,9 @@ public final class Kserf {
   private Kserf() {}
 
   public static void main(String... args) {
+    if (ImageMode.current().isNativeImage()) {
+      NativeRuntime.initialize();
+    }
     if (runsAgent(List.of(args))) {
       AgentMain.main(args);
     } else {

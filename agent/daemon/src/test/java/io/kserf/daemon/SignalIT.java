@@ -170,6 +170,15 @@ class SignalIT {
     }
   }
 
+  /** A native executable must set these handlers itself. */
+  @Test
+  void neitherABrokenPipeNorARequestForItsThreadsEndsTheAgent()
+      throws IOException, InterruptedException {
+    try (var agent = started("{}")) {
+      assertThat(agent.signal("PIPE").signal("QUIT").signal("INT").exit()).isZero();
+    }
+  }
+
   @Test
   void aClientsLeaveIsAnsweredAndEndsTheAgentWithZero() throws IOException, InterruptedException {
     try (var agent = started("{}");
