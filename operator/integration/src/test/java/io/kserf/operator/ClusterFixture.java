@@ -16,6 +16,7 @@ import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfQuery;
 import io.kserf.api.v1alpha1.SerfQueryStatus;
 import io.kserf.api.v1alpha1.SerfService;
+import io.kserf.api.v1alpha1.SerfServiceStatus;
 import io.kserf.operator.agentclient.FakeAgent;
 import io.kserf.operator.agentclient.FakeKeys;
 import io.kserf.operator.encryption.KeyringSecret;
@@ -142,6 +143,13 @@ final class ClusterFixture implements AutoCloseable {
     return query == null || query.getStatus() == null ? SerfQueryStatus.empty() : query.getStatus();
   }
 
+  private SerfServiceStatus serviceStatus(String name) {
+    var service = client.resources(SerfService.class).inNamespace(namespace).withName(name).get();
+    return service == null || service.getStatus() == null
+        ? SerfServiceStatus.empty()
+        : service.getStatus();
+  }
+
   SerfClusterStatus awaitStatus(Duration atMost, Predicate<SerfClusterStatus> wanted) {
     return await().atMost(atMost).until(this::status, wanted);
   }
@@ -152,6 +160,10 @@ final class ClusterFixture implements AutoCloseable {
 
   SerfQueryStatus awaitQuery(String name, Predicate<SerfQueryStatus> wanted) {
     return await().atMost(SOON).until(() -> queryStatus(name), wanted);
+  }
+
+  SerfServiceStatus awaitService(String name, Predicate<SerfServiceStatus> wanted) {
+    return await().atMost(SOON).until(() -> serviceStatus(name), wanted);
   }
 
   /** Creates a cluster with one node, whose agent sees only itself. */

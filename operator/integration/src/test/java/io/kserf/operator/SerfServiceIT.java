@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.kserf.api.v1alpha1.SerfService;
 import io.kserf.api.v1alpha1.SerfServiceStatus;
 import io.kserf.rpc.RpcMember;
 import java.net.InetAddress;
@@ -45,7 +44,7 @@ class SerfServiceIT {
     fixture.create("SerfService", "web", WEB);
 
     awaitEndpoints("web", now -> addresses(now).equals(List.of("10.1.0.1", "10.1.0.2")));
-    var status = awaitStatus("web", now -> isReady(now));
+    var status = fixture.awaitService("web", now -> isReady(now));
     assertThat(status.serviceName()).isEqualTo("web");
     assertThat(status.endpoints().ready()).isEqualTo(2);
     assertThat(service("web").getSpec().getPorts().getFirst().getPort()).isEqualTo(80);
@@ -216,7 +215,7 @@ class SerfServiceIT {
         """
             .formatted(fixture.namespace));
     fixture.create("SerfService", "web", WEB + ", serviceName: taken");
-    var status = awaitStatus("web", now -> reason(now).equals("ServiceHasSelector"));
+    var status = fixture.awaitService("web", now -> reason(now).equals("ServiceHasSelector"));
     assertThat(status.condition("Ready").orElseThrow().message()).contains("remove the selector");
     assertThat(slices("taken")).isEmpty();
 
@@ -231,7 +230,7 @@ class SerfServiceIT {
         "[{\"op\": \"remove\", \"path\": \"/spec/selector\"}]");
 
     awaitEndpoints("taken", now -> now.size() == 1);
-    awaitStatus("web", SerfServiceIT::isReady);
+    fixture.awaitService("web", SerfServiceIT::isReady);
   }
 
   @Test
@@ -249,7 +248,7 @@ class SerfServiceIT {
 
     fixture.create("SerfService", "web", WEB + ", serviceName: nameless");
 
-    var status = awaitStatus("web", now -> reason(now).equals("PortsDiffer"));
+    var status = fixture.awaitService("web", now -> reason(now).equals("PortsDiffer"));
     assertThat(status.condition("Ready").orElseThrow().message())
         .contains("has a port without a name (TCP) and spec.ports port http (TCP)");
   }
@@ -272,13 +271,13 @@ class SerfServiceIT {
     try (var _ = new DenyPolicy(fixture, example)) {
       fixture.create("SerfService", "web", WEB);
 
-      var status = awaitStatus("web", now -> reason(now).equals("ObjectRejected"));
+      var status = fixture.awaitService("web", now -> reason(now).equals("ObjectRejected"));
       assertThat(status.condition("Ready").orElseThrow().message())
           .contains("no services here", "correct the spec of this SerfService");
     }
 
     awaitEndpoints("web", now -> now.size() == 1);
-    awaitStatus("web", SerfServiceIT::isReady);
+    fixture.awaitService("web", SerfServiceIT::isReady);
   }
 
   @Test
@@ -301,7 +300,8 @@ class SerfServiceIT {
 
     fixture.create("SerfService", "web", WEB);
 
-    var status = awaitStatus("web", now -> isReady(now) && now.endpoints().unusable() == 1);
+    var status =
+        fixture.awaitService("web", now -> isReady(now) && now.endpoints().unusable() == 1);
     assertThat(status.condition("Ready").orElseThrow().message())
         .contains("web2: its tag port is no port: none");
   }
@@ -313,7 +313,7 @@ class SerfServiceIT {
     fixture.create(
         "SerfService", "web", "selector: {tags: {role: 'we('}}, ports: [{name: http, port: 80}]");
 
-    awaitStatus("web", now -> reason(now).equals("SelectorMalformed"));
+    fixture.awaitService("web", now -> reason(now).equals("SelectorMalformed"));
   }
 
   private static RpcMember member(String name, int host, String status, Map<String, String> tags) {
@@ -365,25 +365,6 @@ class SerfServiceIT {
 
   private void awaitEndpoints(String service, Predicate<List<Endpoint>> wanted) {
     await().atMost(Duration.ofSeconds(90)).until(() -> endpoints(service), wanted);
-  }
-
-  private SerfServiceStatus awaitStatus(String name, Predicate<SerfServiceStatus> wanted) {
-    return await()
-        .atMost(Duration.ofSeconds(90))
-        .until(
-            () -> {
-              var service =
-                  fixture
-                      .client
-                      .resources(SerfService.class)
-                      .inNamespace(fixture.namespace)
-                      .withName(name)
-                      .get();
-              return service == null || service.getStatus() == null
-                  ? SerfServiceStatus.empty()
-                  : service.getStatus();
-            },
-            wanted);
   }
 
   private Service service(String name) {

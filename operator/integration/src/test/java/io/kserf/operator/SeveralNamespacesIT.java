@@ -2,9 +2,7 @@ package io.kserf.operator;
 
 import static io.kserf.operator.ClusterFixture.has;
 import static io.kserf.operator.agentclient.FakeAgent.alive;
-import static org.awaitility.Awaitility.await;
 
-import io.kserf.api.v1alpha1.SerfService;
 import io.kserf.operator.agentclient.FakeAgent;
 import io.kserf.operator.kube.ApiServer;
 import java.time.Duration;
@@ -44,15 +42,7 @@ class SeveralNamespacesIT {
 
   private static void awaitServiceOfAllMembers(ClusterFixture fixture, int members) {
     fixture.create("SerfService", "all", "ports: [{name: http, port: 80}]");
-    var service =
-        fixture.client.resources(SerfService.class).inNamespace(fixture.namespace).withName("all");
-    await(members + " endpoints")
-        .atMost(SOON)
-        .until(
-            () -> service.get().getStatus(),
-            status ->
-                status != null
-                    && status.endpoints() != null
-                    && status.endpoints().ready() == members);
+    fixture.awaitService(
+        "all", status -> status.endpoints() != null && status.endpoints().ready() == members);
   }
 }
