@@ -51,7 +51,7 @@ annotations:
     - apiVersion: kserf.io/v1alpha1
       kind: SerfEvent
       metadata:
-        generateName: deploy-
+        name: deploy-v42
         namespace: kserf-system
       spec:
         clusterRef: {name: fleet}
@@ -61,7 +61,7 @@ annotations:
     - apiVersion: kserf.io/v1alpha1
       kind: SerfQuery
       metadata:
-        generateName: load-
+        name: load
         namespace: kserf-system
       spec:
         clusterRef: {name: fleet}

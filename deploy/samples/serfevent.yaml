@@ -1,8 +1,8 @@
-# One user event to every member of the cluster. It is sent once: kubectl create -f this file again for another.
+# One user event to every member of the cluster. It is sent once: for another event, change metadata.name.
 apiVersion: kserf.io/v1alpha1
 kind: SerfEvent
 metadata:
-  generateName: deploy-
+  name: deploy-v42
   namespace: kserf-system
 spec:
   clusterRef: {name: fleet}

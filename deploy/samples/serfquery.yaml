@@ -1,9 +1,9 @@
-# One question to the members that carry a tag, with their answers in its status. It is asked once: kubectl create -f this
-# file again to ask again. Answers come from the query handlers of the members.
+# One question to the members that carry a tag, with their answers in its status. It is asked once: to ask again, delete
+# it and apply this file again. Answers come from the query handlers of the members.
 apiVersion: kserf.io/v1alpha1
 kind: SerfQuery
 metadata:
-  generateName: load-
+  name: load
   namespace: kserf-system
 spec:
   clusterRef: {name: fleet}

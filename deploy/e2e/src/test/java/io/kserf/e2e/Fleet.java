@@ -134,16 +134,11 @@ final class Fleet implements AutoCloseable {
     return nodes().stream().filter(node -> !busy.contains(node)).findFirst().orElseThrow();
   }
 
-  /** Creates the object in a file of deploy/samples, and returns its name. */
-  String create(String sample) {
+  /** Applies the object in a file of deploy/samples, and returns its name. */
+  String apply(String sample) {
     var file = Repository.path("deploy/samples").resolve(sample).toString();
-    var created = kubectl("create", "-f", file, "-o", "name");
-    return created.substring(created.indexOf('/') + 1);
-  }
-
-  /** As {@link #create}, for an object that has a name and may exist already. */
-  void apply(String sample) {
-    kubectl("apply", "-f", Repository.path("deploy/samples").resolve(sample).toString());
+    var applied = kubectl("apply", "-f", file, "-o", "name");
+    return applied.substring(applied.indexOf('/') + 1);
   }
 
   void patch(String object, String change) {

@@ -33,15 +33,18 @@ final class OutsiderIT {
             "-tag=role=node",
             "-event-handler=user:deploy=cat > " + received,
             "-event-handler=query:load=echo 0.42")) {
-      fleet.create("serfevent.yaml");
+      fleet.apply("serfevent.yaml");
       fleet.times.until("SerfEvent created, received outside", () -> isIn(received, "v42"));
 
-      var query = fleet.create("serfquery.yaml");
+      var query = fleet.apply("serfquery.yaml");
       fleet.times.until(
           "SerfQuery created, answered from outside",
           () -> responses(query).stream().anyMatch(Outsider.NAME::equals));
 
       assertThat(serf.run("reachability")).contains("Successfully contacted all live nodes");
+    } finally {
+      // Each is sent once, so a later run on the same cluster needs new objects.
+      fleet.kubectl("delete", "serfevent/deploy-v42", "serfquery/load", "--ignore-not-found");
     }
   }
 

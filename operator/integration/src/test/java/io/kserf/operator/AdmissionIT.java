@@ -220,13 +220,13 @@ class AdmissionIT {
   }
 
   @Test
-  void everySampleIsAccepted() throws IOException {
+  void everySampleWorksWithKubectlApply() throws IOException {
     var kinds = new TreeSet<String>();
     try (var files = Files.list(Repository.path("deploy/samples"))) {
       for (var file : files.toList()) {
         var text = Files.readString(file).replace("kserf-system", "admission");
         for (var manifest : text.split("\n---\n")) {
-          kinds.add(api.created(manifest));
+          kinds.add(api.appliedKind(manifest));
         }
       }
     }

@@ -54,12 +54,9 @@ class DriftIT {
       throws IOException {
     try (var samples = Files.newDirectoryStream(Repository.path("deploy/samples"))) {
       for (var sample : samples) {
-        var text = Files.readString(sample);
-        if (!text.contains("generateName")) { // That is only for kubectl create.
-          Files.writeString(
-              folder.resolve(sample.getFileName()),
-              text.replace("kserf-system", fixture.namespace));
-        }
+        Files.writeString(
+            folder.resolve(sample.getFileName()),
+            Files.readString(sample).replace("kserf-system", fixture.namespace));
       }
     }
     kubectl("apply", "-f", folder.toString());

@@ -220,9 +220,9 @@ public final class ApiServer implements AutoCloseable {
     return JSON.asYaml(stored).replaceAll("(?m): \"([\\w-]+)\"$", ": $1");
   }
 
-  /** The kind of an object that the API server would create. */
-  public String created(String manifest) {
-    var result = run(manifest, "create", "--dry-run=server", "-o", "jsonpath={.kind}", "-f", "-");
+  /** The kind of an object that the API server would accept from {@code kubectl apply}. */
+  public String appliedKind(String manifest) {
+    var result = run(manifest, "apply", "--dry-run=server", "-o", "jsonpath={.kind}", "-f", "-");
     assertThat(result.exit()).as(result.text()).isZero();
     return result.text();
   }
