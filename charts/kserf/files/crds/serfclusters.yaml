@@ -30,8 +30,8 @@ spec:
     - jsonPath: ".status.members.failed"
       name: "Failed"
       type: "integer"
-    - jsonPath: ".status.leader"
-      name: "Leader"
+    - jsonPath: ".status.reason"
+      name: "Reason"
       type: "string"
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
@@ -741,97 +741,6 @@ spec:
                     - "SendsEncrypted"
                     type: "string"
                 type: "object"
-              externalMembers:
-                description: "Up to 50 members that are not agents of this SerfCluster:\
-                  \ machines that joined from outside."
-                items:
-                  properties:
-                    address:
-                      description: "The member's gossip address, IP:PORT."
-                      type: "string"
-                    external:
-                      description: "True if the member is not an agent of this SerfCluster.\
-                        \ Only in SerfMemberSlices."
-                      type: "boolean"
-                    failureCause:
-                      description: "Why the member has failed, if other members saw\
-                        \ it. Hung: its process does not respond. Crashed: its process\
-                        \ has ended, its machine responds. Unreachable: its machine\
-                        \ does not respond."
-                      enum:
-                      - "Crashed"
-                      - "Hung"
-                      - "Unreachable"
-                      type: "string"
-                    joinTime:
-                      description: "When the operator first saw the member alive,\
-                        \ or alive again after it had left or failed. Only in SerfMemberSlices."
-                      format: "date-time"
-                      type: "string"
-                    lastTransitionTime:
-                      description: "When the operator first saw this status."
-                      format: "date-time"
-                      type: "string"
-                    name:
-                      description: "The member's name. An agent on a node has the\
-                        \ node's name."
-                      type: "string"
-                    node:
-                      description: "The Kubernetes node that the member runs on. Missing\
-                        \ for external members. Only in SerfMemberSlices."
-                      type: "string"
-                    protocol:
-                      description: "Versions of the gossip protocol (memberlist's)\
-                        \ that the member supports. Only in SerfMemberSlices."
-                      properties:
-                        current:
-                          description: "Version in use."
-                          format: "int32"
-                          type: "integer"
-                        max:
-                          description: "Highest supported version."
-                          format: "int32"
-                          type: "integer"
-                        min:
-                          description: "Lowest supported version."
-                          format: "int32"
-                          type: "integer"
-                      type: "object"
-                    rtt:
-                      description: "Median round trip time to the other members, such\
-                        \ as 0.42ms, estimated from network coordinates. Changes of\
-                        \ less than a quarter or 0.1 ms are not written. Only in SerfMemberSlices."
-                      type: "string"
-                    status:
-                      description: "Alive, Leaving, Left or Failed."
-                      enum:
-                      - "Alive"
-                      - "Failed"
-                      - "Leaving"
-                      - "Left"
-                      type: "string"
-                    tags:
-                      additionalProperties:
-                        type: "string"
-                      description: "The member's tags."
-                      type: "object"
-                    version:
-                      description: "The image tag of an agent of this SerfCluster.\
-                        \ Only in SerfMemberSlices."
-                      type: "string"
-                    zone:
-                      description: "The member's zone: the node's label topology.kubernetes.io/zone,\
-                        \ or else the member's tag of that name, or its tag zone.\
-                        \ Only in SerfMemberSlices."
-                      type: "string"
-                  required:
-                  - "address"
-                  - "name"
-                  - "status"
-                  type: "object"
-                maxItems: 50
-                type: "array"
-                x-kubernetes-list-type: "atomic"
               keys:
                 description: "The keys of the gossip, identified by fingerprints."
                 properties:
@@ -893,82 +802,17 @@ spec:
                         type: "string"
                     type: "object"
                 type: "object"
-              leader:
-                description: "The alive member that joined first; of several, the\
-                  \ first by name. Use it in scripts where one member has to act.\
-                  \ It is not a lock: two readers may see different values."
-                type: "string"
-              members:
-                description: "Number of members by status, as most of the asked agents\
-                  \ see them."
-                properties:
-                  alive:
-                    description: "Members that are alive."
-                    format: "int32"
-                    type: "integer"
-                  external:
-                    description: "Members that are not agents of this SerfCluster."
-                    format: "int32"
-                    type: "integer"
-                  failed:
-                    description: "Members that have failed. Agents still try to reconnect\
-                      \ to them."
-                    format: "int32"
-                    type: "integer"
-                  leaving:
-                    description: "Members that are leaving."
-                    format: "int32"
-                    type: "integer"
-                  left:
-                    description: "Members that left gracefully, or were removed with\
-                      \ force-leave."
-                    format: "int32"
-                    type: "integer"
-                  total:
-                    description: "All members."
-                    format: "int32"
-                    type: "integer"
-                type: "object"
-              observedGeneration:
-                description: "The generation of the spec that this status is about."
-                format: "int64"
-                type: "integer"
-              rtt:
-                description: "Estimated round trip times between members."
-                properties:
-                  p50:
-                    description: "Median round trip time between two members, such\
-                      \ as 0.42ms. Changes of less than a quarter or 0.1 ms are not\
-                      \ written."
-                    type: "string"
-                  p99:
-                    description: "99th percentile of the round trip times between\
-                      \ two members."
-                    type: "string"
-                required:
-                - "p50"
-                - "p99"
-                type: "object"
-              seeds:
-                description: "Addresses that agents join when they start."
-                items:
-                  type: "string"
-                maxItems: 82
-                type: "array"
-                x-kubernetes-list-type: "atomic"
-              truncated:
-                description: "True if unhealthyMembers is incomplete."
-                type: "boolean"
-              unhealthyMembers:
-                description: "Up to 50 members that are not alive, failed ones first."
+              memberList:
+                description: "All members of a cluster of up to 50. In a larger cluster,\
+                  \ the members that are not alive or are external. Failed members\
+                  \ come first. SerfMemberSlices always list all members."
                 items:
                   properties:
                     address:
                       description: "The member's gossip address, IP:PORT."
                       type: "string"
                     external:
-                      description: "True if the member is not an agent of this SerfCluster.\
-                        \ Only in SerfMemberSlices."
+                      description: "True if the member is not an agent of this SerfCluster."
                       type: "boolean"
                     failureCause:
                       description: "Why the member has failed, if other members saw\
@@ -1049,6 +893,72 @@ spec:
                 maxItems: 50
                 type: "array"
                 x-kubernetes-list-type: "atomic"
+              members:
+                description: "Number of members by status, as most of the asked agents\
+                  \ see them."
+                properties:
+                  alive:
+                    description: "Members that are alive."
+                    format: "int32"
+                    type: "integer"
+                  external:
+                    description: "Members that are not agents of this SerfCluster."
+                    format: "int32"
+                    type: "integer"
+                  failed:
+                    description: "Members that have failed. Agents still try to reconnect\
+                      \ to them."
+                    format: "int32"
+                    type: "integer"
+                  leaving:
+                    description: "Members that are leaving."
+                    format: "int32"
+                    type: "integer"
+                  left:
+                    description: "Members that left gracefully, or were removed with\
+                      \ force-leave."
+                    format: "int32"
+                    type: "integer"
+                  total:
+                    description: "All members."
+                    format: "int32"
+                    type: "integer"
+                type: "object"
+              observedGeneration:
+                description: "The generation of the spec that this status is about."
+                format: "int64"
+                type: "integer"
+              reason:
+                description: "What is wrong: the reason of Degraded, or else the reason\
+                  \ why the cluster is not Ready or not Converged. Missing if nothing\
+                  \ is wrong."
+                type: "string"
+              rtt:
+                description: "Estimated round trip times between members."
+                properties:
+                  p50:
+                    description: "Median round trip time between two members, such\
+                      \ as 0.42ms. Changes of less than a quarter or 0.1 ms are not\
+                      \ written."
+                    type: "string"
+                  p99:
+                    description: "99th percentile of the round trip times between\
+                      \ two members."
+                    type: "string"
+                required:
+                - "p50"
+                - "p99"
+                type: "object"
+              seeds:
+                description: "Addresses that agents join when they start."
+                items:
+                  type: "string"
+                maxItems: 82
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+              truncated:
+                description: "True if memberList does not have all members."
+                type: "boolean"
               update:
                 description: "Progress of the agents' update. Missing if none is in\
                   \ progress."

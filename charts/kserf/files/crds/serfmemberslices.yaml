@@ -44,8 +44,7 @@ spec:
                   description: "The member's gossip address, IP:PORT."
                   type: "string"
                 external:
-                  description: "True if the member is not an agent of this SerfCluster.\
-                    \ Only in SerfMemberSlices."
+                  description: "True if the member is not an agent of this SerfCluster."
                   type: "boolean"
                 failureCause:
                   description: "Why the member has failed, if other members saw it.\

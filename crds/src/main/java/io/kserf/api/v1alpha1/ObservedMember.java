@@ -30,9 +30,7 @@ public record ObservedMember(
             "When the operator first saw the member alive, or alive again after it had"
                 + " left or failed. Only in SerfMemberSlices.")
         @Nullable Instant joinTime,
-    @JsonPropertyDescription(
-            "True if the member is not an agent of this SerfCluster. Only in"
-                + " SerfMemberSlices.")
+    @JsonPropertyDescription("True if the member is not an agent of this SerfCluster.")
         @Nullable Boolean external,
     @JsonPropertyDescription(
             "The Kubernetes node that the member runs on. Missing for external members."

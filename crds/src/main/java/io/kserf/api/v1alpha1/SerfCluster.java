@@ -33,7 +33,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
 @AdditionalPrinterColumn(name = "Alive", jsonPath = ".status.members.alive", type = Type.INTEGER)
 @AdditionalPrinterColumn(name = "Failed", jsonPath = ".status.members.failed", type = Type.INTEGER)
-@AdditionalPrinterColumn(name = "Leader", jsonPath = ".status.leader")
+@AdditionalPrinterColumn(name = "Reason", jsonPath = ".status.reason")
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @AdditionalPrinterColumn(
     name = "Left",

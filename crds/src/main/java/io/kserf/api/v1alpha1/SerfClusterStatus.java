@@ -20,22 +20,20 @@ public record SerfClusterStatus(
     @JsonPropertyDescription("Number of agents.") @Nullable AgentCounts agents,
     @JsonPropertyDescription("Progress of the agents' update. Missing if none is in progress.")
         @Nullable UpdateStatus update,
-    @JsonPropertyDescription("Up to 50 members that are not alive, failed ones first.")
-        @Size(max = MAX_LISTED)
-        List<ObservedMember> unhealthyMembers,
-    @JsonPropertyDescription("True if unhealthyMembers is incomplete.") @Nullable Boolean truncated,
     @JsonPropertyDescription(
-            "Up to 50 members that are not agents of this SerfCluster: machines that"
-                + " joined from outside.")
+            "All members of a cluster of up to 50. In a larger cluster, the members that are"
+                + " not alive or are external. Failed members come first. SerfMemberSlices"
+                + " always list all members.")
         @Size(max = MAX_LISTED)
-        List<ObservedMember> externalMembers,
+        List<ObservedMember> memberList,
+    @JsonPropertyDescription("True if memberList does not have all members.")
+        @Nullable Boolean truncated,
     @JsonPropertyDescription("Addresses that agents join when they start.") @Size(max = 82)
         List<String> seeds,
     @JsonPropertyDescription(
-            "The alive member that joined first; of several, the first by name. Use it in"
-                + " scripts where one member has to act. It is not a lock: two readers may see"
-                + " different values.")
-        @Nullable String leader,
+            "What is wrong: the reason of Degraded, or else the reason why the cluster is not"
+                + " Ready or not Converged. Missing if nothing is wrong.")
+        @Nullable String reason,
     @JsonPropertyDescription("The keys of the gossip, identified by fingerprints.")
         @Nullable Keys keys,
     @JsonPropertyDescription(
@@ -54,19 +52,17 @@ public record SerfClusterStatus(
         List<Condition> conditions)
     implements HasConditions {
 
-  /** How many members each list of a status holds. */
+  /** How many members a status lists. */
   public static final int MAX_LISTED = 50;
 
   public SerfClusterStatus {
-    unhealthyMembers = ImmutableCopies.of(unhealthyMembers);
-    externalMembers = ImmutableCopies.of(externalMembers);
+    memberList = ImmutableCopies.of(memberList);
     seeds = ImmutableCopies.of(seeds);
     conditions = ImmutableCopies.of(conditions);
   }
 
   public static SerfClusterStatus empty() {
     return new SerfClusterStatus(
-        null, null, null, null, List.of(), null, List.of(), List.of(), null, null, null, null,
-        List.of());
+        null, null, null, null, List.of(), null, List.of(), null, null, null, null, List.of());
   }
 }

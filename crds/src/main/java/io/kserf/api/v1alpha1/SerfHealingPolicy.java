@@ -19,6 +19,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.clusterRef.name")
 @AdditionalPrinterColumn(name = "Mode", jsonPath = ".spec.mode")
 @AdditionalPrinterColumn(
+    name = "Ready",
+    jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
+@AdditionalPrinterColumn(
     name = "Allowed",
     jsonPath = ".status.conditions[?(@.type==\"HealingAllowed\")].status")
 @AdditionalPrinterColumn(
@@ -26,6 +29,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
     jsonPath = ".status.nodes.unhealthy",
     type = Type.INTEGER)
 @AdditionalPrinterColumn(name = "Healing", jsonPath = ".status.nodes.healing", type = Type.INTEGER)
+// If the policy is not ready, HealingAllowed has the same reason as Ready.
+@AdditionalPrinterColumn(
+    name = "Reason",
+    jsonPath = ".status.conditions[?(@.type==\"HealingAllowed\")].reason")
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @AdditionalPrinterColumn(
     name = "Storm",

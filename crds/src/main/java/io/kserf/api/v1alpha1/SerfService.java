@@ -40,6 +40,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
     name = "Endpoints",
     jsonPath = ".status.endpoints.ready",
     type = Type.INTEGER)
+@AdditionalPrinterColumn(
+    name = "Reason",
+    jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason")
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @AdditionalPrinterColumn(
     name = "Leaving",

@@ -58,8 +58,8 @@ class DefaultsTest {
     var text =
         """
         {"observedGeneration":2,"members":{"alive":1,"leaving":0,"failed":0,"left":0,"total":1,"external":0},\
-        "unhealthyMembers":[{"name":"b","address":"10.0.0.1:7946","status":"Failed",\
-        "lastTransitionTime":"2026-01-01T00:00:00Z","tags":{"a":"1","b":"2"}}],"leader":"a",\
+        "memberList":[{"name":"b","address":"10.0.0.1:7946","status":"Failed",\
+        "lastTransitionTime":"2026-01-01T00:00:00Z","tags":{"a":"1","b":"2"}}],"reason":"R",\
         "conditions":[{"type":"Ready","status":"True","observedGeneration":2,\
         "lastTransitionTime":"2026-01-01T00:00:00Z","reason":"R","message":"m"}]}""";
 

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.kserf.api.v1alpha1.Condition;
 import io.kserf.api.v1alpha1.KserfClient;
 import io.kserf.api.v1alpha1.MemberCounts;
+import io.kserf.api.v1alpha1.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.SerfClusterStatus;
 import io.kserf.binaries.Repository;
 import java.util.ArrayList;
@@ -82,7 +83,9 @@ final class Fleet implements AutoCloseable {
 
   /** Whether the cluster reports the node's member as not alive. */
   boolean isUnhealthy(String node) {
-    return status().unhealthyMembers().stream().anyMatch(member -> member.name().equals(node));
+    return status().memberList().stream()
+        .anyMatch(
+            member -> member.name().equals(node) && member.status() != ObservedMemberStatus.ALIVE);
   }
 
   List<String> nodes() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TwoSitesIT {
   private static final Path PAGE = Repository.path("docs/two-data-centres.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w+\\n(.*?)^```");
-  private static final Pattern LEADER_AND_AGE = Pattern.compile("node-\\d +\\w+$");
+  private static final Pattern AGE = Pattern.compile(" (\\d+[hms])+$");
 
   @TempDir Path folder;
   private final Fleet fleet;
@@ -94,7 +94,7 @@ final class TwoSitesIT {
 
   private static List<String> comparable(Stream<String> lines) {
     return lines
-        .map(line -> LEADER_AND_AGE.matcher(line).replaceFirst(""))
+        .map(line -> AGE.matcher(line).replaceFirst(""))
         .map(line -> line.strip().replaceAll(" +", " "))
         .sorted()
         .toList();

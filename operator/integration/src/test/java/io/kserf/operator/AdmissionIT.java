@@ -151,12 +151,13 @@ class AdmissionIT {
             "columns",
             "{clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}]}"));
     assertThat(header("shp"))
-        .containsExactly("NAME", "CLUSTER", "MODE", "ALLOWED", "UNHEALTHY", "HEALING", "AGE");
+        .containsExactly(
+            "NAME", "CLUSTER", "MODE", "READY", "ALLOWED", "UNHEALTHY", "HEALING", "REASON", "AGE");
     assertThat(header("serfclusters"))
-        .containsExactly("NAME", "READY", "ALIVE", "FAILED", "LEADER", "AGE");
+        .containsExactly("NAME", "READY", "ALIVE", "FAILED", "REASON", "AGE");
     assertThat(header("serf", "-o", "wide"))
         .containsExactly(
-            "NAME", "READY", "ALIVE", "FAILED", "LEADER", "AGE", "LEFT", "KEY", "SEEDS", "RTT",
+            "NAME", "READY", "ALIVE", "FAILED", "REASON", "AGE", "LEFT", "KEY", "SEEDS", "RTT",
             "P99");
     assertThat(header("sev", "-o", "wide"))
         .endsWith("AGE", "LAMPORT", "TIME", "ATTEMPTS", "REASON");
@@ -168,7 +169,7 @@ class AdmissionIT {
         .containsExactly(
             "NAME", "CLUSTER", "QUERY", "PHASE", "EXPECTED", "ACKNOWLEDGED", "RESPONDED", "AGE");
     assertThat(header("ssvc"))
-        .containsExactly("NAME", "CLUSTER", "SERVICE", "READY", "ENDPOINTS", "AGE");
+        .containsExactly("NAME", "CLUSTER", "SERVICE", "READY", "ENDPOINTS", "REASON", "AGE");
     assertThat(header("sms")).containsExactly("NAME", "CLUSTER", "FIRST", "MEMBER", "AGE");
     assertThat(api.kubectl("get", "kserf", "-n", "admission")).contains("columns");
   }

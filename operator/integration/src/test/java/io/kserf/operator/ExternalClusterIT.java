@@ -46,7 +46,7 @@ class ExternalClusterIT {
       follow(serf.address("db"));
 
       var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 3, 0));
-      assertThat(status.externalMembers())
+      assertThat(status.memberList())
           .extracting(ObservedMember::name)
           .containsExactly("db", "web1", "web2");
       assertThat(condition(status, "Ready").isTrue()).isTrue();
@@ -64,13 +64,15 @@ class ExternalClusterIT {
 
       serf.kill("web1");
       awaitEndpoints(8082);
-      fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 2, 1));
+      status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 2, 1));
+      assertThat(status.reason()).isEqualTo("MemberFailed");
 
       // No member answers any more: the last state stays.
       serf.close();
       status = fixture.awaitStatus(SOON, now -> reason(now, "Degraded").equals("NoMemberAnswers"));
       assertThat(condition(status, "Ready").message())
           .contains("no member has answered since", "connection refused");
+      assertThat(status.reason()).isEqualTo("NoMemberAnswers");
       assertThat(ClusterFixture.has(status, 2, 1)).isTrue();
       awaitEndpoints(8082);
     }
@@ -88,6 +90,7 @@ class ExternalClusterIT {
       var status = fixture.awaitStatus(SOON, now -> reason(now, "Converged").equals("ViewsDiffer"));
       assertThat(condition(status, "Converged").message())
           .isEqualTo("a sees 1 member alive; b sees only itself");
+      assertThat(status.reason()).isEqualTo("ViewsDiffer");
     }
   }
 

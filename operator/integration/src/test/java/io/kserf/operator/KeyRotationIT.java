@@ -146,11 +146,14 @@ class KeyRotationIT {
     assertThat(gossipCluster.keys.of(gossipCluster.a)).containsExactly(old);
     assertThat(gossipCluster.keys.of(gossipCluster.b)).containsExactly(old);
     assertThat(fixture.status().condition("Ready").orElseThrow().isTrue()).isTrue();
+    assertThat(fixture.api.kubectl("get", "serfclusters", "-n", fixture.namespace))
+        .contains("KeyRotationRolledBack");
 
     gossipCluster.request("again");
 
     gossipCluster.awaitForgotten(old);
     gossipCluster.awaitSynced("Synced");
+    assertThat(fixture.status().reason()).isNull();
   }
 
   @Test

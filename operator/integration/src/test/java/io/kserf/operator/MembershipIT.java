@@ -170,7 +170,7 @@ class MembershipIT {
     var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 101, 150));
 
     assertThat(size(status)).isLessThanOrEqualTo(64 << 10);
-    assertThat(status.unhealthyMembers()).isNotEmpty();
+    assertThat(status.memberList()).isNotEmpty();
     assertThat(status.truncated()).isTrue();
     assertThat(slices()).hasSize(3).allMatch(slice -> slice.getMembers().size() <= 100);
     assertThat(members()).hasSize(251);

@@ -123,7 +123,7 @@ class SerfClusterIT {
     all(agents, alive(name(a)), failed(name(b)));
 
     var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 1, 1));
-    assertThat(status.unhealthyMembers()).extracting(ObservedMember::name).containsExactly(name(b));
+    assertThat(status.memberList()).extracting(ObservedMember::name).containsExactly(name(b), name(a));
     assertThat(status.condition("Degraded").orElseThrow().isTrue()).isTrue();
     await().atMost(SOON).until(() -> fixture.eventNotes("MemberFailed").size() == 1);
     assertThat(fixture.eventNotes("MemberFailed").getFirst()).contains(name(b));
@@ -178,7 +178,7 @@ class SerfClusterIT {
     all(agents, alive(name(agents.get(0))), alive(name(agents.get(1))), vm);
 
     var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 3, 0));
-    assertThat(status.externalMembers()).singleElement().satisfies(SerfClusterIT::isVm);
+    assertThat(status.memberList()).filteredOn("external", true).singleElement().satisfies(SerfClusterIT::isVm);
     assertThat(slices()).flatExtracting(SerfMemberSlice::getMembers).hasSize(3);
     assertThat(
             fixture.api.kubectl(
@@ -188,7 +188,7 @@ class SerfClusterIT {
 
   @Test
   @OwnOperator
-  void aRestartedOperatorRepeatsNoEventAndKeepsTheLeader() {
+  void aRestartedOperatorRepeatsNoEventAndKeepsTheTimesOfMembers() {
     var agents = clusterOfTwo();
     var a = agents.get(0);
     var b = agents.get(1);
@@ -202,8 +202,7 @@ class SerfClusterIT {
     operatorFixture.startOperator();
 
     var after = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 2, 1));
-    assertThat(after.leader()).isEqualTo(before.leader());
-    assertThat(after.unhealthyMembers()).isEqualTo(before.unhealthyMembers());
+    assertThat(after.memberList()).containsAll(before.memberList());
     assertThat(fixture.eventNotes("MemberFailed")).hasSize(1);
     assertThat(after.condition("Ready").orElseThrow().lastTransitionTime())
         .isEqualTo(before.condition("Ready").orElseThrow().lastTransitionTime());

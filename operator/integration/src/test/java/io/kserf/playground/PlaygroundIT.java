@@ -77,10 +77,13 @@ class PlaygroundIT {
     String table = playground.kubectl("get", "serfclusters");
 
     assertThat(table.lines().findFirst().orElseThrow().split("\\s+"))
-        .containsExactly("NAME", "READY", "ALIVE", "FAILED", "LEADER", "AGE");
+        .containsExactly("NAME", "READY", "ALIVE", "FAILED", "REASON", "AGE");
     assertThat(table.lines().skip(1).findFirst().orElseThrow())
-        .matches("fleet +\\S+ +3 +0 +node-\\d .*");
+        .matches("fleet +\\S+ +3 +0 .*");
     awaitThat("it is ready", () -> playground.condition("Ready", "status").equals("True"));
+    awaitThat("no reason is shown", () -> playground.status("reason").isEmpty());
+    assertThat(playground.kubectl("describe", "serfcluster", "fleet"))
+        .containsPattern("(?s)Member List:.* node-1\n.* node-2\n.* node-3\n");
   }
 
   @Test

@@ -15,10 +15,8 @@ import io.kserf.operator.Problem;
 import io.kserf.operator.agentclient.NoReachableAgentException;
 import io.kserf.operator.membership.RttEstimates.Spread;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +26,8 @@ final class ClusterStatusFactory {
   static final String CONVERGED = "Converged";
   static final String DEGRADED = "Degraded";
 
-  /** A status takes at most 64 kB: the lists of members get half of it. */
-  private static final int MAX_UNHEALTHY_BYTES = 20 << 10;
-
-  private static final int MAX_EXTERNAL_BYTES = 12 << 10;
-
-  /** How many problems or disputed members a message lists. */
-  private static final int MAX_LISTED = 5;
+  /** How many problems or members a message lists. */
+  static final int MAX_LISTED = 5;
 
   private ClusterStatusFactory() {}
 
@@ -45,7 +38,7 @@ final class ClusterStatusFactory {
       MemberList memberList) {
     var previous =
         Optional.ofNullable(observed.cluster().getStatus()).orElse(SerfClusterStatus.empty());
-    return withMembers(memberList)
+    return builder(memberList, conditions(observed, plan, keys, memberList, previous))
         .observedGeneration(observed.cluster().getMetadata().getGeneration())
         .agents(
             new AgentCounts(
@@ -56,31 +49,35 @@ final class ClusterStatusFactory {
         .keys(KeyStatusFactory.keys(observed, keys.keyring(), previous))
         .encryption(KeyStatusFactory.encryption(observed, keys.migration(), previous))
         .rtt(roundTrips(observed, previous))
-        .conditions(conditions(observed, plan, keys, memberList, previous))
         .build();
   }
 
-  /** The part of a status that follows from the members. */
-  static SerfClusterStatusBuilder withMembers(MemberList memberList) {
+  /** The part of a status that follows from the members and the conditions. */
+  static SerfClusterStatusBuilder builder(MemberList memberList, List<Condition> conditions) {
     var members = memberList.members();
-    var unhealthy =
-        members.stream()
-            .filter(Predicate.not(ClusterStatusFactory::isAlive))
-            .sorted(
-                Comparator.comparing(ObservedMember::status)
-                    .reversed()
-                    .thenComparing(ObservedMember::name))
-            .toList();
-    var listed = MemberSummary.of(unhealthy, MAX_UNHEALTHY_BYTES);
+    var listed = MemberSummary.of(members);
     return SerfClusterStatusBuilder.builder()
         .members(counts(members))
-        .unhealthyMembers(listed)
-        .truncated(unhealthy.size() > listed.size() ? Boolean.TRUE : null)
-        .externalMembers(
-            MemberSummary.of(
-                members.stream().filter(ClusterStatusFactory::isExternal).toList(),
-                MAX_EXTERNAL_BYTES))
-        .leader(memberList.leader().orElse(null));
+        .memberList(listed)
+        .truncated(members.size() > listed.size() ? Boolean.TRUE : null)
+        .reason(reason(conditions).orElse(null))
+        .conditions(conditions);
+  }
+
+  /** For the column REASON. Degraded comes first, because it names the cause of the others. */
+  private static Optional<String> reason(List<Condition> conditions) {
+    return reasonIf(conditions, DEGRADED, Condition.Status.TRUE)
+        .or(() -> reasonIf(conditions, Conditions.READY, Condition.Status.FALSE))
+        .or(() -> reasonIf(conditions, Conditions.READY, Condition.Status.UNKNOWN))
+        .or(() -> reasonIf(conditions, CONVERGED, Condition.Status.FALSE));
+  }
+
+  private static Optional<String> reasonIf(
+      List<Condition> conditions, String type, Condition.Status status) {
+    return conditions.stream()
+        .filter(condition -> condition.type().equals(type) && condition.status() == status)
+        .map(Condition::reason)
+        .findFirst();
   }
 
   /** The previous status, with the problem that keeps the cluster from being reconciled. */
@@ -94,7 +91,10 @@ final class ClusterStatusFactory {
       conditions.keepPrevious(CONVERGED).keepPrevious(KeyStatusFactory.SYNCED);
     }
     conditions.setTrue(DEGRADED, problem.reason(), problem.message());
-    return SerfClusterStatusBuilder.builder(previous).conditions(conditions.list()).build();
+    return SerfClusterStatusBuilder.builder(previous)
+        .reason(problem.reason())
+        .conditions(conditions.list())
+        .build();
   }
 
   private static MemberCounts counts(List<ObservedMember> members) {

@@ -3,6 +3,7 @@ package io.kserf.operator.cluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kserf.api.v1alpha1.ObservedMember;
 import io.kserf.api.v1alpha1.ObservedMemberStatus;
+import io.kserf.operator.Listing;
 import io.kserf.operator.Problem;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.agentclient.AgentReport;
@@ -38,10 +39,36 @@ final class DegradedReasons {
     problems.addAll(GossipConnectivity.of(observed, memberList));
     failedAgents(observed, memberList, reportedNodes, problems);
     silentAgents(observed, reportedNodes, problems);
+    failedExternalMembers(memberList).ifPresent(problems::add);
     observed
         .commandFailures()
         .forEach(failure -> problems.add(Problem.temporary("AgentCommandFailed", failure)));
+    rolledBackRotation(observed).ifPresent(problems::add);
     return List.copyOf(problems);
+  }
+
+  static Optional<Problem> failedExternalMembers(MemberList memberList) {
+    var names = memberList.failedExternalMembers();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Problem.temporary(
+                "MemberFailed",
+                "external members have failed: %s; start them again, or remove them with force-leave"
+                    .formatted(Listing.ofFirst(ClusterStatusFactory.MAX_LISTED, names, ", "))));
+  }
+
+  /** Reported from the start of the rollback until the next rotation starts. */
+  private static Optional<Problem> rolledBackRotation(ObservedState observed) {
+    return observed
+        .keys()
+        .managedKeyring()
+        .map(managed -> managed.rotationState().refusal())
+        .filter(refusal -> !refusal.isEmpty())
+        .map(
+            refusal ->
+                Problem.temporary(
+                    "KeyRotationRolledBack", "the last key rotation was rolled back: " + refusal));
   }
 
   /** A policy or quota prevents pods. The DaemonSet's Events say which. */

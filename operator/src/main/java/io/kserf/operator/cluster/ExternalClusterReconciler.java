@@ -128,14 +128,15 @@ final class ExternalClusterReconciler {
         () ->
             conditions.setUnknown(
                 ClusterStatusFactory.CONVERGED, "NotCompared", "not all members were asked yet"));
-    problem.ifPresentOrElse(
-        why -> conditions.setTrue(ClusterStatusFactory.DEGRADED, why.reason(), why.message()),
-        () ->
-            conditions.setFalse(
-                ClusterStatusFactory.DEGRADED, "AsExpected", "no problems were found"));
-    return ClusterStatusFactory.withMembers(memberList)
+    problem
+        .or(() -> DegradedReasons.failedExternalMembers(memberList))
+        .ifPresentOrElse(
+            why -> conditions.setTrue(ClusterStatusFactory.DEGRADED, why.reason(), why.message()),
+            () ->
+                conditions.setFalse(
+                    ClusterStatusFactory.DEGRADED, "AsExpected", "no problems were found"));
+    return ClusterStatusFactory.builder(memberList, conditions.list())
         .observedGeneration(generation)
-        .conditions(conditions.list())
         .build();
   }
 }

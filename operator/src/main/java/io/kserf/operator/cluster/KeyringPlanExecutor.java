@@ -120,7 +120,7 @@ final class KeyringPlanExecutor {
             observed.keyringObservation(),
             memberList.alive(),
             lastMemberChange(memberList),
-            failedExternalMembers(memberList),
+            memberList.failedExternalMembers(),
             observed.now(),
             settings.mountDelay(),
             settings.keyPatience()));
@@ -131,15 +131,6 @@ final class KeyringPlanExecutor {
         .flatMap(member -> Optional.ofNullable(member.lastTransitionTime()).stream())
         .max(Comparator.naturalOrder())
         .orElse(Instant.EPOCH);
-  }
-
-  /** Failed external members: they mount no Secret. */
-  private static List<String> failedExternalMembers(MemberList memberList) {
-    return memberList.members().stream()
-        .filter(member -> member.status() == ObservedMemberStatus.FAILED)
-        .filter(member -> Boolean.TRUE.equals(member.external()))
-        .map(ObservedMember::name)
-        .toList();
   }
 
   /** Waits for the API server only. */

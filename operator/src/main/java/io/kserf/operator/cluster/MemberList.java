@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -67,18 +66,12 @@ record MemberList(List<ObservedMember> members, List<MembershipChange> changes) 
         members.stream().filter(member -> member.status() == ObservedMemberStatus.ALIVE).count();
   }
 
-  /** The alive member that joined first; of those that joined together, the first by name. */
-  Optional<String> leader() {
+  /** The names of failed members that are not agents of this cluster. */
+  List<String> failedExternalMembers() {
     return members.stream()
-        .filter(member -> member.status() == ObservedMemberStatus.ALIVE)
-        .min(
-            Comparator.comparing((ObservedMember member) -> joinTime(member))
-                .thenComparing(ObservedMember::name))
-        .map(ObservedMember::name);
-  }
-
-  private static Instant joinTime(ObservedMember member) {
-    return Optional.ofNullable(member.joinTime()).orElse(Instant.MAX);
+        .filter(member -> member.status() == ObservedMemberStatus.FAILED && !isManaged(member))
+        .map(ObservedMember::name)
+        .toList();
   }
 
   private static ObservedMember mergeMember(

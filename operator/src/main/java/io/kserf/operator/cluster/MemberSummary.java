@@ -3,28 +3,48 @@ package io.kserf.operator.cluster;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.kserf.api.v1alpha1.ObservedMember;
 import io.kserf.api.v1alpha1.ObservedMemberBuilder;
+import io.kserf.api.v1alpha1.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.SerfClusterStatus;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 
-/** The list of members in a status: as many as fit. */
+/**
+ * The list of members in a status. A small cluster lists all members, a large cluster those that
+ * are not alive or are external. If they do not all fit, failed members come first.
+ */
 final class MemberSummary {
+  /** A status takes at most 64 kB: the list of members gets half of it. */
+  private static final int MAX_BYTES = 32 << 10;
+
   /** Bytes of one member in JSON, without its values. */
-  private static final int FRAME_BYTES = 120;
+  private static final int FRAME_BYTES = 150;
 
   /** Bytes of one tag in JSON, without its name and value. */
   private static final int TAG_BYTES = 6;
 
   private MemberSummary() {}
 
-  /**
-   * @param members those that matter most first
-   * @param bytes how large the list may become as JSON
-   */
-  static List<ObservedMember> of(Collection<ObservedMember> members, int bytes) {
+  static List<ObservedMember> of(Collection<ObservedMember> members) {
+    boolean isSmall = members.size() <= SerfClusterStatus.MAX_LISTED;
+    return asManyAsFit(
+        members.stream()
+            .filter(member -> isSmall || isNoteworthy(member))
+            .sorted(
+                Comparator.comparing(ObservedMember::status)
+                    .reversed()
+                    .thenComparing(ObservedMember::name))
+            .toList());
+  }
+
+  private static boolean isNoteworthy(ObservedMember member) {
+    return member.status() != ObservedMemberStatus.ALIVE || Boolean.TRUE.equals(member.external());
+  }
+
+  private static List<ObservedMember> asManyAsFit(List<ObservedMember> members) {
     var listed = new ArrayList<ObservedMember>();
-    int remaining = bytes;
+    int remaining = MAX_BYTES;
     for (var member : members) {
       remaining -= size(member);
       if (remaining < 0 || listed.size() == SerfClusterStatus.MAX_LISTED) {
@@ -42,6 +62,8 @@ final class MemberSummary {
         .address(member.address())
         .status(member.status())
         .lastTransitionTime(member.lastTransitionTime())
+        .failureCause(member.failureCause())
+        .external(member.external())
         .tags(member.tags())
         .build();
   }

@@ -53,7 +53,9 @@ class ClusterStatusFactoryTest {
 
     assertThat(status.members()).isEqualTo(new MemberCounts(2, 0, 0, 0, 2, 0));
     assertThat(status.agents()).isEqualTo(new AgentCounts(2, 2));
-    assertThat(status.leader()).isEqualTo("a");
+    assertThat(status.reason()).isNull();
+    assertThat(status.memberList()).extracting(ObservedMember::name).containsExactly("a", "b");
+    assertThat(status.truncated()).isNull();
     assertThat(status.seeds()).containsExactly("a:7946", "b:7946");
     assertThat(status.keys().primary()).startsWith("sha256:");
     assertThat(status.observedGeneration()).isEqualTo(3);
@@ -78,6 +80,7 @@ class ClusterStatusFactoryTest {
     assertThat(status.conditions())
         .extracting(Condition::type)
         .containsExactly("Ready", "Reconciling", "Stalled", "Degraded");
+    assertThat(status.reason()).isEqualTo("Forbidden");
   }
 
   @Test
@@ -93,7 +96,36 @@ class ClusterStatusFactoryTest {
     assertThat(says(status, "Ready")).startsWith("True").contains("2 of 3");
     assertThat(says(status, "Degraded"))
         .isEqualTo("True AgentFailed: the agent on node c has failed (connection refused)");
-    assertThat(status.unhealthyMembers()).extracting(ObservedMember::name).containsExactly("c");
+    assertThat(status.reason()).isEqualTo("AgentFailed");
+    assertThat(status.memberList()).extracting(ObservedMember::name).containsExactly("c", "a", "b");
+  }
+
+  @Test
+  void theReasonAlsoNamesProblemsThatDoNotMakeTheClusterDegraded() {
+    assertThat(status(Observed.nodes()).reason()).isEqualTo("NoNodes");
+  }
+
+  @Test
+  void aFailedExternalMemberMakesTheClusterDegraded() {
+    var status = status(Observed.nodes("a").sees("a", alive("a"), failed("vm")));
+
+    assertThat(says(status, "Degraded"))
+        .startsWith("True MemberFailed: external members have failed: vm;");
+  }
+
+  @Test
+  void aLargeClusterListsOnlyMembersThatAreNotAliveOrAreExternal() {
+    var nodes = IntStream.range(0, 60).mapToObj(i -> "n" + i).toArray(String[]::new);
+    var members =
+        Stream.concat(
+                Stream.of(nodes).map(node -> node.equals("n7") ? failed(node) : alive(node)),
+                Stream.of(alive("vm")))
+            .toArray(MemberObservation[]::new);
+
+    var status = status(Observed.nodes(nodes).sees("n0", members));
+
+    assertThat(status.memberList()).extracting(ObservedMember::name).containsExactly("n7", "vm");
+    assertThat(status.truncated()).isTrue();
   }
 
   @Test
@@ -275,11 +307,9 @@ class ClusterStatusFactoryTest {
 
     var status = status(Observed.nodes("a").sees("a", many));
 
-    assertThat(status.unhealthyMembers()).hasSize(50);
-    assertThat(status.unhealthyMembers().getFirst().status())
-        .isEqualTo(ObservedMemberStatus.FAILED);
+    assertThat(status.memberList()).hasSize(50);
+    assertThat(status.memberList().getFirst().status()).isEqualTo(ObservedMemberStatus.FAILED);
     assertThat(status.truncated()).isTrue();
-    assertThat(status.externalMembers()).hasSize(50);
     assertThat(status.members().external()).isEqualTo(61);
   }
 
@@ -337,8 +367,7 @@ class ClusterStatusFactoryTest {
 
     assertThat(new KubernetesSerialization().asJson(status).getBytes(StandardCharsets.UTF_8))
         .hasSizeLessThan(64 << 10);
-    assertThat(status.unhealthyMembers()).isNotEmpty();
-    assertThat(status.externalMembers()).isNotEmpty();
+    assertThat(status.memberList()).isNotEmpty();
     assertThat(status.truncated()).isTrue();
   }
 

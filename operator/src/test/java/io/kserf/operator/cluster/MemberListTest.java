@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.kserf.api.v1alpha1.ObservedMember;
 import io.kserf.api.v1alpha1.ObservedMemberBuilder;
-import io.kserf.api.v1alpha1.ObservedMemberStatus;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
 import io.kserf.operator.membership.RttEstimates;
@@ -223,31 +222,6 @@ class MemberListTest {
         .as("the member no longer has the tag")
         .extracting(ObservedMember::zone)
         .isNull();
-  }
-
-  @Test
-  void theLeaderIsTheAliveMemberThatJoinedFirst() {
-    var members = List.of(joined("a", FAILED, 0), joined("b", ALIVE, 20), joined("c", ALIVE, 10));
-
-    assertThat(new MemberList(members, List.of()).leader()).contains("c");
-  }
-
-  @Test
-  void ofMembersThatJoinedTogetherTheFirstByNameLeads() {
-    var members = List.of(joined("b", ALIVE, 10), joined("a", ALIVE, 10));
-
-    assertThat(new MemberList(members, List.of()).leader()).contains("a");
-  }
-
-  @Test
-  void withoutAliveMembersThereIsNoLeader() {
-    assertThat(new MemberList(List.of(joined("a", LEFT, 0)), List.of()).leader()).isEmpty();
-  }
-
-  private static ObservedMember joined(String name, ObservedMemberStatus status, int seconds) {
-    return ObservedMemberBuilder.builder(member(name, status))
-        .joinTime(NOON.plusSeconds(seconds))
-        .build();
   }
 
   /** As one agent sees it. */

@@ -33,7 +33,7 @@ function matchesWhole(expression, text) {
 
 /** Whether the member runs on a node of this Kubernetes cluster, which then has its name. */
 export function isNode({name}, kubernetes) {
-  return Boolean(kubernetes) && !thisCluster(kubernetes)?.status?.externalMembers?.some((member) => member.name === name);
+  return Boolean(kubernetes) && !thisCluster(kubernetes)?.status?.memberList?.some((member) => member.external && member.name === name);
 }
 
 /** By type and status: what is wrong. */

@@ -14,11 +14,11 @@ let changes = new Map();
 let failures = new Map();
 
 /** By name: what the operator saw. */
-let unhealthy = new Map();
+let observed = new Map();
 
 /** @param cluster the SerfCluster, if there is one */
 export function readTransitions(events, cluster) {
-  unhealthy = new Map(cluster?.status?.unhealthyMembers?.map((member) => [member.name, member]));
+  observed = new Map(cluster?.status?.memberList?.map((member) => [member.name, member]));
   if (events === knownEvents) {
     return;
   }
@@ -42,7 +42,7 @@ export function statusSince({name, status}) {
   if (change?.status === status) {
     return change.time;
   }
-  const seen = unhealthy.get(name);
+  const seen = observed.get(name);
   return seen?.status.toLowerCase() === status ? seen.lastTransitionTime : undefined;
 }
 
