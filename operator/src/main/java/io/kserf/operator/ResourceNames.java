@@ -50,6 +50,11 @@ public final class ResourceNames {
     return nameOf(cluster) + "-client";
   }
 
+  /** As {@link #client}, with a token that can only read. */
+  public static String reader(SerfCluster cluster) {
+    return nameOf(cluster) + "-reader";
+  }
+
   public static String certificates(SerfCluster cluster) {
     return nameOf(cluster) + "-certificates";
   }

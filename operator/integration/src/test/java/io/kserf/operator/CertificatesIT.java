@@ -93,6 +93,8 @@ class CertificatesIT {
     fixture.fakeNodes.updateMount(agents.getLast());
     awaitThat(() -> certificates(rpc(), "ca.crt") == 1);
     assertThat(rpc().get("ca.crt")).isNotEqualTo(before.get("ca.crt"));
+    awaitThat(
+        () -> fixture.secret("fleet-reader").getData().get("ca.crt").equals(rpc().get("ca.crt")));
     aMessageArrives();
     agents.forEach(fixture.fakeNodes::updateMount);
     aMessageArrives();

@@ -89,6 +89,7 @@ class OwnedResourcesIT {
             "configmap/fleet-config",
             "secret/fleet-rpc",
             "secret/fleet-client",
+            "secret/fleet-reader",
             "secret/fleet-certificates",
             "service/fleet",
             "serviceaccount/fleet-agent")) {
@@ -112,6 +113,7 @@ class OwnedResourcesIT {
             "configmap/fleet-config",
             "secret/fleet-rpc",
             "secret/fleet-client",
+            "secret/fleet-reader",
             "secret/fleet-certificates",
             "secret/fleet-keyring",
             "service/fleet",
@@ -124,6 +126,25 @@ class OwnedResourcesIT {
               "\"app.kubernetes.io/part-of\":\"kserf\"",
               "\"app.kubernetes.io/managed-by\":\"kserf-operator\"");
     }
+  }
+
+  @Test
+  void aReaderSecretOfAnotherOwnerIsReportedAndDoesNotKeepAgentsFromStarting() {
+    fixture.api.kubectl(
+        "create",
+        "secret",
+        "generic",
+        "fleet-reader",
+        "-n",
+        fixture.namespace,
+        "--from-literal=a=b");
+    fixture.fakeNodes.node("a");
+    fixture.cluster("");
+
+    fixture.awaitStatus(SOON, now -> "NameTaken".equals(now.reason()));
+
+    await().atMost(SOON).until(() -> !get("daemonset/fleet-agent", "{.metadata.name}").isEmpty());
+    assertThat(fixture.secret("fleet-reader").getData()).containsOnlyKeys("a");
   }
 
   @Test

@@ -59,6 +59,7 @@ class SerfClusterIT {
                         "Secret fleet-certificates",
                         "Secret fleet-client",
                         "Secret fleet-keyring",
+                        "Secret fleet-reader",
                         "Secret fleet-rpc",
                         "Service fleet",
                         "ServiceAccount fleet-agent"));
@@ -123,7 +124,9 @@ class SerfClusterIT {
     all(agents, alive(name(a)), failed(name(b)));
 
     var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 1, 1));
-    assertThat(status.memberList()).extracting(ObservedMember::name).containsExactly(name(b), name(a));
+    assertThat(status.memberList())
+        .extracting(ObservedMember::name)
+        .containsExactly(name(b), name(a));
     assertThat(status.condition("Degraded").orElseThrow().isTrue()).isTrue();
     await().atMost(SOON).until(() -> fixture.eventNotes("MemberFailed").size() == 1);
     assertThat(fixture.eventNotes("MemberFailed").getFirst()).contains(name(b));
@@ -178,7 +181,10 @@ class SerfClusterIT {
     all(agents, alive(name(agents.get(0))), alive(name(agents.get(1))), vm);
 
     var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 3, 0));
-    assertThat(status.memberList()).filteredOn("external", true).singleElement().satisfies(SerfClusterIT::isVm);
+    assertThat(status.memberList())
+        .filteredOn("external", true)
+        .singleElement()
+        .satisfies(SerfClusterIT::isVm);
     assertThat(slices()).flatExtracting(SerfMemberSlice::getMembers).hasSize(3);
     assertThat(
             fixture.api.kubectl(
@@ -383,7 +389,7 @@ class SerfClusterIT {
 
     fixture.cluster("suspend: false");
 
-    await().atMost(SOON).until(() -> owned().size() == 8);
+    await().atMost(SOON).until(() -> owned().size() == 9);
     fixture.awaitStatus(SOON, now -> now.keys() != null);
   }
 

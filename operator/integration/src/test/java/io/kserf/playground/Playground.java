@@ -10,6 +10,9 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.Repository;
+import io.kserf.operator.Secrets;
+import io.kserf.rpc.RpcOptions;
+import io.kserf.rpc.tls.ClientTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -128,6 +131,21 @@ final class Playground implements AutoCloseable {
     shell.environment().merge("PATH", binaries.toString(), (path, ours) -> ours + ":" + path);
     Output output = run(DEADLINE, shell);
     assertThat(output.exit).as("%s%n%s", script, output.text).isZero();
+  }
+
+  /** For the first agent, with the credentials of a Secret, which are written below a directory. */
+  RpcOptions rpcOptions(String namespace, String name, Path directory) throws IOException {
+    var texts = Secrets.texts(api.secrets().inNamespace(namespace).withName(name).require());
+    var files = Files.createDirectory(directory.resolve(name));
+    for (var entry : texts.entrySet()) {
+      Files.writeString(files.resolve(entry.getKey()), entry.getValue());
+    }
+    return RpcOptions.of(address(1) + ":7373")
+        .withAuthKey(texts.get("token"))
+        .withTls(
+            ClientTls.trusting(files.resolve("ca.crt"))
+                .withCertificate(files.resolve("tls.crt"), files.resolve("tls.key"))
+                .withServerName(texts.get("server-name")));
   }
 
   /** The key that agents encrypt with. */

@@ -3,6 +3,7 @@ package io.kserf.playground;
 import static io.kserf.binaries.Browser.texts;
 import static io.kserf.playground.Playground.awaitThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +11,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.binaries.Browser;
 import io.kserf.binaries.Repository;
 import io.kserf.operator.DocumentedCommands;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcEvent;
+import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.RpcQuery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -78,8 +84,7 @@ class PlaygroundIT {
 
     assertThat(table.lines().findFirst().orElseThrow().split("\\s+"))
         .containsExactly("NAME", "READY", "ALIVE", "FAILED", "REASON", "AGE");
-    assertThat(table.lines().skip(1).findFirst().orElseThrow())
-        .matches("fleet +\\S+ +3 +0 .*");
+    assertThat(table.lines().skip(1).findFirst().orElseThrow()).matches("fleet +\\S+ +3 +0 .*");
     awaitThat("it is ready", () -> playground.condition("Ready", "status").equals("True"));
     awaitThat("no reason is shown", () -> playground.status("reason").isEmpty());
     assertThat(playground.kubectl("describe", "serfcluster", "fleet"))
@@ -150,6 +155,42 @@ class PlaygroundIT {
       vm.leave();
       awaitThat(
           "it has left", () -> playground.members("left") == 1 && playground.members("alive") == 3);
+    }
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  @Order(3)
+  void aCopyOfTheReaderSecretAllowsReadingButNeitherSendingNorLearningTheKey(@TempDir Path files)
+      throws IOException {
+    playground.kubectl("create", "namespace", "shop");
+    playground.shell(DocumentedCommands.of("rpc-client.md", "fleet-reader"));
+    var options = playground.rpcOptions("shop", "fleet-reader", files);
+    var fullOptions = playground.rpcOptions("kserf-system", "fleet-client", files);
+    var key = playground.key();
+
+    try (var reader = RpcClient.connect(options);
+        var withoutToken = RpcClient.connect(options.withAuthKey(""));
+        var administrator = RpcClient.connect(fullOptions)) {
+      assertThat(reader.members()).extracting(RpcMember::name).contains("node-1", "node-3");
+      assertThatThrownBy(reader::listKeys).hasMessageContaining("Permission denied");
+      assertThatThrownBy(() -> reader.userEvent("deploy", new byte[0], false))
+          .hasMessageContaining("Permission denied");
+      assertThatThrownBy(() -> reader.query(RpcQuery.of("load", new byte[0]), _ -> {}))
+          .hasMessageContaining("Permission denied");
+      assertThatThrownBy(withoutToken::listKeys).hasMessageContaining("Authentication required");
+
+      // A key is distributed by a query, which must appear neither in the stream nor in the log.
+      var events = new CopyOnWriteArrayList<RpcEvent>();
+      var log = new CopyOnWriteArrayList<String>();
+      reader.stream("*", events::add);
+      reader.monitor("trace", log::add);
+      administrator.installKey(key);
+      administrator.userEvent("after-the-key", new byte[0], false);
+      awaitThat("the event arrives", () -> events.toString().contains("after-the-key"));
+      awaitThat("the event is logged", () -> log.toString().contains("after-the-key"));
+      assertThat(events.toString()).doesNotContain("_serf_");
+      assertThat(log.toString() + reader.stats()).doesNotContain(key, fullOptions.authKey());
     }
   }
 

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 final class AgentConfiguration {
   static final String RPC_FILE = "rpc.json";
   static final String RPC_AUTH = "rpc_auth";
+  static final String RPC_AUTH_READ = "rpc_auth_read";
   static final String TLS_CERTIFICATE = "tls.crt";
   static final String TLS_KEY = "tls.key";
   static final String TLS_CA = "ca.crt";
@@ -55,7 +56,7 @@ final class AgentConfiguration {
         ResourceNames.rpc(desired.cluster()),
         Map.of(
             RPC_FILE,
-            Json.write(Map.of(RPC_AUTH, desired.credentials().token())),
+            tokens(desired.credentials()),
             TLS_CERTIFICATE,
             desired.certificates().agentsCertificate(),
             TLS_KEY,
@@ -64,18 +65,38 @@ final class AgentConfiguration {
             desired.certificates().trusted()));
   }
 
+  private static String tokens(AgentCredentials credentials) {
+    return Json.write(
+        new TreeMap<>(
+            Map.of(RPC_AUTH, credentials.token(), RPC_AUTH_READ, credentials.readToken())));
+  }
+
   /**
    * For users of {@code kubectl kserf}. A separate Secret, so that its readers can neither pose as
    * an agent nor sign certificates.
    */
   static Secret clientSecret(DesiredState desired) {
+    return secretForClients(
+        desired, ResourceNames.client(desired.cluster()), desired.credentials().token());
+  }
+
+  /**
+   * For programs that read members and events. Only the token limits them: the client certificate
+   * is the same, and agents accept no command without a token.
+   */
+  static Secret readerSecret(DesiredState desired) {
+    return secretForClients(
+        desired, ResourceNames.reader(desired.cluster()), desired.credentials().readToken());
+  }
+
+  private static Secret secretForClients(DesiredState desired, String name, String token) {
     var cluster = desired.cluster();
     return secret(
         cluster,
-        ResourceNames.client(cluster),
+        name,
         Map.of(
             "token",
-            desired.credentials().token(),
+            token,
             "server-name",
             CertificateRotation.serverName(cluster),
             TLS_CERTIFICATE,
@@ -102,8 +123,8 @@ final class AgentConfiguration {
    * do not count: running agents get them by RPC.
    */
   static String restartHash(DesiredState desired) {
-    var credentials = desired.credentials();
-    return Digest.of(Json.write(settings(desired.cluster().getSpec())), credentials.token());
+    return Digest.of(
+        Json.write(settings(desired.cluster().getSpec())), tokens(desired.credentials()));
   }
 
   private static Map<String, Object> settings(SerfClusterSpec spec) {

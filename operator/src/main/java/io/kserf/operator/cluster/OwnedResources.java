@@ -61,6 +61,7 @@ final class OwnedResources {
             Stream.of(
                     ResourceNames.rpc(cluster),
                     ResourceNames.client(cluster),
+                    ResourceNames.reader(cluster),
                     ResourceNames.certificates(cluster))
                 .flatMap(name -> secrets.conflicting(cluster, name, context.getClient()).stream()))
         .toList();
@@ -77,6 +78,7 @@ final class OwnedResources {
     var cluster = desired.cluster();
     secrets.write(cluster, AgentConfiguration.rpcSecret(desired), context.getClient());
     secrets.write(cluster, AgentConfiguration.clientSecret(desired), context.getClient());
+    secrets.write(cluster, AgentConfiguration.readerSecret(desired), context.getClient());
     context.managedWorkflowAndDependentResourceContext().put(DesiredState.class, desired);
     required()
         .filter(
@@ -105,6 +107,7 @@ final class OwnedResources {
   /** Without these no agent can run. */
   private static boolean isNeededByAgents(HasMetadata object, SerfCluster cluster) {
     return List.of("ServiceAccount", "ConfigMap", "Secret").contains(object.getKind())
-        && !object.getMetadata().getName().equals(ResourceNames.client(cluster));
+        && !List.of(ResourceNames.client(cluster), ResourceNames.reader(cluster))
+            .contains(ResourceNames.nameOf(object));
   }
 }
