@@ -27,6 +27,11 @@ annotations:
       name: serfqueries.kserf.io
       displayName: Serf query
       description: A query to the members of a cluster, with their responses
+    - kind: SerfHandler
+      version: v1alpha1
+      name: serfhandlers.kserf.io
+      displayName: Serf handler
+      description: Delivers the events and queries of a cluster to pods
     - kind: SerfService
       version: v1alpha1
       name: serfservices.kserf.io

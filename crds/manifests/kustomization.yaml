@@ -3,6 +3,7 @@ kind: Kustomization
 resources:
   - serfclusters.yaml
   - serfevents.yaml
+  - serfhandlers.yaml
   - serfhealingpolicies.yaml
   - serfmemberslices.yaml
   - serfqueries.yaml

@@ -27,15 +27,26 @@ spec:
     - jsonPath: ".spec.name"
       name: "Event"
       type: "string"
-    - jsonPath: ".status.phase"
-      name: "Phase"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+      name: "Ready"
       type: "string"
-    - jsonPath: ".status.sentBy"
-      name: "Sent By"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+      name: "Reason"
+      type: "string"
+    - jsonPath: ".status.handlers.summary"
+      name: "Accepted"
       type: "string"
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
       type: "date"
+    - jsonPath: ".status.phase"
+      name: "Phase"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.sentBy"
+      name: "Sent By"
+      priority: 1
+      type: "string"
     - jsonPath: ".status.lamportTime"
       name: "Lamport Time"
       priority: 1
@@ -44,17 +55,16 @@ spec:
       name: "Attempts"
       priority: 1
       type: "integer"
-    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
-      name: "Reason"
-      priority: 1
-      type: "string"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
-        description: "One user event, sent once to the members of a cluster. Its spec\
-          \ cannot change: to send the event again, create another SerfEvent. Events\
-          \ of a SerfCluster are sent in the order of their creation, but an event\
-          \ that waits for its payload or for a matching member does not delay others."
+        description: "One user event. In the namespace of its SerfCluster it is gossiped,\
+          \ and reaches the members and the SerfHandlers of all namespaces. In another\
+          \ namespace it reaches only the SerfHandlers of that namespace. Its spec\
+          \ cannot change: to send the event again, create another SerfEvent. The\
+          \ events of a namespace are sent in the order of their creation, but an\
+          \ event that waits for its payload or for a receiver delays only events\
+          \ of the same name."
         properties:
           spec:
             description: "The desired state."
@@ -63,19 +73,41 @@ spec:
                 description: "The cluster that the event goes to."
                 properties:
                   name:
-                    description: "Name of a SerfCluster in the same namespace."
+                    description: "The name of the SerfCluster."
                     maxLength: 63
                     minLength: 1
                     type: "string"
+                  namespace:
+                    description: "The namespace of the SerfCluster. Default: the namespace\
+                      \ of this object. A SerfCluster in another namespace must allow\
+                      \ this namespace in its spec.allowedNamespaces."
+                    maxLength: 63
+                    minLength: 1
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "clusterRef.namespace takes the name of a namespace,\
+                        \ such as kserf-system"
+                      rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                 required:
                 - "name"
                 type: "object"
               coalesce:
-                default: true
-                description: "Whether agents may skip this event if a newer one of\
-                  \ the same name arrives within seconds. No effect on an event with\
-                  \ a target. Default: true."
+                default: false
+                description: "Whether handlers may skip this event if a newer event\
+                  \ of the same name arrives within seconds. Default: false."
                 type: "boolean"
+              deadline:
+                default: "5m"
+                description: "How long after its creation the event may still be sent\
+                  \ and reach pods, at most 24h. After that time it fails. Default:\
+                  \ 5m."
+                maxLength: 16
+                type: "string"
+                x-kubernetes-validations:
+                - message: "deadline takes a duration such as 30s, 5m or 1h, more\
+                    \ than 0s, at most 24h"
+                  rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                    \ && duration(self) > duration('0s') && duration(self) <= duration('24h')"
               name:
                 description: "The user event's name, as handlers see it."
                 maxLength: 512
@@ -140,10 +172,11 @@ spec:
                   rule: "has(self.configMapKeyRef) != has(self.secretKeyRef)"
               target:
                 default: {}
-                description: "Which members get the event. All if empty. An event\
-                  \ with a target is sent as a query: each matching member acknowledges\
-                  \ it, and gets it again if it does not. Members that run HashiCorp's\
-                  \ serf see a query of this name."
+                description: "Which members, and the pods on their nodes, get the\
+                  \ event. All if empty. An event with a target is sent as a query:\
+                  \ each matching member acknowledges it, and gets it again if it\
+                  \ does not. Members that run HashiCorp's serf see a query of this\
+                  \ name."
                 properties:
                   nodes:
                     description: "Names of the selected members. In events and queries\
@@ -231,9 +264,11 @@ spec:
                 format: "int32"
                 type: "integer"
               conditions:
-                description: "Ready: the event was sent; if not, the reason says why.\
-                  \ Reconciling: the operator is not finished, or waits for something.\
-                  \ Stalled: it cannot finish until you change something."
+                description: "Ready: the event was sent, and no handler has failed.\
+                  \ Delivered: the event was meant for at least one pod or script,\
+                  \ and all have accepted it. Reconciling: the operator is not finished,\
+                  \ or waits for something. Stalled: it cannot finish until you change\
+                  \ something."
                 items:
                   properties:
                     lastTransitionTime:
@@ -285,6 +320,58 @@ spec:
                   \ the event was sent, as the sending member saw it."
                 format: "int32"
                 type: "integer"
+              handlers:
+                description: "Which pods and scripts have accepted the event. Missing\
+                  \ if no handler is registered for it."
+                properties:
+                  accepted:
+                    description: "How many receivers have accepted the message: pods\
+                      \ with a 2xx response, scripts with exit code 0."
+                    format: "int32"
+                    type: "integer"
+                  expected:
+                    description: "How many receivers the message is meant for: the\
+                      \ pods that were selected and ready when it was sent and still\
+                      \ exist, and for an event the agents that run a script for it."
+                    format: "int32"
+                    type: "integer"
+                  failures:
+                    description: "Up to 20 receivers that have failed, or that the\
+                      \ message cannot reach at present."
+                    items:
+                      properties:
+                        handler:
+                          description: "The SerfHandler in the namespace of the pod.\
+                            \ Missing for a script."
+                          type: "string"
+                        httpStatus:
+                          description: "The status code of the pod's last response,\
+                            \ if it responded."
+                          format: "int32"
+                          type: "integer"
+                        message:
+                          description: "What went wrong, and what to check."
+                          type: "string"
+                        node:
+                          description: "The node of the pod or script."
+                          type: "string"
+                        pod:
+                          description: "The pod as NAMESPACE/NAME. Missing for a script."
+                          type: "string"
+                      type: "object"
+                    maxItems: 20
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                  notReady:
+                    description: "How many selected pods were not ready when the message\
+                      \ was sent. They do not count as expected."
+                    format: "int32"
+                    type: "integer"
+                  summary:
+                    description: "The accepted and expected receivers in one text,\
+                      \ such as 11/12."
+                    type: "string"
+                type: "object"
               lamportTime:
                 description: "The event's Lamport time, if the agent reported it."
                 format: "int64"
@@ -295,12 +382,15 @@ spec:
                 type: "integer"
               phase:
                 description: "Pending: waiting to be sent, see condition Ready. Sending:\
-                  \ sent to an agent, but not confirmed yet. Broadcast: the agent\
-                  \ spreads the event; with a target, all members have acknowledged\
-                  \ it or the time for that is over. Failed: refused or malformed,\
-                  \ and not sent."
+                  \ handed to an agent, which has not confirmed it yet. Delivering:\
+                  \ sent, and some pods or scripts have not handled it yet. Delivered:\
+                  \ all pods and scripts have accepted it. Broadcast: gossiped, and\
+                  \ no SerfHandler or script is registered for it. Failed: not sent,\
+                  \ or not accepted by all pods and scripts."
                 enum:
                 - "Broadcast"
+                - "Delivered"
+                - "Delivering"
                 - "Failed"
                 - "Pending"
                 - "Sending"

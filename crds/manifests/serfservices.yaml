@@ -61,10 +61,21 @@ spec:
                 description: "The cluster whose members are the endpoints."
                 properties:
                   name:
-                    description: "Name of a SerfCluster in the same namespace."
+                    description: "The name of the SerfCluster."
                     maxLength: 63
                     minLength: 1
                     type: "string"
+                  namespace:
+                    description: "The namespace of the SerfCluster. Default: the namespace\
+                      \ of this object. A SerfCluster in another namespace must allow\
+                      \ this namespace in its spec.allowedNamespaces."
+                    maxLength: 63
+                    minLength: 1
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "clusterRef.namespace takes the name of a namespace,\
+                        \ such as kserf-system"
+                      rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                 required:
                 - "name"
                 type: "object"

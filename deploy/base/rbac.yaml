@@ -14,11 +14,11 @@ metadata:
 rules:
   # Read the custom resources.
   - apiGroups: [kserf.io]
-    resources: [serfclusters, serfevents, serfqueries, serfservices, serfmemberslices]
+    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices, serfmemberslices]
     verbs: [get, list, watch]
   # Write their status.
   - apiGroups: [kserf.io]
-    resources: [serfclusters/status, serfevents/status, serfqueries/status, serfservices/status]
+    resources: [serfclusters/status, serfevents/status, serfqueries/status, serfhandlers/status, serfservices/status]
     verbs: [patch]
   # Delete events and queries when their ttlAfterFinished is over.
   - apiGroups: [kserf.io]
@@ -36,7 +36,7 @@ rules:
   - apiGroups: [""]
     resources: [configmaps, services, serviceaccounts]
     verbs: [get, list, watch, create, patch]
-  # The operator's own Secrets, and those that a SerfCluster, SerfEvent, SerfQuery or SerfHealingPolicy names. The operator reads them by name: it cannot list or watch Secrets.
+  # The operator's own Secrets, and those that a SerfCluster, SerfEvent, SerfQuery, SerfHandler or SerfHealingPolicy names. The operator reads them by name: it cannot list or watch Secrets.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch]
@@ -44,7 +44,7 @@ rules:
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [get, list, watch, create, patch, delete]
-  # Watch the agents. To update an agent, the operator deletes its pod, and the DaemonSet creates a new one.
+  # Watch the agents, and the pods that SerfHandlers select. To update an agent, the operator deletes its pod, and the DaemonSet creates a new one.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, delete]
@@ -85,6 +85,10 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, list, watch]
+  # Read the labels of a namespace, for a SerfCluster's spec.allowedNamespaces.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
   # Read the healing policies, and set their finalizer: before a policy is deleted, its steps are undone.
   - apiGroups: [kserf.io]
     resources: [serfhealingpolicies]
@@ -147,7 +151,7 @@ metadata:
 rules:
   # Users with role view may read the custom resources.
   - apiGroups: [kserf.io]
-    resources: [serfclusters, serfevents, serfqueries, serfservices, serfmemberslices, serfhealingpolicies]
+    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices, serfmemberslices, serfhealingpolicies]
     verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -158,7 +162,7 @@ metadata:
 rules:
   # Users with role edit or admin may write them.
   - apiGroups: [kserf.io]
-    resources: [serfclusters, serfevents, serfqueries, serfservices]
+    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices]
     verbs: [create, update, patch, delete, deletecollection]
 ---
 # Limits these rights, so that an attacker with the operator's token does not gain all others.

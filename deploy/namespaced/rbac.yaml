@@ -9,11 +9,11 @@ metadata:
 rules:
   # Read the custom resources.
   - apiGroups: [kserf.io]
-    resources: [serfclusters, serfevents, serfqueries, serfservices, serfmemberslices]
+    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices, serfmemberslices]
     verbs: [get, list, watch]
   # Write their status.
   - apiGroups: [kserf.io]
-    resources: [serfclusters/status, serfevents/status, serfqueries/status, serfservices/status]
+    resources: [serfclusters/status, serfevents/status, serfqueries/status, serfhandlers/status, serfservices/status]
     verbs: [patch]
   # Delete events and queries when their ttlAfterFinished is over.
   - apiGroups: [kserf.io]
@@ -31,7 +31,7 @@ rules:
   - apiGroups: [""]
     resources: [configmaps, services, serviceaccounts]
     verbs: [get, list, watch, create, patch]
-  # The operator's own Secrets, and those that a SerfCluster, SerfEvent, SerfQuery or SerfHealingPolicy names. The operator reads them by name: it cannot list or watch Secrets.
+  # The operator's own Secrets, and those that a SerfCluster, SerfEvent, SerfQuery, SerfHandler or SerfHealingPolicy names. The operator reads them by name: it cannot list or watch Secrets.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch]
@@ -39,7 +39,7 @@ rules:
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [get, list, watch, create, patch, delete]
-  # Watch the agents. To update an agent, the operator deletes its pod, and the DaemonSet creates a new one.
+  # Watch the agents, and the pods that SerfHandlers select. To update an agent, the operator deletes its pod, and the DaemonSet creates a new one.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, delete]

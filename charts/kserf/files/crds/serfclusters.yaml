@@ -83,7 +83,9 @@ spec:
                     description: "Scripts that every agent runs on events, as for\
                       \ serf agent's flag -event-handler: SCRIPT or FILTER=SCRIPT,\
                       \ such as user:deploy=/opt/deploy.sh. They run in the agent's\
-                      \ container. None if not set."
+                      \ container and need /bin/sh, which the stock image does not\
+                      \ have: set agent.image to an image of your own, or use a SerfHandler.\
+                      \ None if not set."
                     items:
                       maxLength: 1024
                       minLength: 1
@@ -105,7 +107,9 @@ spec:
                     items:
                       properties:
                         name:
-                          description: "Name of a Secret in the namespace of the SerfCluster."
+                          description: "The name of the Secret. A SerfHandler reads\
+                            \ it from its own namespace, and other kinds from the\
+                            \ namespace of the SerfCluster."
                           maxLength: 253
                           minLength: 1
                           type: "string"
@@ -253,6 +257,91 @@ spec:
                             \ && duration(self) >= duration('1s')"
                     type: "object"
                 type: "object"
+              allowedNamespaces:
+                default:
+                  from: "Same"
+                description: "The namespaces whose SerfHandlers, SerfEvents, SerfQueries\
+                  \ and SerfServices may refer to this SerfCluster. Pods in these\
+                  \ namespaces can learn all members and receive all gossiped events.\
+                  \ The namespace of the SerfCluster is always allowed."
+                properties:
+                  from:
+                    default: "Same"
+                    description: "Same allows only the namespace of the SerfCluster,\
+                      \ All allows every namespace, and Selector also allows the namespaces\
+                      \ that match the selector. Default: Same."
+                    enum:
+                    - "All"
+                    - "Same"
+                    - "Selector"
+                    type: "string"
+                  selector:
+                    description: "Selects namespaces by their labels. The label kubernetes.io/metadata.name\
+                      \ has the name of a namespace."
+                    properties:
+                      matchExpressions:
+                        description: "Further requirements on an object's labels;\
+                          \ all must hold."
+                        items:
+                          properties:
+                            key:
+                              description: "The label's key."
+                              maxLength: 317
+                              minLength: 1
+                              type: "string"
+                            operator:
+                              description: "The operator, as in label selectors of\
+                                \ Kubernetes."
+                              enum:
+                              - "DoesNotExist"
+                              - "Exists"
+                              - "In"
+                              - "NotIn"
+                              type: "string"
+                            values:
+                              description: "Values for In and NotIn."
+                              items:
+                                maxLength: 63
+                                type: "string"
+                              maxItems: 64
+                              type: "array"
+                              x-kubernetes-list-type: "atomic"
+                          required:
+                          - "key"
+                          - "operator"
+                          type: "object"
+                          x-kubernetes-validations:
+                          - message: "operators In and NotIn need values, Exists and\
+                              \ DoesNotExist take none"
+                            rule: "self.operator in ['In', 'NotIn'] ? has(self.values)\
+                              \ && size(self.values) > 0 : !has(self.values) || size(self.values)\
+                              \ == 0"
+                          - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
+                              \ and values have letters, digits, '-', '_' and '.'"
+                            rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                              \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
+                        maxItems: 16
+                        type: "array"
+                        x-kubernetes-list-type: "atomic"
+                      matchLabels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: "string"
+                        description: "Labels that an object must have, with these\
+                          \ values."
+                        maxProperties: 32
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
+                            \ and values have letters, digits, '-', '_' and '.'"
+                          rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                            \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
+                    type: "object"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "allowedNamespaces takes a selector if from is Selector,\
+                    \ and no selector otherwise"
+                  rule: "(self.from == 'Selector') == has(self.selector)"
               encryption:
                 default:
                   mode: "Managed"
@@ -304,7 +393,9 @@ spec:
                       \ shows the progress."
                     properties:
                       name:
-                        description: "Name of a Secret in the namespace of the SerfCluster."
+                        description: "The name of the Secret. A SerfHandler reads\
+                          \ it from its own namespace, and other kinds from the namespace\
+                          \ of the SerfCluster."
                         maxLength: 253
                         minLength: 1
                         type: "string"
@@ -346,7 +437,9 @@ spec:
                       \ is not encrypted."
                     properties:
                       name:
-                        description: "Name of a Secret in the namespace of the SerfCluster."
+                        description: "The name of the Secret. A SerfHandler reads\
+                          \ it from its own namespace, and other kinds from the namespace\
+                          \ of the SerfCluster."
                         maxLength: 253
                         minLength: 1
                         type: "string"
@@ -403,8 +496,8 @@ spec:
                       \ every node that runs Linux. If empty: every node."
                     properties:
                       matchExpressions:
-                        description: "Further requirements on a node's labels; all\
-                          \ must hold."
+                        description: "Further requirements on an object's labels;\
+                          \ all must hold."
                         items:
                           properties:
                             key:
@@ -439,7 +532,7 @@ spec:
                             rule: "self.operator in ['In', 'NotIn'] ? has(self.values)\
                               \ && size(self.values) > 0 : !has(self.values) || size(self.values)\
                               \ == 0"
-                          - message: "nodes have no such label: keys are like topology.kubernetes.io/zone,\
+                          - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                               \ and values have letters, digits, '-', '_' and '.'"
                             rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                               \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
@@ -450,11 +543,12 @@ spec:
                         additionalProperties:
                           maxLength: 63
                           type: "string"
-                        description: "Labels that a node must have, with these values."
+                        description: "Labels that an object must have, with these\
+                          \ values."
                         maxProperties: 32
                         type: "object"
                         x-kubernetes-validations:
-                        - message: "nodes have no such label: keys are like topology.kubernetes.io/zone,\
+                        - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                             \ and values have letters, digits, '-', '_' and '.'"
                           rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                             \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"

@@ -468,8 +468,9 @@ spec:
                             \ public CAs."
                           properties:
                             name:
-                              description: "Name of a Secret in the namespace of the\
-                                \ SerfCluster."
+                              description: "The name of the Secret. A SerfHandler\
+                                \ reads it from its own namespace, and other kinds\
+                                \ from the namespace of the SerfCluster."
                               maxLength: 253
                               minLength: 1
                               type: "string"
@@ -717,8 +718,9 @@ spec:
                                       \ as ca.crt: it replaces the public CAs."
                                     properties:
                                       name:
-                                        description: "Name of a Secret in the namespace\
-                                          \ of the SerfCluster."
+                                        description: "The name of the Secret. A SerfHandler\
+                                          \ reads it from its own namespace, and other\
+                                          \ kinds from the namespace of the SerfCluster."
                                         maxLength: 253
                                         minLength: 1
                                         type: "string"

@@ -27,21 +27,33 @@ spec:
     - jsonPath: ".spec.name"
       name: "Query"
       type: "string"
-    - jsonPath: ".status.phase"
-      name: "Phase"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+      name: "Ready"
       type: "string"
-    - jsonPath: ".status.expected"
-      name: "Expected"
-      type: "integer"
-    - jsonPath: ".status.acknowledged"
-      name: "Acknowledged"
-      type: "integer"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+      name: "Reason"
+      type: "string"
+    - jsonPath: ".status.handlers.summary"
+      name: "Pods"
+      type: "string"
     - jsonPath: ".status.responded"
-      name: "Responded"
+      name: "Members"
       type: "integer"
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
       type: "date"
+    - jsonPath: ".status.phase"
+      name: "Phase"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.expected"
+      name: "Expected"
+      priority: 1
+      type: "integer"
+    - jsonPath: ".status.acknowledged"
+      name: "Acknowledged"
+      priority: 1
+      type: "integer"
     - jsonPath: ".status.sentBy"
       name: "Sent By"
       priority: 1
@@ -50,14 +62,12 @@ spec:
       name: "Attempts"
       priority: 1
       type: "integer"
-    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
-      name: "Reason"
-      priority: 1
-      type: "string"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
-        description: "One query to the members of a cluster, with their responses.\
+        description: "One query, with its responses. In the namespace of its SerfCluster\
+          \ it is gossiped, and reaches the members and the SerfHandlers of all namespaces.\
+          \ In another namespace it reaches only the SerfHandlers of that namespace.\
           \ Its spec cannot change: to send the query again, create a copy."
         properties:
           spec:
@@ -67,13 +77,35 @@ spec:
                 description: "The cluster that the query goes to."
                 properties:
                   name:
-                    description: "Name of a SerfCluster in the same namespace."
+                    description: "The name of the SerfCluster."
                     maxLength: 63
                     minLength: 1
                     type: "string"
+                  namespace:
+                    description: "The namespace of the SerfCluster. Default: the namespace\
+                      \ of this object. A SerfCluster in another namespace must allow\
+                      \ this namespace in its spec.allowedNamespaces."
+                    maxLength: 63
+                    minLength: 1
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "clusterRef.namespace takes the name of a namespace,\
+                        \ such as kserf-system"
+                      rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
                 required:
                 - "name"
                 type: "object"
+              deadline:
+                default: "5m"
+                description: "How long after its creation the query may still be sent,\
+                  \ at most 24h. After that time it fails. Default: 5m."
+                maxLength: 16
+                type: "string"
+                x-kubernetes-validations:
+                - message: "deadline takes a duration such as 30s, 5m or 1h, more\
+                    \ than 0s, at most 24h"
+                  rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                    \ && duration(self) > duration('0s') && duration(self) <= duration('24h')"
               name:
                 description: "The query's name, as handlers see it. Names that begin\
                   \ with _serf_ are Serf's own."
@@ -151,7 +183,8 @@ spec:
                 type: "integer"
               target:
                 default: {}
-                description: "Which members get the query. All if empty."
+                description: "Which members, and the pods on their nodes, get the\
+                  \ query. All if empty."
                 properties:
                   nodes:
                     description: "Names of the selected members. In events and queries\
@@ -182,8 +215,8 @@ spec:
                 type: "object"
               timeout:
                 description: "How long to wait for responses, such as 5s or 2m, at\
-                  \ most 1h. If not set, Serf's default for the size of the cluster:\
-                  \ some seconds."
+                  \ most 1h. If not set, members have Serf's default for the size\
+                  \ of the cluster, some seconds, and pods have 10s."
                 maxLength: 16
                 type: "string"
                 x-kubernetes-validations:
@@ -241,8 +274,10 @@ spec:
                 type: "integer"
               conditions:
                 description: "Ready: the query has ended; if not, the reason says\
-                  \ why. Reconciling: the operator is not finished, or waits for something.\
-                  \ Stalled: it cannot finish until you change something."
+                  \ why. Delivered: the query was meant for at least one pod, and\
+                  \ all have answered. Reconciling: the operator is not finished,\
+                  \ or waits for something. Stalled: it cannot finish until you change\
+                  \ something."
                 items:
                   properties:
                     lastTransitionTime:
@@ -290,15 +325,67 @@ spec:
                   \ was sent, as the sending member saw it."
                 format: "int32"
                 type: "integer"
+              handlers:
+                description: "Which pods have answered. Missing if no SerfHandler\
+                  \ is registered for the query."
+                properties:
+                  accepted:
+                    description: "How many receivers have accepted the message: pods\
+                      \ with a 2xx response, scripts with exit code 0."
+                    format: "int32"
+                    type: "integer"
+                  expected:
+                    description: "How many receivers the message is meant for: the\
+                      \ pods that were selected and ready when it was sent and still\
+                      \ exist, and for an event the agents that run a script for it."
+                    format: "int32"
+                    type: "integer"
+                  failures:
+                    description: "Up to 20 receivers that have failed, or that the\
+                      \ message cannot reach at present."
+                    items:
+                      properties:
+                        handler:
+                          description: "The SerfHandler in the namespace of the pod.\
+                            \ Missing for a script."
+                          type: "string"
+                        httpStatus:
+                          description: "The status code of the pod's last response,\
+                            \ if it responded."
+                          format: "int32"
+                          type: "integer"
+                        message:
+                          description: "What went wrong, and what to check."
+                          type: "string"
+                        node:
+                          description: "The node of the pod or script."
+                          type: "string"
+                        pod:
+                          description: "The pod as NAMESPACE/NAME. Missing for a script."
+                          type: "string"
+                      type: "object"
+                    maxItems: 20
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                  notReady:
+                    description: "How many selected pods were not ready when the message\
+                      \ was sent. They do not count as expected."
+                    format: "int32"
+                    type: "integer"
+                  summary:
+                    description: "The accepted and expected receivers in one text,\
+                      \ such as 11/12."
+                    type: "string"
+                type: "object"
               observedGeneration:
                 description: "The generation of the spec that this status is about."
                 format: "int64"
                 type: "integer"
               phase:
                 description: "Pending: waiting to be sent, see condition Ready. Asking:\
-                  \ sent, and responses may still arrive. Done: all members have responded,\
-                  \ or the time for that is over. Failed: the query was refused or\
-                  \ is malformed, or its responses were lost too often."
+                  \ sent, and responses may still arrive. Done: all members and pods\
+                  \ have responded, or the time for that is over. Failed: the query\
+                  \ was refused or is malformed, or its responses were lost too often."
                 enum:
                 - "Asking"
                 - "Done"
@@ -310,11 +397,11 @@ spec:
                 format: "int32"
                 type: "integer"
               responses:
-                description: "The responses, by member."
+                description: "The responses of pods, then those of members."
                 items:
                   properties:
                     from:
-                      description: "The member's name."
+                      description: "The name of the member, or of the pod's node."
                       type: "string"
                     payload:
                       description: "The response, if it is text."
@@ -322,6 +409,14 @@ spec:
                     payloadBase64:
                       description: "The response in base64, if it is binary data."
                       type: "string"
+                    pod:
+                      description: "The pod as NAMESPACE/NAME. Missing if the member\
+                        \ itself has responded."
+                      type: "string"
+                    truncated:
+                      description: "True if the response was longer than 1024 bytes,\
+                        \ and was cut."
+                      type: "boolean"
                   type: "object"
                 maxItems: 100
                 type: "array"
@@ -334,7 +429,9 @@ spec:
                 description: "The member that the query was sent from."
                 type: "string"
               truncated:
-                description: "True if there were more responses than are listed."
+                description: "True if responses are missing from the list or were\
+                  \ cut. The list holds 100 responses and 32 KiB, and a response has\
+                  \ at most 1024 bytes."
                 type: "boolean"
             type: "object"
         required:

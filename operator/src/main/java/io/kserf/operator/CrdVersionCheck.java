@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.api.v1alpha1.SerfEvent;
+import io.kserf.api.v1alpha1.SerfHandler;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfMemberSlice;
 import io.kserf.api.v1alpha1.SerfQuery;
@@ -36,6 +37,7 @@ public final class CrdVersionCheck {
       List.of(
           SerfCluster.class,
           SerfEvent.class,
+          SerfHandler.class,
           SerfHealingPolicy.class,
           SerfMemberSlice.class,
           SerfQuery.class,

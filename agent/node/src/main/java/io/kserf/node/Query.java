@@ -42,9 +42,19 @@ public final class Query implements Flow.Publisher<QueryReply>, AutoCloseable {
   public static final int MAX_BYTES = 64 << 20;
 
   private final QueryReplies replies;
+  private volatile long lamportTime;
 
   Query(String name) {
     replies = new QueryReplies(name, MAX_BYTES);
+  }
+
+  void sentAt(long time) {
+    lamportTime = time;
+  }
+
+  /** The Lamport time with which members receive this query or event. */
+  public long lamportTime() {
+    return lamportTime;
   }
 
   /**

@@ -205,18 +205,14 @@ public final class Serf implements AutoCloseable {
    * As {@link #userEvent(String, byte[], boolean)}, but does not wait for the event loop. So a
    * burst of events needs fewer packets. Events are sent in the order of these calls.
    *
-   * @return completes on the event loop: dependent stages must not block
+   * @return the Lamport time of the event. It completes on the event loop: dependent stages must
+   *     not block
    */
-  public CompletableFuture<@Nullable Void> userEventAsync(
-      String name, byte[] payload, boolean coalesce) {
+  public CompletableFuture<Long> userEventAsync(String name, byte[] payload, boolean coalesce) {
     byte[] payloadCopy = payload.clone();
     return shell
         .loop()
-        .start(
-            done -> {
-              shell.instance().userEvent(name, payloadCopy, coalesce);
-              done.succeeded(null);
-            });
+        .start(done -> done.succeeded(shell.instance().userEvent(name, payloadCopy, coalesce)));
   }
 
   /**
@@ -241,9 +237,10 @@ public final class Serf implements AutoCloseable {
   public Query userEvent(String name, byte[] payload, QueryParams target) {
     byte[] payloadCopy = payload.clone();
     var query = new Query(name);
-    run(
-        instance ->
-            instance.userEvent(name, payloadCopy, target, query.listener(shell::isStopping)));
+    query.sentAt(
+        call(
+            instance ->
+                instance.userEvent(name, payloadCopy, target, query.listener(shell::isStopping))));
     return query;
   }
 
@@ -259,7 +256,10 @@ public final class Serf implements AutoCloseable {
   public Query query(String name, byte[] payload, QueryParams params) {
     byte[] payloadCopy = payload.clone();
     var query = new Query(name);
-    run(instance -> instance.query(name, payloadCopy, params, query.listener(shell::isStopping)));
+    query.sentAt(
+        call(
+            instance ->
+                instance.query(name, payloadCopy, params, query.listener(shell::isStopping))));
     return query;
   }
 

@@ -132,6 +132,14 @@ record AgentCommands(RequestSender sender, Duration timeout) {
         new RpcRequest.CompareViews(), body -> ResponseBodies.viewsCompared(body).comparison());
   }
 
+  PendingCall<Long> lamportTime() {
+    return sendForBody(new RpcRequest.LamportTime(), body -> body.u64("LTime"));
+  }
+
+  PendingCall<HandlerSync.Report> syncHandlers(RpcRequest.SyncHandlers request) {
+    return sendForBody(request, HandlerSync::readReport);
+  }
+
   PendingCall<Void> respond(long queryId, byte[] payload) {
     return sendForAck(new RpcRequest.Respond(queryId, payload));
   }

@@ -14,11 +14,18 @@ import java.util.function.Function;
 final class RequestBodyReader {
   private static final Map<String, RpcRequest> WITHOUT_BODY =
       Map.of(
-          "members", new RpcRequest.Members(),
-          "leave", new RpcRequest.Leave(),
-          "list-keys", new RpcRequest.ListKeys(),
-          "stats", new RpcRequest.Stats(),
-          "compare-views", new RpcRequest.CompareViews());
+          "members",
+          new RpcRequest.Members(),
+          "leave",
+          new RpcRequest.Leave(),
+          "list-keys",
+          new RpcRequest.ListKeys(),
+          "stats",
+          new RpcRequest.Stats(),
+          "lamport-time",
+          new RpcRequest.LamportTime(),
+          "compare-views",
+          new RpcRequest.CompareViews());
 
   private static final Map<String, Function<MsgpackStruct, RpcRequest>> READERS =
       Map.ofEntries(
@@ -59,6 +66,7 @@ final class RequestBodyReader {
               b ->
                   new RpcRequest.SetEncryption(
                       b.strings("Keys"), b.bool("AcceptClear"), b.bool("SendClear"))),
+          entry("sync-handlers", HandlerSync::readRequest),
           entry("get-coordinate", b -> new RpcRequest.GetCoordinate(b.string("Node"))),
           entry(
               "probe-port",

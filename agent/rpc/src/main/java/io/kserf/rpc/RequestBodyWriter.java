@@ -44,7 +44,9 @@ final class RequestBodyWriter {
               .strings("AddressTags", r.addressTags())
               .strings("Nodes", r.nodes())
               .field("Port", r.port());
+      case RpcRequest.SyncHandlers r -> HandlerSync.write(out, r);
       case RpcRequest.Members _,
+          RpcRequest.LamportTime _,
           RpcRequest.Leave _,
           RpcRequest.ListKeys _,
           RpcRequest.Stats _,

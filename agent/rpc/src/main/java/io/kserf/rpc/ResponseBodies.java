@@ -35,6 +35,8 @@ final class ResponseBodies {
               .strings("AnsweringPartly", b.probe().answeringPartly())
               .strings("Silent", b.probe().silent());
       case RpcResponse.ViewsCompared b -> comparison(out, b.comparison());
+      case RpcResponse.Sent b -> out.struct(1).unsigned("LTime", b.lamportTime());
+      case HandlerSync.Report b -> HandlerSync.write(out, b);
       case RpcResponse.LogLine b -> out.struct(1).field("Log", b.log());
       case RpcEvent record -> record(out, record);
       case RpcQueryRecord.Ack b -> answer(out, b.from(), new byte[0], "ack");

@@ -151,6 +151,11 @@ public abstract sealed class RpcCalls implements AutoCloseable
     return commands.compareViews().await();
   }
 
+  /** For Kserf's operator, see {@link HandlerSync}. */
+  public final HandlerSync.Report syncHandlers(RpcRequest.SyncHandlers request) {
+    return commands.syncHandlers(request).await();
+  }
+
   /**
    * A query to the cluster, sent anew for each subscriber. Acks and responses arrive until the
    * query's deadline has passed at the agent, which completes it; cancelling ends it earlier. It

@@ -114,6 +114,14 @@ public final class RpcClient extends RpcCalls {
     void stop();
   }
 
+  /**
+   * The Lamport time of the last event or query that this client has sent, or 0 if it has sent
+   * none. Only Kserf's agents support it.
+   */
+  public long lamportTime() {
+    return commands().lamportTime().await();
+  }
+
   /** Answers a query that a stream of this client delivered. */
   public void respond(long queryId, byte[] payload) {
     commands().respond(queryId, payload).await();

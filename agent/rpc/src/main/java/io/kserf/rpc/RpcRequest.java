@@ -36,6 +36,8 @@ public sealed interface RpcRequest {
       case GetCoordinate _ -> "get-coordinate";
       case ProbePort _ -> "probe-port";
       case CompareViews _ -> "compare-views";
+      case LamportTime _ -> "lamport-time";
+      case SyncHandlers _ -> "sync-handlers";
       case Unsupported unsupported -> unsupported.command();
     };
   }
@@ -171,6 +173,21 @@ public sealed interface RpcRequest {
    * An extension of Kserf: how each member of the cluster sees it. Serf's agents do not support it.
    */
   record CompareViews() implements RpcRequest {}
+
+  /**
+   * An extension of Kserf: the Lamport time of the last event or query that this connection has
+   * sent. Serf's agents do not support it.
+   */
+  record LamportTime() implements RpcRequest {}
+
+  /**
+   * An extension of Kserf, see {@link HandlerSync}. Serf's agents do not support it.
+   *
+   * @param endpoints replace all previous endpoints
+   * @param deliveries in the order in which the endpoints get them
+   */
+  record SyncHandlers(List<HandlerSync.Endpoint> endpoints, List<HandlerSync.Delivery> deliveries)
+      implements RpcRequest {}
 
   /**
    * An unknown command. Whether a body follows it is unknown too, so a server answers {@code

@@ -10,7 +10,18 @@ import java.util.Optional;
  */
 public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQueryRecord {
   /** A body that answers a request once. */
-  sealed interface Body extends RpcResponse {}
+  sealed interface Body extends RpcResponse
+      permits Joined,
+          MemberList,
+          KeysChanged,
+          KeysListed,
+          Stats,
+          Coordinate,
+          PortProbed,
+          Sent,
+          ViewsCompared,
+          LogLine,
+          HandlerSync.Report {}
 
   /**
    * To {@link RpcRequest.Join}, also beside an error.
@@ -56,6 +67,9 @@ public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQuery
 
   /** To {@link RpcRequest.ProbePort}. */
   record PortProbed(RpcPortProbe probe) implements Body {}
+
+  /** To {@link RpcRequest.LamportTime}; 0 if the connection has sent nothing. */
+  record Sent(long lamportTime) implements Body {}
 
   /** To {@link RpcRequest.CompareViews}. */
   record ViewsCompared(RpcComparison comparison) implements Body {}

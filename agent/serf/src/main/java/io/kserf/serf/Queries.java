@@ -92,8 +92,8 @@ final class Queries {
    *
    * @throws SerfException if the query is too large or its parameters are invalid
    */
-  void sendQuery(String name, byte[] payload, QueryParams params, QueryListener listener) {
-    send(name, payload, params, params.requestAck() ? QueryMessage.ACK : 0, listener);
+  long sendQuery(String name, byte[] payload, QueryParams params, QueryListener listener) {
+    return send(name, payload, params, params.requestAck() ? QueryMessage.ACK : 0, listener);
   }
 
   /**
@@ -102,11 +102,12 @@ final class Queries {
    *
    * @throws SerfException as {@link #sendQuery}
    */
-  void sendEvent(String name, byte[] payload, QueryParams target, QueryListener listener) {
-    send(name, payload, target, QueryMessage.EVENT | QueryMessage.ACK, listener);
+  long sendEvent(String name, byte[] payload, QueryParams target, QueryListener listener) {
+    return send(name, payload, target, QueryMessage.EVENT | QueryMessage.ACK, listener);
   }
 
-  private void send(
+  /** Returns the Lamport time of the query. */
+  private long send(
       String name, byte[] payload, QueryParams params, int flags, QueryListener listener) {
     if (swimConfig.protocolCurrent() < MIN_PROTOCOL) {
       throw new SerfException("Feature not supported");
@@ -135,6 +136,7 @@ final class Queries {
             : listener);
     receive(query);
     broadcastQueues.addQuery(message);
+    return query.lamportTime();
   }
 
   private static Duration shorter(Duration a, Duration b) {

@@ -317,11 +317,12 @@ public final class SerfInstance {
    * Sends a user event to every member, this one included.
    *
    * @param coalesce whether receivers may coalesce it with others of the same name
+   * @return the Lamport time of the event
    * @throws SerfException if it is too large, or this member has stopped
    */
-  public void userEvent(String name, byte[] payload, boolean coalesce) {
+  public long userEvent(String name, byte[] payload, boolean coalesce) {
     requireRunning();
-    userEvents.send(name, payload, coalesce);
+    return userEvents.send(name, payload, coalesce);
   }
 
   /**
@@ -333,10 +334,11 @@ public final class SerfInstance {
    * @param target selects the members, and says how long to wait for acks; acks are always
    *     requested
    * @param listener receives the acks until the deadline
+   * @return the Lamport time of the event
    * @throws SerfException if it is too large as a user event, or with its targets as a query; if
    *     its name is reserved; or if this member has stopped
    */
-  public void userEvent(String name, byte[] payload, QueryParams target, QueryListener listener) {
+  public long userEvent(String name, byte[] payload, QueryParams target, QueryListener listener) {
     requireRunning();
     if (InternalQueries.isInternal(name)) {
       throw new SerfException(
@@ -344,22 +346,23 @@ public final class SerfInstance {
               .formatted(InternalQueries.PREFIX));
     }
     userEvents.requireWithinLimit(name, payload);
-    queries.sendEvent(name, payload, target, listener);
+    return queries.sendEvent(name, payload, target, listener);
   }
 
   /**
    * Sends a query to the cluster. {@code listener} receives acks and responses until the deadline.
    *
+   * @return the Lamport time of the query
    * @throws SerfException if the query is too large, its name is reserved, or this member has
    *     stopped
    */
-  public void query(String name, byte[] payload, QueryParams params, QueryListener listener) {
+  public long query(String name, byte[] payload, QueryParams params, QueryListener listener) {
     requireRunning();
     boolean plainPing = name.equals(InternalQueries.PING) && payload.length == 0;
     if (InternalQueries.isInternal(name) && !plainPing) {
       throw new SerfException("Queries cannot contain the '" + InternalQueries.PREFIX + "' prefix");
     }
-    queries.sendQuery(name, payload, params, listener);
+    return queries.sendQuery(name, payload, params, listener);
   }
 
   /** Replaces this member's tags. Succeeds when the change has spread. */

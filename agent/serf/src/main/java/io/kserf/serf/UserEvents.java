@@ -51,9 +51,11 @@ final class UserEvents {
   }
 
   /**
+   * Returns the Lamport time of the event.
+   *
    * @throws SerfException if it is too large
    */
-  void send(String name, byte[] payload, boolean coalesce) {
+  long send(String name, byte[] payload, boolean coalesce) {
     requireWithinLimit(name, payload);
     // Serf checks its hard limit here, too. The configured limit never exceeds it.
     byte[] payloadCopy = payload.length == 0 ? null : payload.clone();
@@ -66,6 +68,7 @@ final class UserEvents {
     broadcastQueues.requireFitsPacket("encoded user event", message);
     receive(event);
     broadcastQueues.addEvent(message);
+    return event.lamportTime();
   }
 
   /**

@@ -45,7 +45,7 @@ public record AgentSettings(
     @JsonPropertyDescription(
             "Scripts that every agent runs on events, as for serf agent's flag"
                 + " -event-handler: SCRIPT or FILTER=SCRIPT, such as user:deploy=/opt/deploy.sh."
-                + " They run in the agent's container. None if not set.")
+                + " They run in the agent's container and need /bin/sh, which the stock image does not have: set agent.image to an image of your own, or use a SerfHandler. None if not set.")
         @Size(max = 32)
         List<@Size(min = 1, max = 1024) String> handlers,
     @JsonPropertyDescription("How agents are replaced when their image or settings change.")

@@ -44,6 +44,12 @@ public final class KserfClient {
   }
 
   public NonNamespaceOperation<
+          SerfHandler, KubernetesResourceList<SerfHandler>, Resource<SerfHandler>>
+      handlers() {
+    return of(SerfHandler.class);
+  }
+
+  public NonNamespaceOperation<
           SerfService, KubernetesResourceList<SerfService>, Resource<SerfService>>
       services() {
     return of(SerfService.class);

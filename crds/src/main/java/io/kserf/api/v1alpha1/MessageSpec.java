@@ -42,6 +42,17 @@ public sealed interface MessageSpec permits SerfEventSpec, SerfQuerySpec {
   /** In CEL: whether it is a duration as Go writes them, such as 1h30m, 1.5h or 500ms. */
   String IS_DURATION = "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')";
 
+  /** How long a message may wait to be sent, unless its spec sets another time. */
+  String DEFAULT_DEADLINE = "5m";
+
+  /** In CEL: whether it is a valid deadline. */
+  String IS_DEADLINE =
+      IS_DURATION + " && duration(self) > duration('0s') && duration(self) <= duration('24h')";
+
+  /** Advice for a deadline that is not valid. */
+  String DEADLINE_ADVICE =
+      "deadline takes a duration such as 30s, 5m or 1h, more than 0s, at most 24h";
+
   ClusterRef clusterRef();
 
   String name();
@@ -54,4 +65,10 @@ public sealed interface MessageSpec permits SerfEventSpec, SerfQuerySpec {
 
   /** The members that get the message. */
   MemberSelector target();
+
+  /** How long after its creation the message may be sent, as a duration in Go's notation. */
+  String deadline();
+
+  /** How long the object is kept after it has finished; null to keep it. */
+  @Nullable String ttlAfterFinished();
 }

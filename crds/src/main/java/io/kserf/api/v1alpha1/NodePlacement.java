@@ -18,7 +18,7 @@ public record NodePlacement(
         @Default(
             """
             {"matchLabels": {"kubernetes.io/os": "linux"}}""")
-        NodeSelector selector,
+        LabelSelector selector,
     @JsonPropertyDescription(
             "Taints that the agents tolerate. If not set, they tolerate every taint, so"
                 + " that they keep running on a node that has a problem.")
@@ -29,10 +29,10 @@ public record NodePlacement(
         List<Toleration> tolerations) {
 
   public static final NodePlacement DEFAULT =
-      new NodePlacement(NodeSelector.LINUX, List.of(Toleration.EVERYTHING));
+      new NodePlacement(LabelSelector.LINUX, List.of(Toleration.EVERYTHING));
 
   public NodePlacement {
-    selector = Objects.requireNonNullElse(selector, NodeSelector.LINUX);
+    selector = Objects.requireNonNullElse(selector, LabelSelector.LINUX);
     tolerations =
         List.copyOf(Objects.requireNonNullElse(tolerations, List.of(Toleration.EVERYTHING)));
   }

@@ -76,6 +76,10 @@ public record SerfClusterSpec(
         Seeds seeds,
     @JsonPropertyDescription("How the agents run.") @Default("{}") AgentSettings agent,
     @JsonPropertyDescription(
+            "The namespaces whose SerfHandlers, SerfEvents, SerfQueries and SerfServices may refer to this SerfCluster. Pods in these namespaces can learn all members and receive all gossiped events. The namespace of the SerfCluster is always allowed.")
+        @Default("{}")
+        AllowedNamespaces allowedNamespaces,
+    @JsonPropertyDescription(
             "If true, the operator changes neither the objects of this SerfCluster nor"
                 + " the keys and tags of its members, and makes no agent join. Agents continue"
                 + " to run, and status is still updated. Default: false.")
@@ -96,6 +100,7 @@ public record SerfClusterSpec(
     encryption = Objects.requireNonNullElse(encryption, Encryption.MANAGED);
     seeds = Objects.requireNonNullElse(seeds, Seeds.DEFAULT);
     agent = Objects.requireNonNullElse(agent, AgentSettings.DEFAULT);
+    allowedNamespaces = Objects.requireNonNullElse(allowedNamespaces, AllowedNamespaces.SAME);
   }
 
   /** The values of an empty spec. */
@@ -109,6 +114,7 @@ public record SerfClusterSpec(
         Encryption.MANAGED,
         Seeds.DEFAULT,
         AgentSettings.DEFAULT,
+        AllowedNamespaces.SAME,
         false,
         null);
   }

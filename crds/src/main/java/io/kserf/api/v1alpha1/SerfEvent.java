@@ -17,15 +17,19 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @ShortNames("sev")
 @Categories("kserf")
 @JsonClassDescription(
-    "One user event, sent once to the members of a cluster. Its spec cannot"
-        + " change: to send the event again, create another SerfEvent. Events of a"
-        + " SerfCluster are sent in the order of their creation, but an event that waits"
-        + " for its payload or for a matching member does not delay others.")
+    "One user event. In the namespace of its SerfCluster it is gossiped, and reaches the members and the SerfHandlers of all namespaces. In another namespace it reaches only the SerfHandlers of that namespace. Its spec cannot change: to send the event again, create another SerfEvent. The events of a namespace are sent in the order of their creation, but an event that waits for its payload or for a receiver delays only events of the same name.")
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.clusterRef.name")
 @AdditionalPrinterColumn(name = "Event", jsonPath = ".spec.name")
-@AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase")
-@AdditionalPrinterColumn(name = "Sent By", jsonPath = ".status.sentBy")
+@AdditionalPrinterColumn(
+    name = "Ready",
+    jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
+@AdditionalPrinterColumn(
+    name = "Reason",
+    jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason")
+@AdditionalPrinterColumn(name = "Accepted", jsonPath = ".status.handlers.summary")
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
+@AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase", priority = 1)
+@AdditionalPrinterColumn(name = "Sent By", jsonPath = ".status.sentBy", priority = 1)
 @AdditionalPrinterColumn(
     name = "Lamport Time",
     jsonPath = ".status.lamportTime",
@@ -35,10 +39,6 @@ import io.fabric8.kubernetes.model.annotation.Version;
     name = "Attempts",
     jsonPath = ".status.attempts",
     type = Type.INTEGER,
-    priority = 1)
-@AdditionalPrinterColumn(
-    name = "Reason",
-    jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason",
     priority = 1)
 @AdditionalSelectableField(jsonPath = ".spec.clusterRef.name")
 @AdditionalSelectableField(jsonPath = ".spec.name")

@@ -55,16 +55,21 @@ public record SerfEventSpec(
             "A ConfigMap or Secret that holds the payload. It is read when the event is sent.")
         @Nullable PayloadFrom payloadFrom,
     @JsonPropertyDescription(
-            "Which members get the event. All if empty. An event with a target is sent as"
+            "Which members, and the pods on their nodes, get the event. All if empty. An event with a target is sent as"
                 + " a query: each matching member acknowledges it, and gets it again if it does"
                 + " not. Members that run HashiCorp's serf see a query of this name.")
         @Default("{}")
         MemberSelector target,
     @JsonPropertyDescription(
-            "Whether agents may skip this event if a newer one of the same name arrives"
-                + " within seconds. No effect on an event with a target. Default: true.")
-        @Default("true")
+            "Whether handlers may skip this event if a newer event of the same name arrives within seconds. Default: false.")
+        @Default("false")
         @Nullable Boolean coalesce,
+    @JsonPropertyDescription(
+            "How long after its creation the event may still be sent and reach pods, at most 24h. After that time it fails. Default: 5m.")
+        @Default(MessageSpec.DEFAULT_DEADLINE)
+        @Size(max = 16)
+        @ValidationRule(value = MessageSpec.IS_DEADLINE, message = MessageSpec.DEADLINE_ADVICE)
+        String deadline,
     @JsonPropertyDescription(
             "How long to keep this object after the event was sent or has failed, such as"
                 + " 30s, 10m or 1h30m. For ever if not set. Leave it out where Flux or Argo CD apply"
@@ -78,6 +83,7 @@ public record SerfEventSpec(
 
   public SerfEventSpec {
     target = Objects.requireNonNullElse(target, MemberSelector.ALL);
-    coalesce = Objects.requireNonNullElse(coalesce, true);
+    deadline = Objects.requireNonNullElse(deadline, MessageSpec.DEFAULT_DEADLINE);
+    coalesce = Objects.requireNonNullElse(coalesce, false);
   }
 }

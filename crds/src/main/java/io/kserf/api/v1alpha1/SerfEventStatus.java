@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The result of the event. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
 public record SerfEventStatus(
     @JsonPropertyDescription("The generation of the spec that this status is about.")
         @Nullable Long observedGeneration,
@@ -20,10 +22,7 @@ public record SerfEventStatus(
                 + " events that were created in the same second.")
         @Nullable String createdVersion,
     @JsonPropertyDescription(
-            "Pending: waiting to be sent, see condition Ready. Sending: sent to an"
-                + " agent, but not confirmed yet. Broadcast: the agent spreads the event; with a"
-                + " target, all members have acknowledged it or the time for that is over. Failed:"
-                + " refused or malformed, and not sent.")
+            "Pending: waiting to be sent, see condition Ready. Sending: handed to an agent, which has not confirmed it yet. Delivering: sent, and some pods or scripts have not handled it yet. Delivered: all pods and scripts have accepted it. Broadcast: gossiped, and no SerfHandler or script is registered for it. Failed: not sent, or not accepted by all pods and scripts.")
         @Nullable Phase phase,
     @JsonPropertyDescription(
             "How many times the operator has sent the event to an agent. It sends the"
@@ -45,7 +44,11 @@ public record SerfEventStatus(
         @Size(max = SerfEventStatus.MAX_NAMES)
         List<String> unacknowledged,
     @JsonPropertyDescription(
-            "Ready: the event was sent; if not, the reason says why." + HasConditions.PROGRESS)
+            "Which pods and scripts have accepted the event. Missing if no handler is registered for it.")
+        @Nullable HandlerResults handlers,
+    @JsonPropertyDescription(
+            "Ready: the event was sent, and no handler has failed. Delivered: the event was meant for at least one pod or script, and all have accepted it."
+                + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)
     implements HasConditions {
@@ -59,8 +62,7 @@ public record SerfEventStatus(
   }
 
   public static SerfEventStatus empty() {
-    return new SerfEventStatus(
-        null, null, null, null, null, null, null, null, null, List.of(), List.of());
+    return SerfEventStatusBuilder.builder().build();
   }
 
   /** How far the event has come. */
@@ -69,6 +71,10 @@ public record SerfEventStatus(
     PENDING,
     @JsonProperty("Sending")
     SENDING,
+    @JsonProperty("Delivering")
+    DELIVERING,
+    @JsonProperty("Delivered")
+    DELIVERED,
     @JsonProperty("Broadcast")
     BROADCAST,
     @JsonProperty("Failed")
@@ -76,7 +82,7 @@ public record SerfEventStatus(
 
     /** Nothing more will be done. */
     public boolean isFinal() {
-      return this == BROADCAST || this == FAILED;
+      return this == DELIVERED || this == BROADCAST || this == FAILED;
     }
   }
 }

@@ -19,27 +19,34 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @ShortNames("sq")
 @Categories("kserf")
 @JsonClassDescription(
-    "One query to the members of a cluster, with their responses. Its spec cannot"
-        + " change: to send the query again, create a copy.")
+    "One query, with its responses. In the namespace of its SerfCluster it is gossiped, and reaches the members and the SerfHandlers of all namespaces. In another namespace it reaches only the SerfHandlers of that namespace. Its spec cannot change: to send the query again, create a copy.")
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.clusterRef.name")
 @AdditionalPrinterColumn(name = "Query", jsonPath = ".spec.name")
-@AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase")
-@AdditionalPrinterColumn(name = "Expected", jsonPath = ".status.expected", type = Type.INTEGER)
+@AdditionalPrinterColumn(
+    name = "Ready",
+    jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
+@AdditionalPrinterColumn(
+    name = "Reason",
+    jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason")
+@AdditionalPrinterColumn(name = "Pods", jsonPath = ".status.handlers.summary")
+@AdditionalPrinterColumn(name = "Members", jsonPath = ".status.responded", type = Type.INTEGER)
+@AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
+@AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase", priority = 1)
+@AdditionalPrinterColumn(
+    name = "Expected",
+    jsonPath = ".status.expected",
+    type = Type.INTEGER,
+    priority = 1)
 @AdditionalPrinterColumn(
     name = "Acknowledged",
     jsonPath = ".status.acknowledged",
-    type = Type.INTEGER)
-@AdditionalPrinterColumn(name = "Responded", jsonPath = ".status.responded", type = Type.INTEGER)
-@AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
+    type = Type.INTEGER,
+    priority = 1)
 @AdditionalPrinterColumn(name = "Sent By", jsonPath = ".status.sentBy", priority = 1)
 @AdditionalPrinterColumn(
     name = "Attempts",
     jsonPath = ".status.attempts",
     type = Type.INTEGER,
-    priority = 1)
-@AdditionalPrinterColumn(
-    name = "Reason",
-    jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason",
     priority = 1)
 @AdditionalSelectableField(jsonPath = ".spec.clusterRef.name")
 @AdditionalSelectableField(jsonPath = ".spec.name")

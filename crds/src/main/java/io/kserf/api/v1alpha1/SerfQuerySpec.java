@@ -50,11 +50,13 @@ public record SerfQuerySpec(
     @JsonPropertyDescription(
             "A ConfigMap or Secret that holds the payload. It is read when the query is sent.")
         @Nullable PayloadFrom payloadFrom,
-    @JsonPropertyDescription("Which members get the query. All if empty.") @Default("{}")
+    @JsonPropertyDescription(
+            "Which members, and the pods on their nodes, get the query. All if empty.")
+        @Default("{}")
         MemberSelector target,
     @JsonPropertyDescription(
             "How long to wait for responses, such as 5s or 2m, at most 1h. If not set,"
-                + " Serf's default for the size of the cluster: some seconds.")
+                + " members have Serf's default for the size of the cluster, some seconds, and pods have 10s.")
         @Size(max = 16)
         @ValidationRule(
             value =
@@ -70,6 +72,12 @@ public record SerfQuerySpec(
         @Max(10)
         @Nullable Integer relayFactor,
     @JsonPropertyDescription(
+            "How long after its creation the query may still be sent, at most 24h. After that time it fails. Default: 5m.")
+        @Default(MessageSpec.DEFAULT_DEADLINE)
+        @Size(max = 16)
+        @ValidationRule(value = MessageSpec.IS_DEADLINE, message = MessageSpec.DEADLINE_ADVICE)
+        String deadline,
+    @JsonPropertyDescription(
             "How long to keep this object after the query has ended, such as 30s, 10m or"
                 + " 1h30m. For ever if not set. Leave it out where Flux or Argo CD apply the object:"
                 + " they would create it again, which asks again.")
@@ -82,6 +90,7 @@ public record SerfQuerySpec(
 
   public SerfQuerySpec {
     target = Objects.requireNonNullElse(target, MemberSelector.ALL);
+    deadline = Objects.requireNonNullElse(deadline, MessageSpec.DEFAULT_DEADLINE);
     relayFactor = Objects.requireNonNullElse(relayFactor, 0);
   }
 }

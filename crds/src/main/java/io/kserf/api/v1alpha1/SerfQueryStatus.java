@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,12 +13,13 @@ import org.jspecify.annotations.Nullable;
 /** The result of the query. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
 public record SerfQueryStatus(
     @JsonPropertyDescription("The generation of the spec that this status is about.")
         @Nullable Long observedGeneration,
     @JsonPropertyDescription(
             "Pending: waiting to be sent, see condition Ready. Asking: sent, and"
-                + " responses may still arrive. Done: all members have responded, or the time for"
+                + " responses may still arrive. Done: all members and pods have responded, or the time for"
                 + " that is over. Failed: the query was refused or is malformed, or its responses"
                 + " were lost too often.")
         @Nullable Phase phase,
@@ -35,12 +37,18 @@ public record SerfQueryStatus(
     @JsonPropertyDescription("How many members have acknowledged the query.")
         @Nullable Integer acknowledged,
     @JsonPropertyDescription("How many members have responded.") @Nullable Integer responded,
-    @JsonPropertyDescription("The responses, by member.") @Size(max = SerfQueryStatus.MAX_RESPONSES)
+    @JsonPropertyDescription(
+            "Which pods have answered. Missing if no SerfHandler is registered for the query.")
+        @Nullable HandlerResults handlers,
+    @JsonPropertyDescription("The responses of pods, then those of members.")
+        @Size(max = SerfQueryStatus.MAX_RESPONSES)
         List<Response> responses,
-    @JsonPropertyDescription("True if there were more responses than are listed.")
+    @JsonPropertyDescription(
+            "True if responses are missing from the list or were cut. The list holds 100 responses and 32 KiB, and a response has at most 1024 bytes.")
         @Nullable Boolean truncated,
     @JsonPropertyDescription(
-            "Ready: the query has ended; if not, the reason says why." + HasConditions.PROGRESS)
+            "Ready: the query has ended; if not, the reason says why. Delivered: the query was meant for at least one pod, and all have answered."
+                + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)
     implements HasConditions {
@@ -54,18 +62,22 @@ public record SerfQueryStatus(
   }
 
   public static SerfQueryStatus empty() {
-    return new SerfQueryStatus(
-        null, null, null, null, null, null, null, null, List.of(), null, List.of());
+    return SerfQueryStatusBuilder.builder().build();
   }
 
-  /** What one member answered: as text if it is text, otherwise in base64. */
+  /** What one member or pod answered: as text if it is text, otherwise in base64. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Response(
-      @JsonPropertyDescription("The member's name.") String from,
+      @JsonPropertyDescription("The name of the member, or of the pod's node.") String from,
+      @JsonPropertyDescription(
+              "The pod as NAMESPACE/NAME. Missing if the member itself has responded.")
+          @Nullable String pod,
       @JsonPropertyDescription("The response, if it is text.") @Nullable String payload,
       @JsonPropertyDescription("The response in base64, if it is binary data.")
-          @Nullable String payloadBase64) {}
+          @Nullable String payloadBase64,
+      @JsonPropertyDescription("True if the response was longer than 1024 bytes, and was cut.")
+          @Nullable Boolean truncated) {}
 
   /** How far the query has come. */
   public enum Phase {

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value =
         "(!has(self.key) || self.key == '' || self.key.matches('"
-            + NodeSelector.KEY
+            + LabelSelector.KEY
             + "')) && (!has(self.value) || self.value.matches('"
-            + NodeSelector.VALUE
+            + LabelSelector.VALUE
             + "'))",
-    message = "nodes have no such taint: " + NodeSelector.ADVICE)
+    message = "nodes have no such taint: " + LabelSelector.ADVICE)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Toleration(
     @JsonPropertyDescription(

@@ -33,6 +33,7 @@ final class CrdManifests {
       List.of(
           SerfCluster.class,
           SerfEvent.class,
+          SerfHandler.class,
           SerfHealingPolicy.class,
           SerfQuery.class,
           SerfService.class,
@@ -40,7 +41,12 @@ final class CrdManifests {
 
   /** Kinds that require a spec. A SerfCluster does not, as all its fields have defaults. */
   private static final Set<Class<? extends HasMetadata>> REQUIRED_SPEC =
-      Set.of(SerfEvent.class, SerfHealingPolicy.class, SerfQuery.class, SerfService.class);
+      Set.of(
+          SerfEvent.class,
+          SerfHandler.class,
+          SerfHealingPolicy.class,
+          SerfQuery.class,
+          SerfService.class);
 
   /** Counters that grow without bound; every other whole number is small. */
   private static final Set<String> INT64 =

@@ -45,7 +45,7 @@ class JavaClientIT {
     query.setMetadata(new ObjectMetaBuilder().withGenerateName("load-").build());
     query.setSpec(
         SerfQuerySpecBuilder.builder()
-            .clusterRef(new ClusterRef("fleet"))
+            .clusterRef(ClusterRef.named("fleet"))
             .name("load")
             .target(MemberSelectorBuilder.builder().tags(Map.of("role", "web")).build())
             .timeout("5s")

@@ -35,9 +35,9 @@ final class Manifests {
       SerfCluster {nodes: {tolerations: [{key: a, operator: Exists, value: b}]}} | leave value out, or use operator: Equal
       SerfCluster {nodes: {tolerations: [{key: a, effect: NoSchedule, tolerationSeconds: 5}]}} | goes with effect: NoExecute only
       SerfCluster {nodes: {selector: {matchExpressions: [{key: zone, operator: In}]}}} | operators In and NotIn need values
-      SerfCluster {nodes: {selector: {matchLabels: {'my rack': a}}}} | nodes have no such label: keys are like topology.kubernetes.io/zone
+      SerfCluster {nodes: {selector: {matchLabels: {'my rack': a}}}} | this label is not valid: keys are like topology.kubernetes.io/zone
       SerfCluster {nodes: {selector: {matchLabels: {rack: 'a b'}}}} | values have letters, digits
-      SerfCluster {nodes: {selector: {matchExpressions: [{key: rack, operator: In, values: ['a b']}]}}} | nodes have no such label
+      SerfCluster {nodes: {selector: {matchExpressions: [{key: rack, operator: In, values: ['a b']}]}}} | this label is not valid
       SerfCluster {nodes: {tolerations: [{key: 'my taint', operator: Exists}]}} | nodes have no such taint
       SerfCluster {agent: {image: 'agent:1 '}}                   | agent.image has blanks
       SerfCluster {tags: {role: %u}}                             | under 500 bytes together

@@ -6,6 +6,8 @@ import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.agentclient.AgentTimeouts;
 import io.kserf.operator.cluster.SerfClusterReconciler;
+import io.kserf.operator.handler.HandlerRegistry;
+import io.kserf.operator.handler.SerfHandlerReconciler;
 import io.kserf.operator.healing.kubernetes.SerfHealingPolicyReconciler;
 import io.kserf.operator.messages.SerfEventReconciler;
 import io.kserf.operator.messages.SerfQueryReconciler;
@@ -27,8 +29,7 @@ final class RunningOperator implements AutoCloseable {
 
   /**
    * The usual ones, but longer for what needs the processor. On a busy machine handshakes would
-   * time out, and their repetitions would keep it busy. An event may return late in an agent's
-   * stream.
+   * time out, and their repetitions would keep it busy.
    */
   private static final AgentTimeouts AGENT_TIMEOUTS =
       new AgentTimeouts(
@@ -36,7 +37,6 @@ final class RunningOperator implements AutoCloseable {
           Duration.ofSeconds(8),
           AgentTimeouts.DEFAULT.verifyAlive(),
           AgentTimeouts.DEFAULT.slowCall(),
-          Duration.ofSeconds(10),
           AgentTimeouts.DEFAULT.refresh(),
           AgentTimeouts.DEFAULT.debounce(),
           AgentTimeouts.DEFAULT.backoffMin(),
@@ -95,6 +95,7 @@ final class RunningOperator implements AutoCloseable {
                     .withMetrics(new FailureLog(Clock.systemUTC()))
                     .checkingCRDAndValidateLocalModel(false));
     var agents = new AgentEventSource(AGENT_TIMEOUTS);
+    var handlers = new HandlerRegistry(agents, Clock.systemUTC());
     var settings =
         new OperatorSettings(
             "image",
@@ -107,8 +108,9 @@ final class RunningOperator implements AutoCloseable {
     for (var reconciler :
         List.of(
             new SerfClusterReconciler(settings, agents, Clock.systemUTC()),
-            new SerfEventReconciler(agents, Clock.systemUTC()),
-            new SerfQueryReconciler(agents, Clock.systemUTC()),
+            new SerfHandlerReconciler(settings, handlers, Clock.systemUTC()),
+            new SerfEventReconciler(agents, handlers, Clock.systemUTC()),
+            new SerfQueryReconciler(agents, handlers, Clock.systemUTC()),
             new SerfServiceReconciler(Clock.systemUTC()))) {
       operator.register(reconciler, controller -> controller.settingNamespaces(namespaces));
     }

@@ -51,7 +51,7 @@ class SerfEventIT {
     var sent = events(agent).getFirst();
     assertThat(sent.name()).isEqualTo("deploy");
     assertThat(new String(sent.payload(), StandardCharsets.UTF_8)).isEqualTo("v1");
-    assertThat(sent.coalesce()).isTrue();
+    assertThat(sent.coalesce()).isFalse();
   }
 
   @Test

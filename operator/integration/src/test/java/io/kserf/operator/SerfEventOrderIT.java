@@ -84,19 +84,20 @@ class SerfEventOrderIT {
   }
 
   @Test
-  void anEventThatWaitsForItsPayloadDoesNotDelayOthers() {
+  void anEventThatWaitsForItsPayloadDelaysOnlyEventsOfTheSameName() {
     var agent = fixture.clusterOfOne();
     fixture.create(
         "SerfEvent", "first", "name: deploy, payloadFrom: {configMapKeyRef: {name: m, key: k}}");
     fixture.event("second", "");
+    fixture.create("SerfEvent", "third", "name: restart, payload: other");
 
-    fixture.awaitEvent("second", now -> now.phase() == Phase.BROADCAST);
+    fixture.awaitEvent("third", now -> now.phase() == Phase.BROADCAST);
     assertThat(fixture.eventStatus("first").phase()).isEqualTo(Phase.PENDING);
 
     fixture.api.kubectl(
         "create", "configmap", "m", "-n", fixture.namespace, "--from-literal=k=late");
-    fixture.awaitEvent("first", now -> now.phase() == Phase.BROADCAST);
-    assertThat(payloads(agent)).containsExactly("v1", "late");
+    fixture.awaitEvent("second", now -> now.phase() == Phase.BROADCAST);
+    assertThat(payloads(agent)).containsExactly("other", "late", "v1");
   }
 
   @Test
@@ -122,7 +123,7 @@ class SerfEventOrderIT {
               event.setMetadata(new ObjectMetaBuilder().withName(name(i)).build());
               event.setSpec(
                   SerfEventSpecBuilder.builder()
-                      .clusterRef(new ClusterRef("fleet"))
+                      .clusterRef(ClusterRef.named("fleet"))
                       .name("deploy")
                       .payload("v" + i)
                       .build());

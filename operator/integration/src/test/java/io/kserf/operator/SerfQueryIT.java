@@ -56,7 +56,9 @@ class SerfQueryIT {
     assertThat(status.acknowledged()).isEqualTo(2);
     assertThat(status.responded()).isEqualTo(2);
     assertThat(status.responses())
-        .containsExactly(new Response("web1", "0.42", null), new Response("web2", null, "/wA="));
+        .containsExactly(
+            new Response("web1", null, "0.42", null, null),
+            new Response("web2", null, null, "/wA=", null));
     assertThat(answered(status).isTrue()).isTrue();
     assertThat(answered(status).reason()).isEqualTo("AllResponded");
     var sent = queries(agent).getFirst();

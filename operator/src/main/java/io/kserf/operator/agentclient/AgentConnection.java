@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,9 +44,10 @@ final class AgentConnection implements AutoCloseable {
   private final AgentTimeouts timeouts;
   private final ConnectionPolicy connectionPolicy;
   private final Runnable changed;
+  private final PollListener pollListener;
   private final WakeSignal wakeSignal = new WakeSignal();
   private final MemberListFetcher memberListFetcher;
-  private final List<Consumer<RpcEvent.User>> userEventListeners = new CopyOnWriteArrayList<>();
+
   private final AtomicBoolean isBeingVerified = new AtomicBoolean();
 
   /** Null between two polls. */
@@ -58,6 +58,7 @@ final class AgentConnection implements AutoCloseable {
   private volatile boolean wasPolled;
   private volatile AgentReport report; // written by updateReport only
   private volatile List<BlockedPath> blockedPaths = List.of();
+  private volatile HandlerStats handlerStats = HandlerStats.NONE;
   private Instant pathsReadAt = Instant.MIN; // used by the thread only
 
   /** Null while the agent is polled. */
@@ -65,13 +66,19 @@ final class AgentConnection implements AutoCloseable {
 
   private volatile boolean isConnected;
 
+  /** Sends further requests after each poll that the agent has answered. */
+  interface PollListener {
+    void onPoll(RpcCalls calls, HandlerStats stats);
+  }
+
   private AgentConnection(
       AgentEndpoint agent,
       RpcCredentials credentials,
       TlsFiles files,
       AgentTimeouts timeouts,
       ConnectionPolicy connectionPolicy,
-      Runnable changed) {
+      Runnable changed,
+      PollListener pollListener) {
     this.agent = agent;
     var plain =
         RpcOptions.of(agent.rpcAddress())
@@ -81,6 +88,7 @@ final class AgentConnection implements AutoCloseable {
     this.timeouts = timeouts;
     this.connectionPolicy = connectionPolicy;
     this.changed = changed;
+    this.pollListener = pollListener;
     this.memberListFetcher =
         new MemberListFetcher(agent.name(), timeouts.refresh(), System::nanoTime);
     this.report = AgentReport.unknown(agent, Instant.now());
@@ -95,9 +103,11 @@ final class AgentConnection implements AutoCloseable {
       TlsFiles files,
       AgentTimeouts timeouts,
       ConnectionPolicy connectionPolicy,
-      Runnable changed) {
+      Runnable changed,
+      PollListener pollListener) {
     var connection =
-        new AgentConnection(agent, credentials, files, timeouts, connectionPolicy, changed);
+        new AgentConnection(
+            agent, credentials, files, timeouts, connectionPolicy, changed, pollListener);
     connection.startThread();
     return connection;
   }
@@ -113,6 +123,10 @@ final class AgentConnection implements AutoCloseable {
   /** Paths from the agent to other members that do not work. */
   List<BlockedPath> blockedPaths() {
     return blockedPaths;
+  }
+
+  HandlerStats handlerStats() {
+    return handlerStats;
   }
 
   /** Sets whether the agent is an observer. */
@@ -201,20 +215,6 @@ final class AgentConnection implements AutoCloseable {
   Optional<RpcCoordinate> coordinate(String member) {
     var current = client;
     return current == null || !isConnected ? Optional.empty() : current.coordinate(member);
-  }
-
-  /** How long to wait for a user event in its stream. */
-  Duration echoTimeout() {
-    return timeouts.echo();
-  }
-
-  /** Passes on the user events of an observer's stream, on a virtual thread. */
-  void addUserEventListener(Consumer<RpcEvent.User> listener) {
-    userEventListeners.add(listener);
-  }
-
-  void removeUserEventListener(Consumer<RpcEvent.User> listener) {
-    userEventListeners.remove(listener);
   }
 
   /**
@@ -347,17 +347,19 @@ final class AgentConnection implements AutoCloseable {
    */
   private boolean ask(RpcCalls calls, boolean observing, Consumer<RpcException> giveUp) {
     try {
+      var stats = calls.stats();
       if (observing) {
-        var stats = calls.stats();
         var suspects = stats.getOrDefault("suspects", Map.of()).keySet();
         var view = memberListFetcher.fetch(calls, report.viewIfAsked()).withSuspects(suspects);
         updateReport(last -> last.answering(view, Instant.now()));
         updateBlockedPaths(stats);
       } else {
-        calls.stats();
+
         // A check on a connection of its own may end after the agent has become an observer.
         updateReport(last -> last.answering(observer ? last.view() : null, Instant.now()));
       }
+      updateHandlerStats(HandlerStats.of(stats));
+      pollListener.onPoll(calls, handlerStats);
       return true;
     } catch (RpcException e) {
       // Closes the connection only after a timeout. After other errors it may be a new one already.
@@ -378,6 +380,13 @@ final class AgentConnection implements AutoCloseable {
         last ->
             last.unreachable(
                 Objects.requireNonNullElse(why.getMessage(), "no answer"), Instant.now()));
+  }
+
+  private void updateHandlerStats(HandlerStats stats) {
+    if (!stats.equals(handlerStats)) {
+      handlerStats = stats;
+      changed.run();
+    }
   }
 
   private void updateBlockedPaths(Map<String, Map<String, String>> stats) {
@@ -438,8 +447,7 @@ final class AgentConnection implements AutoCloseable {
           memberListFetcher.invalidate(members);
           wakeSignal.signal();
         }
-        case RpcStreamEvent.Received(RpcEvent.User user, _) ->
-            userEventListeners.forEach(listener -> listener.accept(user));
+
         case RpcStreamEvent.Received _ -> {}
       }
     }

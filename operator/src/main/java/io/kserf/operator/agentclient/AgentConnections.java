@@ -3,6 +3,7 @@ package io.kserf.operator.agentclient;
 import io.kserf.operator.membership.DisagreementTracker;
 import io.kserf.operator.membership.Partitions;
 import io.kserf.operator.membership.RttEstimates;
+import io.kserf.rpc.RpcCalls;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcKeys;
@@ -51,6 +52,7 @@ public final class AgentConnections implements AutoCloseable {
 
   private final AgentTimeouts timeouts;
   private final Runnable changed;
+  private final PollListener pollListener;
   private final AgentCommandExecutor agentCommandExecutor;
   private final KeyringClient keyringClient;
   private final CoordinateCollector coordinateCollector;
@@ -66,10 +68,16 @@ public final class AgentConnections implements AutoCloseable {
   private boolean closed; // guarded by this
   private List<String> agentsWhenClosed = List.of(); // guarded by this
 
+  /** Sends further requests after each poll that an agent has answered. May block. */
+  interface PollListener {
+    void onPoll(String agent, RpcCalls calls, HandlerStats stats);
+  }
+
   /**
    * @param changed called when an agent's report or a command's outcome has changed: must not block
    */
-  AgentConnections(AgentTimeouts timeouts, Runnable changed) {
+  AgentConnections(AgentTimeouts timeouts, Runnable changed, PollListener pollListener) {
+    this.pollListener = pollListener;
     this.timeouts = timeouts;
     this.changed = changed;
     this.agentCommandExecutor = new AgentCommandExecutor(this::execute, changed, System::nanoTime);
@@ -128,7 +136,13 @@ public final class AgentConnections implements AutoCloseable {
 
   private AgentConnection connect(AgentEndpoint agent, RpcCredentials credentials) {
     return AgentConnection.start(
-        agent, credentials, files, timeouts, connectionPolicy, () -> onChange(agent.name()));
+        agent,
+        credentials,
+        files,
+        timeouts,
+        connectionPolicy,
+        () -> onChange(agent.name()),
+        (calls, stats) -> pollListener.onPoll(agent.name(), calls, stats));
   }
 
   /**
@@ -159,6 +173,30 @@ public final class AgentConnections implements AutoCloseable {
   /** The status of each agent, sorted by name. */
   public synchronized List<AgentReport> reports() {
     return connections.values().stream().map(AgentConnection::report).toList();
+  }
+
+  /** The status of one agent; empty if there is no such agent. */
+  public synchronized Optional<AgentReport> report(String agent) {
+    return Optional.ofNullable(connections.get(agent)).map(AgentConnection::report);
+  }
+
+  /** Polls an agent as soon as possible, if there is such an agent. */
+  public synchronized void pollNow(String agent) {
+    Optional.ofNullable(connections.get(agent)).ifPresent(AgentConnection::check);
+  }
+
+  /** The statistics of the agents that answer and whose scripts have a problem, by agent. */
+  public synchronized SortedMap<String, HandlerStats> scriptProblems() {
+    var problems = new TreeMap<String, HandlerStats>();
+    connections.forEach(
+        (name, connection) -> {
+          var stats = connection.handlerStats();
+          if (connection.report().answers()
+              && (stats.lacksShell() || !stats.failures().isEmpty())) {
+            problems.put(name, stats);
+          }
+        });
+    return problems;
   }
 
   /** Names of members that an observer suspects. */
@@ -331,7 +369,7 @@ public final class AgentConnections implements AutoCloseable {
     }
   }
 
-  /** Agents that answer, observers first: they report an event's Lamport time. */
+  /** Agents that answer, observers first: their answers are the most recent. */
   private synchronized List<AgentConnection> answering() {
     return connections.values().stream()
         .filter(connection -> connection.report().answers())

@@ -4,6 +4,7 @@ import io.javaoperatorsdk.operator.processing.event.Event;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.operator.PerClusterEventSource;
+import io.kserf.rpc.RpcCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,16 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("agent-reports").daemon().factory());
 
+  private volatile PollListener pollListener = (_, _, _, _) -> {};
+
+  /** Sends further requests after each poll that an agent has answered. May block. */
+  public interface PollListener {
+    /**
+     * @param hasEndpoints whether the agent delivers events to any pods
+     */
+    void onPoll(ResourceID cluster, String agent, RpcCalls calls, boolean hasEndpoints);
+  }
+
   public AgentEventSource(AgentTimeouts timeouts) {
     super(AgentConnections.class, "agent-reports", AgentConnections::close);
     this.timeouts = timeouts;
@@ -40,7 +51,20 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
 
   /** The agents of a cluster, which are watched from now on. */
   public AgentConnections of(SerfCluster cluster) {
-    return open(cluster, timeouts, id -> new AgentConnections(timeouts, () -> onAgentChange(id)));
+    return open(
+        cluster,
+        timeouts,
+        id ->
+            new AgentConnections(
+                timeouts,
+                () -> onAgentChange(id),
+                (agent, calls, stats) ->
+                    pollListener.onPoll(id, agent, calls, stats.hasEndpoints())));
+  }
+
+  /** Sets the only listener for polls. */
+  public void onPoll(PollListener listener) {
+    pollListener = listener;
   }
 
   /**

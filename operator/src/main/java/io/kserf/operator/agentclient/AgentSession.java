@@ -1,19 +1,11 @@
 package io.kserf.operator.agentclient;
 
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcEvent;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcMember;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -43,22 +35,14 @@ public final class AgentSession implements AutoCloseable {
    * @throws RpcException if the agent refused the message, or did not answer: then it may have been
    *     sent
    */
-  public UserEventReceipt broadcast(String name, byte[] payload, boolean coalesce) {
-    var time = new CompletableFuture<Long>();
-    Consumer<RpcEvent.User> listener =
-        event -> {
-          if (event.name().equals(name) && Arrays.equals(event.payload(), payload)) {
-            time.complete(event.lamportTime());
-          }
-        };
-    connection.addUserEventListener(listener);
-    try {
-      client.userEvent(name, payload, coalesce);
-      var sentAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-      return new UserEventReceipt(connection.agent().name(), sentAt, lamportTime(time));
-    } finally {
-      connection.removeUserEventListener(listener);
-    }
+  public Receipt broadcast(String name, byte[] payload, boolean coalesce) {
+    client.userEvent(name, payload, coalesce);
+    return receipt(client.lamportTime());
+  }
+
+  private Receipt receipt(long lamportTime) {
+    return new Receipt(
+        connection.agent().name(), Instant.now().truncatedTo(ChronoUnit.MILLIS), lamportTime);
   }
 
   /**
@@ -86,7 +70,7 @@ public final class AgentSession implements AutoCloseable {
    * @throws RpcException as with {@link #broadcast}
    */
   public RunningQuery ask(QueryRequest request, Set<String> expected) {
-    var query = RunningQuery.start(client, request, connection.agent().name(), expected);
+    var query = RunningQuery.start(client, request, this::receipt, expected);
     usedByQuery = true;
     return query;
   }
@@ -98,22 +82,6 @@ public final class AgentSession implements AutoCloseable {
     }
   }
 
-  private OptionalLong lamportTime(CompletableFuture<Long> time) {
-    try {
-      return OptionalLong.of(time.get(connection.echoTimeout().toMillis(), TimeUnit.MILLISECONDS));
-    } catch (TimeoutException | ExecutionException e) {
-      return OptionalLong.empty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return OptionalLong.empty();
-    }
-  }
-
-  /**
-   * A user event that an agent has accepted and broadcasts.
-   *
-   * @param lamportTime from the agent's event stream; empty if the event did not arrive within
-   *     {@link AgentTimeouts#echo}
-   */
-  public record UserEventReceipt(String sentBy, Instant sentAt, OptionalLong lamportTime) {}
+  /** An event or query that an agent has accepted and gossips. */
+  public record Receipt(String sentBy, Instant sentAt, long lamportTime) {}
 }

@@ -10,8 +10,6 @@ import java.time.Duration;
  * @param verifyAlive for an answer of an agent that others report failed
  * @param slowCall for a request that needs gossip, or a join: more than the 10 s after which a dead
  *     address fails, so that the agent can report the reason
- * @param echo for a user event to return in the event stream of the agent that has accepted it,
- *     with its Lamport time
  * @param refresh between two requests to an agent that sends no events
  * @param debounce between an event and the request that follows it, as events come in bursts
  * @param backoffMin before the second attempt to connect
@@ -22,7 +20,6 @@ public record AgentTimeouts(
     Duration call,
     Duration verifyAlive,
     Duration slowCall,
-    Duration echo,
     Duration refresh,
     Duration debounce,
     Duration backoffMin,
@@ -34,7 +31,6 @@ public record AgentTimeouts(
           Duration.ofSeconds(2),
           Duration.ofMillis(800),
           Duration.ofSeconds(15),
-          Duration.ofSeconds(1),
           Duration.ofSeconds(10),
           Duration.ofMillis(50),
           Duration.ofMillis(200),

@@ -1,6 +1,5 @@
 package io.kserf.operator.agentclient;
 
-import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
@@ -12,8 +11,7 @@ import java.util.TreeSet;
 /**
  * The responses to a query so far.
  *
- * @param sentBy the agent that sent it
- * @param expected the alive members that matched when it was sent, as that agent saw them
+ * @param expected the alive members that matched when it was sent, as the sending agent saw them
  * @param acked those that have acknowledged it
  * @param answered those that have answered
  * @param answers their answers, as far as they are kept
@@ -21,8 +19,6 @@ import java.util.TreeSet;
  */
 public record QueryProgress(
     State state,
-    String sentBy,
-    Instant sentAt,
     SortedSet<String> expected,
     SortedSet<String> acked,
     SortedSet<String> answered,

@@ -1,13 +1,17 @@
 package io.kserf.operator.agentclient;
 
+import io.kserf.rpc.HandlerSync;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcQueryRecord;
-import java.time.Instant;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A query that an agent has sent for the operator, on its own connection, which is closed at the
@@ -21,22 +25,20 @@ public final class RunningQuery implements AutoCloseable {
 
   private final RpcClient client;
   private final boolean answersWanted;
-  private final String sentBy;
-  private final Instant sentAt;
+
   private final SortedSet<String> expected;
   private final SortedSet<String> acked = new TreeSet<>(); // guarded by this, as are all below
   private final SortedSet<String> answered = new TreeSet<>();
   private final SortedMap<String, byte[]> answers = new TreeMap<>();
   private int answerBytes;
   private boolean truncated;
+  private AgentSession.@Nullable Receipt receipt;
   private QueryProgress.State state = QueryProgress.State.RUNNING;
 
-  private RunningQuery(
-      RpcClient client, boolean answersWanted, String sentBy, Set<String> expected) {
+  private RunningQuery(RpcClient client, boolean answersWanted, Set<String> expected) {
     this.client = client;
     this.answersWanted = answersWanted;
-    this.sentBy = sentBy;
-    this.sentAt = Instant.now();
+
     this.expected = new TreeSet<>(expected);
   }
 
@@ -48,16 +50,29 @@ public final class RunningQuery implements AutoCloseable {
    * @throws io.kserf.rpc.RpcException if the agent refused it or did not answer
    */
   static RunningQuery start(
-      RpcClient client, QueryRequest request, String sentBy, Set<String> expected) {
-    var query = new RunningQuery(client, !request.event(), sentBy, expected);
+      RpcClient client,
+      QueryRequest request,
+      LongFunction<AgentSession.Receipt> receiptOf,
+      Set<String> expected) {
+    var query = new RunningQuery(client, !request.event(), expected);
     client.query(request.toRpc(), query::received);
+    var receipt = receiptOf.apply(client.lamportTime());
+    synchronized (query) {
+      query.receipt = receipt;
+    }
     client.onClosed(query::lost);
+    query.closeIfOver();
     return query;
+  }
+
+  /** Which agent sent the query, and when. */
+  public synchronized AgentSession.Receipt receipt() {
+    return Objects.requireNonNull(receipt);
   }
 
   /** The responses so far. */
   public synchronized QueryProgress progress() {
-    return new QueryProgress(state, sentBy, sentAt, expected, acked, answered, answers, truncated);
+    return new QueryProgress(state, expected, acked, answered, answers, truncated);
   }
 
   /** Stops waiting for answers. */
@@ -68,7 +83,6 @@ public final class RunningQuery implements AutoCloseable {
   }
 
   private void received(RpcQueryRecord answer) {
-    boolean over;
     synchronized (this) {
       switch (answer) {
         case RpcQueryRecord.Ack(String from) -> acked.add(from);
@@ -78,15 +92,26 @@ public final class RunningQuery implements AutoCloseable {
       if (isComplete()) {
         end(QueryProgress.State.OVER);
       }
-      over = state != QueryProgress.State.RUNNING;
     }
-    if (over) {
+    closeIfOver();
+  }
+
+  /** All responses may arrive before {@link #start} has asked for the Lamport time. */
+  private void closeIfOver() {
+    boolean isOver;
+    synchronized (this) {
+      isOver = state != QueryProgress.State.RUNNING && receipt != null;
+    }
+    if (isOver) {
       client.close();
     }
   }
 
   private synchronized void keep(String from, byte[] payload) {
-    if (!answered.add(from)) {
+    // The operator reads the answers of pods from their agents, where they are complete.
+    if (!answered.add(from)
+        || new String(payload, StandardCharsets.ISO_8859_1)
+            .startsWith(HandlerSync.POD_ANSWERS_PREFIX)) {
       return;
     }
     if (answers.size() >= MAX_ANSWERS || answerBytes + payload.length > MAX_ANSWER_BYTES) {

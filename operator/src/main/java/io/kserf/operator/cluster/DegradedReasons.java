@@ -44,6 +44,7 @@ final class DegradedReasons {
         .commandFailures()
         .forEach(failure -> problems.add(Problem.temporary("AgentCommandFailed", failure)));
     rolledBackRotation(observed).ifPresent(problems::add);
+    problems.addAll(observed.scriptProblems().values());
     return List.copyOf(problems);
   }
 

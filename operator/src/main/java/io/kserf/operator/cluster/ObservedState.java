@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,6 +38,7 @@ import java.util.stream.Collectors;
  * @param disputed members about which the agents have disagreed for a while
  * @param rttEstimates between members
  * @param commandFailures failed commands to agents, a line each
+ * @param scriptProblems of the agents' event handlers, see {@link ScriptFailures#of}
  * @param blockedPaths broken network paths between members
  * @param keys the Secrets that hold the keys
  * @param encryptionAcknowledgements which agents have applied a change of the encryption stage
@@ -60,6 +62,7 @@ record ObservedState(
     SortedSet<String> disputed,
     RttEstimates rttEstimates,
     List<String> commandFailures,
+    SortedMap<String, Problem> scriptProblems,
     List<BlockedPath> blockedPaths,
     AgentCredentials credentials,
     KeyringState keys,

@@ -1,13 +1,17 @@
 package io.kserf.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.kserf.api.v1alpha1.AllowedNamespaces;
+import io.kserf.api.v1alpha1.ClusterRef;
 import io.kserf.api.v1alpha1.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.ObservedMember;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.api.v1alpha1.SerfMemberSlice;
 import io.kserf.operator.Problem;
+import io.kserf.operator.ResourceNames;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +20,53 @@ public final class SerfClusterLookup {
   /** The condition's reason if there is none. */
   public static final String NOT_FOUND = "ClusterNotFound";
 
+  /** The condition's reason if it does not allow the namespace of the resource. */
+  public static final String NOT_ALLOWED = "NamespaceNotAllowed";
+
   private SerfClusterLookup() {}
+
+  /** The result of {@link #of}. */
+  public sealed interface Result {}
+
+  /** The SerfCluster exists, and allows the namespace. */
+  public record Found(SerfCluster cluster) implements Result {}
+
+  /** The SerfCluster does not exist, or does not allow the namespace. */
+  public record Unusable(Problem problem) implements Result {}
+
+  /**
+   * Reads the SerfCluster that a resource in a namespace refers to, and checks its {@code
+   * spec.allowedNamespaces}.
+   */
+  public static Result of(HasMetadata referrer, ClusterRef reference, KubernetesClient client) {
+    var ref = reference.from(referrer);
+    var namespace = referrer.getMetadata().getNamespace();
+    var cluster = find(ref.namespace(), ref.name(), client);
+    if (cluster.isEmpty()) {
+      return new Unusable(notFound(ref.namespace(), ref.name()));
+    }
+    if (namespace.equals(ref.namespace())
+        || isAllowed(namespace, cluster.get().getSpec().allowedNamespaces(), client)) {
+      return new Found(cluster.get());
+    }
+    return new Unusable(
+        Problem.permanent(
+            NOT_ALLOWED,
+            "SerfCluster %s does not allow namespace %s: ask its administrator to add the namespace to spec.allowedNamespaces"
+                .formatted(ResourceNames.pathOf(cluster.get()), namespace)));
+  }
+
+  private static boolean isAllowed(
+      String namespace, AllowedNamespaces allowed, KubernetesClient client) {
+    return switch (allowed.from()) {
+      case SAME -> false;
+      case ALL -> true;
+      case SELECTOR ->
+          client.namespaces().withName(namespace).get() instanceof Namespace found
+              && allowed.selector() != null
+              && allowed.selector().matches(found.getMetadata().getLabels());
+    };
+  }
 
   /** Reads from the API server, as a watch may be a moment late. */
   public static Optional<SerfCluster> find(String namespace, String name, KubernetesClient client) {
@@ -33,7 +83,7 @@ public final class SerfClusterLookup {
   public static Problem notFound(String namespace, String name) {
     return Problem.temporary(
         NOT_FOUND,
-        "there is no SerfCluster %s in namespace %s: create it, or set spec.clusterRef to another"
+        "there is no SerfCluster %s in namespace %s: if it is in another namespace, set spec.clusterRef.namespace (kubectl get serfclusters --all-namespaces lists them)"
             .formatted(name, namespace));
   }
 

@@ -68,6 +68,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final StatusWriter statusWriter;
   private final KeyringPlanExecutor keyringPlanExecutor;
   private final CrdVersionCheck crdVersionCheck;
+  private final ScriptFailures scriptFailures;
   private final ExternalClusterReconciler externalClusterReconciler;
 
   public SerfClusterReconciler(OperatorSettings settings, AgentEventSource agents, Clock clock) {
@@ -78,6 +79,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     var membershipEventRecorder = new MembershipEventRecorder(settings.instance());
     this.statusWriter = new StatusWriter(statusPatcher, membershipEventRecorder);
     this.keyringPlanExecutor = new KeyringPlanExecutor(membershipEventRecorder);
+    this.scriptFailures = new ScriptFailures(settings.instance());
     this.crdVersionCheck = new CrdVersionCheck(clock);
     this.externalClusterReconciler = new ExternalClusterReconciler(statusWriter, clock);
     var secrets = new SecretCache(clock);
@@ -134,6 +136,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     } else {
       connections.keyringClient().setNextOperation(Optional.empty());
     }
+    scriptFailures.record(cluster, observed.scriptProblems(), context.getClient());
     return statusWriter.write(
         cluster, memberList, status, nextReconcileIn(observed, plan, keyPlans), context);
   }
@@ -241,6 +244,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         .disputed(connections.disagreements().lasting(view.disputed(), clock.instant()))
         .rttEstimates(connections.rttEstimates())
         .commandFailures(connections.commandFailures())
+        .scriptProblems(ScriptFailures.of(connections.scriptProblems()))
         .blockedPaths(connections.blockedPaths())
         .credentials(resources.credentials())
         .keys(resources.keys())

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,22 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
   /** What {@link AgentPod#of} returned for a pod of {@link #ofAgentPods} before it was trimmed. */
   static Optional<AgentPod> agentPod(Pod trimmed) {
     return Optional.ofNullable((AgentPod) trimmed.getAdditionalProperties().get(SUMMARY));
+  }
+
+  /** Keeps only a summary of each pod, see {@link #summaryOf}. Spec and status become null. */
+  public static TrimmedItemStore<Pod> ofPods(Function<Pod, ? extends Record> summarize) {
+    return new TrimmedItemStore<>(
+        pod -> {
+          pod.setAdditionalProperties(summary(summarize.apply(pod)));
+          keepMetadata(pod, _ -> false, _ -> false);
+          pod.setSpec(null);
+          pod.setStatus(null);
+        });
+  }
+
+  /** The summary of a pod of {@link #ofPods}. */
+  public static <T extends Record> T summaryOf(Pod trimmed, Class<T> type) {
+    return type.cast(Objects.requireNonNull(trimmed.getAdditionalProperties().get(SUMMARY)));
   }
 
   /** Keeps {@link #clusterNode}. Spec and status become null. */

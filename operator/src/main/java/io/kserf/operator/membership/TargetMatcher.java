@@ -44,8 +44,13 @@ public final class TargetMatcher {
 
   /** A tag that the member does not have counts as an empty one, as in Serf. */
   public boolean matches(ObservedMember member) {
-    return (nodes.isEmpty() || nodes.contains(member.name()))
+    return matches(member.name(), member.tags());
+  }
+
+  /** As {@link #matches(ObservedMember)}. */
+  public boolean matches(String name, Map<String, String> memberTags) {
+    return (nodes.isEmpty() || nodes.contains(name))
         && tags.entrySet().stream()
-            .allMatch(tag -> tag.getValue().matches(member.tags().getOrDefault(tag.getKey(), "")));
+            .allMatch(tag -> tag.getValue().matches(memberTags.getOrDefault(tag.getKey(), "")));
   }
 }

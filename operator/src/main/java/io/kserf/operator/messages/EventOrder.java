@@ -9,26 +9,28 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.kserf.api.v1alpha1.SerfEvent;
+import io.kserf.api.v1alpha1.SerfEventStatus;
+import io.kserf.operator.Conditions;
 import io.kserf.operator.Problem;
 import io.kserf.operator.ResourceNames;
+import io.kserf.operator.agentclient.NoMatchingMemberException;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Orders the SerfEvents of a cluster: they are sent one after another, as they were created. An
- * event that cannot be sent for a reason of its own is skipped, and does not delay the others.
- * Triggers the next event when one was sent or skipped. Thread-safe.
+ * Orders the SerfEvents of one namespace and cluster: they are sent one after another, as they were
+ * created. An event that is <i>stuck</i> for a reason of its own delays only later events of the
+ * same name, and only until its deadline. Triggers an event when its turn has come. Thread-safe.
  */
 final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
     implements ResourceEventAware<SerfEvent> {
-
   /**
    * The API server reports the time of creation in seconds. Within one second, the version that the
    * operator saw first decides: versions of a kind increase, as Kubernetes guarantees since 1.35.
@@ -39,79 +41,134 @@ final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
           .thenComparing(EventStatusTransitions::createdVersion)
           .thenComparing(ResourceNames::nameOf);
 
-  private final IndexedResourceCache<SerfEvent> events;
-  private final Predicate<SerfEvent> isHandedToAgent;
-  private final Consumer<SerfEvent> onDeleted;
+  private static final String BEHIND_SAME_NAME = "QueuedBehindSameName";
 
-  /** UIDs of events whose reconcile failed, which must not hold up the others. */
+  /** The reasons of an event that is stuck. */
+  private static final Set<String> STUCK =
+      Set.of(
+          Payload.NOT_FOUND,
+          NoMatchingMemberException.REASON,
+          StatusTransitions.NO_HANDLER,
+          BEHIND_SAME_NAME);
+
+  private final IndexedResourceCache<SerfEvent> events;
+  private final Predicate<SerfEvent> isSent;
+  private final Clock clock;
+
+  /** UIDs of events whose reconciliation failed. They are stuck, too. */
   private final Set<String> failedEvents = ConcurrentHashMap.newKeySet();
 
   /**
    * @param events all of them, as the operator's watch has them
-   * @param isHanded whether an event has been handed to an agent, although its status does not say
-   *     so yet
-   * @param onDeleted gets each event that is deleted: must not block
+   * @param isSent whether later events can no longer overtake an event, although its status is not
+   *     final
    */
-  EventOrder(
-      IndexedResourceCache<SerfEvent> events,
-      Predicate<SerfEvent> isHanded,
-      Consumer<SerfEvent> onDeleted) {
+  EventOrder(IndexedResourceCache<SerfEvent> events, Predicate<SerfEvent> isSent, Clock clock) {
     super(SerfEvent.class, "event-order");
     this.events = events;
-    this.isHandedToAgent = isHanded;
-    this.onDeleted = onDeleted;
+    this.isSent = isSent;
+    this.clock = clock;
   }
 
   /** The problem that the event waits for; empty if it is its turn. */
   Optional<Problem> blockedBy(SerfEvent event) {
     failedEvents.remove(event.getMetadata().getUid());
-    return othersWaiting(event)
-        .filter(other -> CREATION_ORDER.compare(other, event) < 0)
-        .min(CREATION_ORDER)
+    var earlier =
+        othersWaiting(event)
+            .filter(other -> CREATION_ORDER.compare(other, event) < 0)
+            .sorted(CREATION_ORDER)
+            .toList();
+    return earlier.stream()
+        .filter(other -> isStuck(other) && haveSameName(other, event))
+        .findFirst()
         .map(
             first ->
                 Problem.temporary(
-                    "Queued",
-                    "SerfEvent %s was created before this one and is sent first"
-                        .formatted(ResourceNames.nameOf(first))));
+                    BEHIND_SAME_NAME,
+                    "SerfEvent %s has the same spec.name, was created before this one and cannot be sent yet: fix or delete it"
+                        .formatted(ResourceNames.nameOf(first))))
+        .or(
+            () ->
+                earlier.stream()
+                    .filter(not(this::isStuck))
+                    .findFirst()
+                    .map(
+                        first ->
+                            Problem.temporary(
+                                "Queued",
+                                "SerfEvent %s was created before this one and is sent first"
+                                    .formatted(ResourceNames.nameOf(first)))));
   }
 
-  /** Triggers the next event, as this one was sent or skipped. */
-  void triggerNext(SerfEvent event) {
-    othersWaiting(event)
+  /** Triggers the events that waited for this event, which no longer has to be sent. */
+  void onSent(SerfEvent event) {
+    triggerFirst(othersWaiting(event).filter(not(this::isStuck)));
+    triggerFirst(
+        othersWaiting(event).filter(other -> isStuck(other) && haveSameName(other, event)));
+  }
+
+  /** The event has this status now. */
+  void onStatus(SerfEvent event, SerfEventStatus status) {
+    if (isFinal(status) && !isFinal(EventStatusTransitions.statusOf(event))) {
+      onSent(event);
+    } else if (!isFinal(status) && isStuck(status)) {
+      triggerFirst(othersWaiting(event).filter(not(this::isStuck)));
+    }
+  }
+
+  /** The event could not be reconciled, and is tried again later. */
+  void onError(SerfEvent event) {
+    if (failedEvents.add(event.getMetadata().getUid())) {
+      triggerFirst(othersWaiting(event).filter(not(this::isStuck)));
+    }
+  }
+
+  private void triggerFirst(Stream<SerfEvent> candidates) {
+    candidates
         .min(CREATION_ORDER)
         .ifPresent(next -> getEventHandler().handleEvent(new Event(ResourceID.fromResource(next))));
   }
 
-  /** The event could not be reconciled, and is tried again later: it must not delay the others. */
-  void skipFailed(SerfEvent event) {
-    if (failedEvents.add(event.getMetadata().getUid())) {
-      triggerNext(event);
-    }
-  }
-
-  /** Other events of its cluster that are still to be sent, and can be as far as is known. */
+  /** Other events of the same namespace and cluster that are still to be sent. */
   private Stream<SerfEvent> othersWaiting(SerfEvent event) {
+    var cluster = event.getSpec().clusterRef().from(event);
+    var now = clock.instant();
     return events
         .list(
             event.getMetadata().getNamespace(),
-            other -> other.getSpec().clusterRef().equals(event.getSpec().clusterRef()))
-        .filter(other -> !isSame(other, event))
+            other -> !isFinal(EventStatusTransitions.statusOf(other)))
+        .filter(other -> other.getSpec().clusterRef().from(other).equals(cluster))
+        .filter(
+            other -> !Objects.equals(other.getMetadata().getUid(), event.getMetadata().getUid()))
         .filter(other -> other.getMetadata().getDeletionTimestamp() == null)
-        .filter(other -> !failedEvents.contains(other.getMetadata().getUid()))
-        .filter(EventStatusTransitions::isQueued)
-        .filter(not(isHandedToAgent));
+        .filter(other -> now.isBefore(MessageSender.deadlineOf(other)))
+        .filter(not(isSent));
   }
 
-  private static boolean isSame(SerfEvent one, SerfEvent other) {
-    return Objects.equals(one.getMetadata().getUid(), other.getMetadata().getUid());
+  private boolean isStuck(SerfEvent event) {
+    return failedEvents.contains(event.getMetadata().getUid())
+        || isStuck(EventStatusTransitions.statusOf(event));
+  }
+
+  private static boolean isStuck(SerfEventStatus status) {
+    return status
+        .condition(Conditions.READY)
+        .filter(ready -> STUCK.contains(ready.reason()))
+        .isPresent();
+  }
+
+  private static boolean isFinal(SerfEventStatus status) {
+    return status.phase() != null && status.phase().isFinal();
+  }
+
+  private static boolean haveSameName(SerfEvent one, SerfEvent other) {
+    return one.getSpec().name().equals(other.getSpec().name());
   }
 
   @Override
   public void onResourceDeleted(SerfEvent event) {
     failedEvents.remove(event.getMetadata().getUid());
-    onDeleted.accept(event);
-    triggerNext(event);
+    onSent(event);
   }
 
   @Override

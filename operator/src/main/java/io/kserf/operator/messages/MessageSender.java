@@ -1,15 +1,25 @@
 package io.kserf.operator.messages;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.kserf.api.v1alpha1.HasConditions;
 import io.kserf.api.v1alpha1.MessageSpec;
+import io.kserf.api.v1alpha1.SerfCluster;
+import io.kserf.api.v1alpha1.SerfEventSpec;
+import io.kserf.api.v1alpha1.SerfEventStatus;
+import io.kserf.api.v1alpha1.SerfQuerySpec;
 import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.Durations;
 import io.kserf.operator.Problem;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.StatusPatcher;
 import io.kserf.operator.agentclient.AgentConnections;
 import io.kserf.operator.agentclient.AgentEventSource;
+import io.kserf.operator.agentclient.AgentReport;
 import io.kserf.operator.agentclient.AgentSession;
 import io.kserf.operator.agentclient.NoMatchingMemberException;
 import io.kserf.operator.agentclient.NoReachableAgentException;
@@ -17,138 +27,171 @@ import io.kserf.operator.agentclient.QueryProgress;
 import io.kserf.operator.agentclient.QueryRequest;
 import io.kserf.operator.agentclient.RunningQuery;
 import io.kserf.operator.cluster.EventSources;
+import io.kserf.operator.cluster.SerfClusterLookup;
+import io.kserf.operator.handler.ClusterHandlers;
+import io.kserf.operator.handler.Delivery;
+import io.kserf.operator.handler.HandlerRegistry;
+import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.TargetMatcher;
+import io.kserf.rpc.HandlerSync;
 import io.kserf.rpc.RpcException;
+import io.kserf.serf.HandlerFilter;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends messages of one kind to the agents of their clusters. Before a message is sent, its status
- * is set to sending.
+ * Sends the SerfEvents or the SerfQueries, and follows each message until its outcome is known.
+ *
+ * <ol>
+ *   <li>The status is set to sending. If another operator has written the status meanwhile, this
+ *       fails, and nothing is sent.
+ *   <li>If the message is in the namespace of its SerfCluster, an agent gossips it. A message of
+ *       another namespace is never gossiped, so no member, script or pod outside that namespace can
+ *       see it or mistake it for a message of the cluster.
+ *   <li>A {@link Delivery} hands the message to the agents whose pods or scripts handle it, and
+ *       collects the results. An agent that also gets the gossiped copy delivers the message once.
+ * </ol>
+ *
+ * <p>After a crash, the next operator continues the delivery of an event if the status says that it
+ * was sent. It sends any other unfinished message again, and counts the repeat.
  *
  * @param <P> the kind
  * @param <S> its status
  */
-final class MessageSender<P extends CustomResource<? extends MessageSpec, S>, S> {
+final class MessageSender<
+    P extends CustomResource<? extends MessageSpec, S>, S extends HasConditions> {
   private static final Logger LOG = LoggerFactory.getLogger(MessageSender.class);
-
+  private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(500);
   private static final Duration FREQUENT_RETRIES_FOR = Duration.ofMinutes(1);
   private static final Duration FIRST_RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final Duration LATER_RETRY_INTERVAL = Duration.ofSeconds(4);
 
-  private final String messageKind;
+  /** How long pods have for a query without {@code spec.timeout}. */
+  private static final Duration POD_QUERY_TIMEOUT = Duration.ofSeconds(10);
+
+  /** The events with which the operator announces the state of nodes. */
+  private static final Set<String> RESERVED_EVENTS = Set.of("drain", "undrain");
+
   private final AgentEventSource agents;
+  private final HandlerRegistry registry;
   private final StatusPatcher<P, S> statusPatcher;
-  private final RunningQueries<P> runningQueries;
-  private final Function<P, ? extends StatusTransitions<S>> transitionsOf;
+  private final SentMessages<P> sentMessages = new SentMessages<>();
+  private final BiFunction<P, Instant, StatusTransitions<S>> transitionsOf;
   private final Function<P, Optional<Problem>> blockerOf;
   private final Clock clock;
 
-  /** How one kind of message is handed to an agent. */
-  interface SendPreparation<P, S> {
-    /**
-     * Collects what is needed before the message is sent.
-     *
-     * @throws NoMatchingMemberException if no member matches
-     * @throws RpcException if the agent does not answer
-     */
-    SendOperation<P, S> prepare(P message, byte[] payload, AgentSession session);
-  }
+  /** A message that can be sent, with all that sending needs. */
+  private record Outgoing(
+      HandlerSync.Message message,
+      Delivery.Plan plan,
+      AgentConnections agents,
+      ClusterHandlers handlers) {}
 
-  /** The sending itself. */
-  interface SendOperation<P, S> {
-    /**
-     * @param updated the message, whose status says that it is being sent
-     * @throws RpcException if the agent refused it, or if its answer did not come
-     */
-    S send(P updated);
+  /** The message cannot be sent now. */
+  private static final class NotSendable extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private final transient Problem problem;
+    private final boolean isFinal;
+
+    private NotSendable(Problem problem, boolean isFinal) {
+      super(problem.message(), null, false, false);
+      this.problem = problem;
+      this.isFinal = isFinal;
+    }
+
+    static NotSendable yet(Problem problem) {
+      return new NotSendable(problem, false);
+    }
+
+    static NotSendable ever(String reason, String message) {
+      return new NotSendable(Problem.permanent(reason, message), true);
+    }
   }
 
   /**
-   * @param messageKind event or query, for log lines and conditions
-   * @param runningQueries gets the queries that are sent
-   * @param transitionsOf returns the status transitions of a message
+   * @param newObject makes an object of the kind
    * @param blockerOf why a message that could be sent has to wait; empty if it need not
    */
   MessageSender(
-      String messageKind,
       AgentEventSource agents,
-      StatusPatcher<P, S> statusPatcher,
-      RunningQueries<P> runningQueries,
-      Function<P, ? extends StatusTransitions<S>> transitionsOf,
+      HandlerRegistry registry,
+      Supplier<P> newObject,
+      BiFunction<P, Instant, StatusTransitions<S>> transitionsOf,
       Function<P, Optional<Problem>> blockerOf,
       Clock clock) {
-    this.messageKind = messageKind;
     this.agents = agents;
-    this.statusPatcher = statusPatcher;
-    this.runningQueries = runningQueries;
+    this.registry = registry;
+    this.statusPatcher = new StatusPatcher<>(newObject, clock);
     this.transitionsOf = transitionsOf;
     this.blockerOf = blockerOf;
     this.clock = clock;
   }
 
-  /**
-   * Until a waiting message is checked again. Grows, as each check costs requests to the API
-   * server.
-   */
-  Duration retryDelay(P message) {
-    var created = Instant.parse(message.getMetadata().getCreationTimestamp());
-    return clock.instant().isBefore(created.plus(FREQUENT_RETRIES_FOR))
-        ? FIRST_RETRY_INTERVAL
-        : LATER_RETRY_INTERVAL;
+  /** An event source, which the reconciler has to register. */
+  SentMessages<P> sentMessages() {
+    return sentMessages;
   }
 
-  /** Sends the message if possible, and returns its new status. */
-  S send(P message, Context<P> context, SendPreparation<P, S> preparation) {
-    var spec = message.getSpec();
-    var namespace = message.getMetadata().getNamespace();
-    var client = context.getClient();
-    var transitions = transitionsOf.apply(message);
-    byte[] payload;
-    try {
-      TargetMatcher.of(spec.target());
-      payload = Payload.read(spec, namespace, client);
-    } catch (IllegalArgumentException e) {
-      return transitions.invalid("spec.target: " + e.getMessage());
-    } catch (Payload.Unreadable e) {
-      return transitions.waiting(e.problem());
-    } catch (KubernetesClientException e) {
-      return transitions.waiting(ApiServerErrors.problemOrRethrow(e, message.getKind()));
+  /** When a message that has not been sent fails. */
+  static Instant deadlineOf(CustomResource<? extends MessageSpec, ?> resource) {
+    return createdAt(resource).plus(Durations.parse(resource.getSpec().deadline()));
+  }
+
+  private static Instant createdAt(HasMetadata resource) {
+    return Instant.parse(resource.getMetadata().getCreationTimestamp());
+  }
+
+  /** Sends the message if that is possible and was not done yet, and returns its new status. */
+  S advance(P resource, Context<P> context) {
+    if (transitions(resource).isOver()) {
+      return resource.getStatus();
     }
-    return switch (TargetCluster.find(
-        agents, namespace, spec.clusterRef().name(), messageKind, client)) {
-      case TargetCluster.Unavailable(Problem problem) -> transitions.waiting(problem);
-      case TargetCluster.Ready(AgentConnections agents) -> {
-        var blocker = blockerOf.apply(message);
-        yield blocker.isPresent()
-            ? transitions.waiting(blocker.get())
-            : sendNow(message, payload, agents, preparation, context);
-      }
-    };
+    var sent = sentMessages.of(resource);
+    return sent.isPresent() ? progressOf(resource, sent.get()) : trySend(resource, context);
   }
 
-  private S sendNow(
-      P message,
-      byte[] payload,
-      AgentConnections agents,
-      SendPreparation<P, S> preparation,
-      Context<P> context) {
-    var transitions = transitionsOf.apply(message);
-    try (var session = agents.openSession()) {
-      var operation = preparation.prepare(message, payload, session);
-      var status =
-          handOver(
-              statusPatcher.patchIfUnchanged(message, transitions.sending(), context), operation);
-      if (EventSources.isDeleted(message, context)) {
-        runningQueries.end(message);
-      }
-      return status;
+  /**
+   * Writes the status that {@link #advance} has returned, and schedules the next reconciliation.
+   */
+  UpdateControl<P> write(P resource, S status, Context<P> context) {
+    var transitions = transitions(resource);
+    if (transitions.isOver()) {
+      sentMessages.end(resource);
+      return statusPatcher.deleteIfExpired(
+          resource, transitions.expiry(resource.getSpec().ttlAfterFinished()), context);
+    }
+    // The pause of a waiting message grows, because each check costs requests to the API server.
+    var retry =
+        clock.instant().isBefore(createdAt(resource).plus(FREQUENT_RETRIES_FOR))
+            ? FIRST_RETRY_INTERVAL
+            : LATER_RETRY_INTERVAL;
+    return statusPatcher.write(
+        resource,
+        status,
+        sentMessages.of(resource).isPresent() ? PROGRESS_INTERVAL : retry,
+        context);
+  }
+
+  private S trySend(P resource, Context<P> context) {
+    var transitions = transitions(resource);
+    try {
+      requireBeforeDeadline(resource);
+      return send(resource, prepare(resource, context.getClient()), context);
+    } catch (NotSendable e) {
+      return e.isFinal ? transitions.failed(e.problem) : transitions.waiting(e.problem);
     } catch (NoMatchingMemberException e) {
       return transitions.waiting(Problem.temporary(NoMatchingMemberException.REASON, messageOf(e)));
     } catch (NoReachableAgentException | RpcException e) {
@@ -156,48 +199,313 @@ final class MessageSender<P extends CustomResource<? extends MessageSpec, S>, S>
     }
   }
 
-  private S handOver(P updated, SendOperation<P, S> operation) {
+  private void requireBeforeDeadline(P resource) {
+    if (!clock.instant().isBefore(deadlineOf(resource))) {
+      var why = transitions(resource).lastProblem().orElse("no operator was running");
+      throw NotSendable.ever(
+          "DeadlineExceeded",
+          "the deadline of %s has passed: create another %s after the cause is fixed (%s)"
+              .formatted(resource.getSpec().deadline(), resource.getKind(), why));
+    }
+  }
+
+  /** Reads and checks everything, and sends nothing. */
+  private Outgoing prepare(P resource, KubernetesClient client) {
+    var spec = resource.getSpec();
+    var ref = spec.clusterRef().from(resource);
+    var namespace = resource.getMetadata().getNamespace();
+    boolean isGossiped = namespace.equals(ref.namespace());
+    var matcher = matcherOf(resource);
+    if (!isGossiped && spec instanceof SerfEventSpec && RESERVED_EVENTS.contains(spec.name())) {
+      throw NotSendable.ever(
+          "ReservedName",
+          "only the namespace of the SerfCluster may send the event %s: choose another spec.name"
+              .formatted(spec.name()));
+    }
+    byte[] payload;
+    SerfCluster cluster;
     try {
-      return operation.send(updated);
+      payload = payloadOf(resource, client);
+      cluster = clusterOf(resource, client);
+    } catch (KubernetesClientException e) {
+      throw NotSendable.yet(ApiServerErrors.problemOrRethrow(e, resource.getKind()));
+    }
+    var connections =
+        agents
+            .find(ref.namespace(), ref.name())
+            .filter(found -> found.reports().stream().anyMatch(AgentReport::answers))
+            .orElseThrow(
+                () ->
+                    new NoReachableAgentException(
+                        "no agent of SerfCluster %s answers: the %s is sent as soon as one does"
+                            .formatted(ref.name(), noun(resource))));
+    blockerOf
+        .apply(resource)
+        .ifPresent(
+            problem -> {
+              throw NotSendable.yet(problem);
+            });
+    var handlers =
+        registry
+            .ifLoaded(ref)
+            .orElseThrow(
+                () ->
+                    NotSendable.yet(
+                        Problem.temporary(
+                            "ReadingHandlers",
+                            "the operator is reading the SerfHandlers and their pods")));
+
+    boolean coalesce = spec instanceof SerfEventSpec event && Boolean.TRUE.equals(event.coalesce());
+    var message =
+        new HandlerSync.Message(
+            resource.getMetadata().getUid(),
+            spec instanceof SerfQuerySpec,
+            isGossiped ? "" : namespace,
+            spec.name(),
+            payload,
+            0,
+            coalesce);
+    var reports = connections.reports();
+    var plan =
+        handlers.plan(
+            message,
+            spec.target().matchesAll() ? _ -> true : nodesOf(matcher, reports),
+            scriptNodes(message, cluster, reports),
+            sentBefore(resource).map(SerfEventStatus::sentAt));
+    if (!isGossiped && !plan.hasReceivers() && sentBefore(resource).isEmpty()) {
+      throw NotSendable.yet(noHandler(resource, plan));
+    }
+    return new Outgoing(message, plan, connections, handlers);
+  }
+
+  private TargetMatcher matcherOf(P resource) {
+    try {
+      return TargetMatcher.of(resource.getSpec().target());
+    } catch (IllegalArgumentException e) {
+      throw NotSendable.ever(
+          "Malformed",
+          "spec.target: %s: create another %s".formatted(e.getMessage(), resource.getKind()));
+    }
+  }
+
+  /** Admission checks the size of a payload in the spec, but not of one in another object. */
+  private byte[] payloadOf(P resource, KubernetesClient client) {
+    var spec = resource.getSpec();
+    byte[] payload;
+    try {
+      payload = Payload.read(spec, resource.getMetadata().getNamespace(), client);
+    } catch (Payload.Unreadable e) {
+      throw NotSendable.yet(e.problem());
+    }
+    int size = spec.name().getBytes(StandardCharsets.UTF_8).length + payload.length;
+    int limit = spec instanceof SerfQuerySpec ? 1024 : 512;
+    if (size > limit) {
+      throw NotSendable.ever(
+          "PayloadTooLarge",
+          "name and payload have %d bytes, and the limit is %d: send a version or a URL instead, and let the handler fetch the data"
+              .formatted(size, limit));
+    }
+    return payload;
+  }
+
+  private SerfCluster clusterOf(P resource, KubernetesClient client) {
+    var cluster =
+        switch (SerfClusterLookup.of(resource, resource.getSpec().clusterRef(), client)) {
+          case SerfClusterLookup.Found found -> found.cluster();
+          case SerfClusterLookup.Unusable unusable -> throw NotSendable.yet(unusable.problem());
+        };
+    SerfClusterLookup.withoutAgents(
+            cluster,
+            "send the %s: delete it, and create one with another spec.clusterRef"
+                .formatted(noun(resource)))
+        .ifPresent(
+            problem -> {
+              throw NotSendable.yet(problem);
+            });
+    return cluster;
+  }
+
+  private static Predicate<String> nodesOf(TargetMatcher matcher, List<AgentReport> reports) {
+    var view =
+        ClusterView.merge(
+            reports.stream().flatMap(report -> report.viewIfAsked().stream()).toList());
+    if (view.isUnknown()) {
+      throw new NoReachableAgentException("no agent has reported the tags of the members yet");
+    }
+    return node -> matcher.matches(node, view.tagsOf(node));
+  }
+
+  /**
+   * The nodes whose scripts have to accept an event. Scripts may skip an event that is coalesced,
+   * and their answers to a query arrive as the responses of members.
+   */
+  private static List<String> scriptNodes(
+      HandlerSync.Message message, SerfCluster cluster, List<AgentReport> reports) {
+    boolean isHandled =
+        message.namespace().isEmpty()
+            && !message.isQuery()
+            && !message.coalesce()
+            && cluster.getSpec().agent().handlers().stream()
+                .flatMap(
+                    script ->
+                        HandlerFilter.parseList(
+                            script.substring(0, Math.max(0, script.indexOf('='))))
+                            .stream())
+                .anyMatch(filter -> filter.matchesUserEvent(message.name()));
+    return isHandled
+        ? reports.stream()
+            .filter(AgentReport::answers)
+            .map(report -> report.agent().name())
+            .toList()
+        : List.of();
+  }
+
+  private Problem noHandler(P resource, Delivery.Plan plan) {
+    var filter =
+        (resource.getSpec() instanceof SerfQuerySpec ? "query:" : "user:")
+            + resource.getSpec().name();
+    return Problem.temporary(
+        StatusTransitions.NO_HANDLER,
+        plan.hasHandlers()
+            ? "the SerfHandlers for %s select no ready pod on a target node: kubectl get serfhandlers shows why"
+                .formatted(filter)
+            : "no working SerfHandler in this namespace has %s in spec.events: create one, or see kubectl get serfhandlers"
+                .formatted(filter));
+  }
+
+  /** The status of an event whose delivery a previous operator has started. */
+  private Optional<SerfEventStatus> sentBefore(P resource) {
+    return resource.getStatus() instanceof SerfEventStatus status
+            && status.phase() == SerfEventStatus.Phase.DELIVERING
+        ? Optional.of(status)
+        : Optional.empty();
+  }
+
+  private S send(P resource, Outgoing outgoing, Context<P> context) {
+    if (sentBefore(resource).orElse(null) instanceof SerfEventStatus before) {
+      var sentAt = Objects.requireNonNull(before.sentAt());
+      var receipt =
+          Optional.ofNullable(before.lamportTime())
+              .map(time -> new AgentSession.Receipt(String.valueOf(before.sentBy()), sentAt, time));
+      return deliver(resource, outgoing, sentAt, receipt, Optional.empty(), context);
+    }
+    if (!outgoing.message().namespace().isEmpty()) {
+      var updated =
+          statusPatcher.patchIfUnchanged(resource, transitions(resource).sending(), context);
+      return deliver(
+          updated,
+          outgoing,
+          clock.instant().truncatedTo(ChronoUnit.MILLIS),
+          Optional.empty(),
+          Optional.empty(),
+          context);
+    }
+    try (var session = outgoing.agents().openSession()) {
+      return gossip(resource, outgoing, session, context);
+    }
+  }
+
+  private S gossip(P resource, Outgoing outgoing, AgentSession session, Context<P> context) {
+    var message = outgoing.message();
+    var request = queryOf(resource.getSpec(), message.payload());
+    var expected = request.map(session::matchingMembers).orElse(Set.of());
+    var updated =
+        statusPatcher.patchIfUnchanged(resource, transitions(resource).sending(), context);
+    try {
+      var query = request.map(asked -> session.ask(asked, expected));
+      var receipt =
+          query
+              .map(RunningQuery::receipt)
+              .orElseGet(
+                  () -> session.broadcast(message.name(), message.payload(), message.coalesce()));
+      return deliver(updated, outgoing, receipt.sentAt(), Optional.of(receipt), query, context);
     } catch (RpcException e) {
       LOG.warn("{} {}: {}", updated.getKind(), ResourceNames.pathOf(updated), messageOf(e));
-      var transitions = transitionsOf.apply(updated);
       return e.refused()
-          ? transitions.refused(messageOf(e))
-          : transitions.unknownOutcome(messageOf(e));
+          ? transitions(updated)
+              .failed(
+                  Problem.permanent(
+                      "Refused",
+                      "the agent refused the %s: %s".formatted(noun(updated), messageOf(e))))
+          : transitions(updated).unknownOutcome(messageOf(e));
     }
   }
 
-  /** Prepares a message that is sent as a query; {@link #progressOf} then collects the answers. */
-  SendOperation<P, S> prepareQuery(QueryRequest request, AgentSession session) {
-    var expected = session.matchingMembers(request);
-    return updated -> queryStarted(updated, request, session.ask(request, expected));
+  /** The Serf query that carries a message; empty for an event without a target. */
+  private static Optional<QueryRequest> queryOf(MessageSpec spec, byte[] payload) {
+    return switch (spec) {
+      case SerfEventSpec event when event.target().matchesAll() -> Optional.empty();
+      case SerfEventSpec event ->
+          Optional.of(QueryRequest.event(event.name(), payload, event.target()));
+      case SerfQuerySpec query ->
+          Optional.of(
+              QueryRequest.query(
+                  query.name(),
+                  payload,
+                  query.target(),
+                  Objects.requireNonNullElse(query.relayFactor(), 0),
+                  timeoutOf(query).orElse(Duration.ZERO)));
+    };
   }
 
-  private S queryStarted(P message, QueryRequest request, RunningQuery query) {
-    runningQueries.add(message, query);
-    var progress = query.progress();
+  private static Optional<Duration> timeoutOf(SerfQuerySpec query) {
+    return Optional.ofNullable(query.timeout()).map(Durations::parse);
+  }
+
+  private S deliver(
+      P resource,
+      Outgoing outgoing,
+      Instant sentAt,
+      Optional<AgentSession.Receipt> receipt,
+      Optional<RunningQuery> query,
+      Context<P> context) {
+    var message =
+        outgoing
+            .message()
+            .withLamportTime(receipt.map(AgentSession.Receipt::lamportTime).orElse(0L));
+    var deadline =
+        resource.getSpec() instanceof SerfQuerySpec spec
+            ? sentAt.plus(timeoutOf(spec).orElse(POD_QUERY_TIMEOUT))
+            : deadlineOf(resource);
+    var delivery =
+        outgoing
+            .handlers()
+            .start(message, outgoing.plan(), deadline, () -> sentMessages.reconcile(resource));
+    var sent = new SentMessages.Sent(sentAt, receipt, query, delivery);
+    sentMessages.add(resource, sent);
     LOG.info(
-        "{} {}: {} {} sent from {} to {} members",
-        message.getKind(),
-        ResourceNames.pathOf(message),
-        messageKind,
-        request.name(),
-        progress.sentBy(),
-        progress.expected().size());
-    return transitionsOf.apply(message).progress(progress);
+        "{} {}: {} {} sent {}",
+        resource.getKind(),
+        ResourceNames.pathOf(resource),
+        noun(resource),
+        message.name(),
+        receipt
+            .map(gossiped -> "from " + gossiped.sentBy())
+            .orElse("to the pods of its namespace"));
+    var status = progressOf(resource, sent);
+    if (EventSources.isDeleted(resource, context)) {
+      sentMessages.end(resource);
+    }
+    return status;
   }
 
-  /** The status of a running query, with the answers so far. */
-  S progressOf(P message, RunningQuery query) {
-    var progress = query.progress();
-    var transitions = transitionsOf.apply(message);
-    if (progress.state() == QueryProgress.State.LOST) {
-      runningQueries.end(message);
-      return transitions.unknownOutcome(
-          "the connection to agent %s ended".formatted(progress.sentBy()));
+  private S progressOf(P resource, SentMessages.Sent sent) {
+    var progress = sent.progress(clock.instant());
+    if (progress.areMembersIn(QueryProgress.State.LOST)) {
+      sentMessages.end(resource);
+      return transitions(resource)
+          .unknownOutcome(
+              "the connection to agent %s ended".formatted(sent.receipt().orElseThrow().sentBy()));
     }
-    return transitions.progress(progress);
+    return transitions(resource).progress(progress);
+  }
+
+  private StatusTransitions<S> transitions(P resource) {
+    return transitionsOf.apply(resource, clock.instant().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  private String noun(P resource) {
+    return resource.getSpec() instanceof SerfQuerySpec ? "query" : "event";
   }
 
   private static String messageOf(RuntimeException e) {

@@ -1,78 +1,77 @@
 package io.kserf.operator.messages;
 
-import io.kserf.api.v1alpha1.Condition;
+import io.kserf.api.v1alpha1.HandlerResults;
 import io.kserf.api.v1alpha1.SerfQuery;
 import io.kserf.api.v1alpha1.SerfQueryStatus;
 import io.kserf.api.v1alpha1.SerfQueryStatus.Phase;
 import io.kserf.api.v1alpha1.SerfQueryStatus.Response;
-import io.kserf.operator.Conditions;
-import io.kserf.operator.Durations;
+import io.kserf.api.v1alpha1.SerfQueryStatusBuilder;
 import io.kserf.operator.Listing;
 import io.kserf.operator.Problem;
+import io.kserf.operator.agentclient.AgentSession;
 import io.kserf.operator.agentclient.QueryProgress;
+import io.kserf.operator.handler.Delivery;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The transitions of a SerfQuery's status. Pure. */
-final class QueryStatusTransitions implements StatusTransitions<SerfQueryStatus> {
+final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
   /** How often a query is sent if each agent goes away before the end. */
-  static final int MAX_ATTEMPTS = 5;
+  private static final int MAX_ATTEMPTS = 5;
 
   private static final int MAX_NAMES_LISTED = 20;
 
-  private final SerfQueryStatus previous;
-  private final @Nullable Long generation;
-  private final Instant now;
+  /** The bytes of all responses that a status holds. */
+  private static final int MAX_RESPONSE_BYTES = 32 << 10;
 
-  private QueryStatusTransitions(SerfQueryStatus before, @Nullable Long generation, Instant now) {
-    this.previous = before;
-    this.generation = generation;
-    this.now = now;
-  }
-
-  static QueryStatusTransitions of(SerfQuery query, Instant now) {
-    return new QueryStatusTransitions(
+  QueryStatusTransitions(SerfQuery query, Instant now) {
+    super(
         Objects.requireNonNullElse(query.getStatus(), SerfQueryStatus.empty()),
         query.getMetadata().getGeneration(),
         now);
   }
 
-  /** All answers have arrived, or no more will. */
+  @Override
   boolean isOver() {
     return previous.phase() != null && previous.phase().isFinal();
   }
 
-  /** It was sent {@link #MAX_ATTEMPTS} times. */
-  boolean isOutOfAttempts() {
-    return attempts() >= MAX_ATTEMPTS;
+  /** Why the query is not sent again; empty if it has attempts left. */
+  Optional<Problem> outOfAttempts() {
+    return attempts() < MAX_ATTEMPTS
+        ? Optional.empty()
+        : Optional.of(
+            Problem.permanent(
+                "ResponsesLost",
+                "the query was handed to agents %d times and each time its answers were lost: look at the conditions of the SerfCluster, and create a copy to ask again"
+                    .formatted(attempts())));
   }
 
   @Override
-  public SerfQueryStatus waiting(Problem problem) {
-    return notAnswered(Phase.PENDING, attempts(), problem);
+  SerfQueryStatus waiting(Problem problem) {
+    return next(Phase.PENDING).conditions(notSent(problem)).build();
   }
 
   @Override
-  public SerfQueryStatus sending() {
-    return notAnswered(
-        Phase.ASKING,
-        attempts() + 1,
-        Problem.temporary("Sending", "the query is being handed to an agent"));
+  SerfQueryStatus sending() {
+    return next(Phase.ASKING)
+        .attempts(attempts() + 1)
+        .conditions(notSent(Problem.temporary("Sending", "the query is being handed to an agent")))
+        .build();
   }
 
   @Override
-  public SerfQueryStatus unknownOutcome(String why) {
-    return notAnswered(
-        Phase.PENDING,
-        attempts(),
+  SerfQueryStatus unknownOutcome(String why) {
+    return waiting(
         Problem.temporary(
             "ResponsesLost",
             "an agent was handed the query and went away before its end, so it is asked again: "
@@ -80,47 +79,100 @@ final class QueryStatusTransitions implements StatusTransitions<SerfQueryStatus>
   }
 
   @Override
-  public SerfQueryStatus refused(String why) {
-    return failed("Refused", "the agent refused the query: " + why);
+  SerfQueryStatus failed(Problem problem) {
+    return next(Phase.FAILED).conditions(notSent(problem)).build();
   }
 
   @Override
-  public SerfQueryStatus invalid(String why) {
-    return failed("Malformed", why + ": create another SerfQuery");
-  }
-
-  SerfQueryStatus givenUp() {
-    return failed(
-        "ResponsesLost",
-        "the query was handed to agents %d times and each time its answers were lost: look at the conditions of the SerfCluster, and create a copy to ask again"
-            .formatted(attempts()));
-  }
-
-  @Override
-  public SerfQueryStatus progress(QueryProgress progress) {
-    boolean isOver = progress.state() == QueryProgress.State.OVER;
+  SerfQueryStatus progress(SentMessages.Progress progress) {
+    boolean isOver =
+        progress.handlers().isOver() && !progress.areMembersIn(QueryProgress.State.RUNNING);
+    var verdict = Verdict.of(progress.handlers());
+    var status =
+        next(isOver ? Phase.DONE : Phase.ASKING)
+            .sentAt(progress.sentAt().truncatedTo(ChronoUnit.SECONDS))
+            .sentBy(progress.receipt().map(AgentSession.Receipt::sentBy).orElse(null))
+            .handlers(progress.handlers().results().orElse(null));
+    progress
+        .members()
+        .ifPresent(
+            members ->
+                status
+                    .expected(members.expected().size())
+                    .acknowledged(members.acked().size())
+                    .responded(members.answered().size()));
+    boolean isTruncated = addResponses(status, progress);
+    var message =
+        Stream.of(
+                progress.members().map(QueryStatusTransitions::summary),
+                progress.handlers().results().map(_ -> verdict.message()),
+                Optional.of("some responses were cut or left out").filter(_ -> isTruncated))
+            .flatMap(Optional::stream)
+            .collect(Collectors.joining("; "));
     var conditions =
         isOver
-            ? conditions().setReady(reason(progress), summary(progress))
-            : conditions().setNotReady(Problem.temporary("Asking", summary(progress)));
-    return new SerfQueryStatus(
-        generation,
-        isOver ? Phase.DONE : Phase.ASKING,
-        attempts(),
-        progress.sentBy(),
-        progress.sentAt().truncatedTo(ChronoUnit.SECONDS),
-        progress.expected().size(),
-        progress.acked().size(),
-        progress.answered().size(),
-        progress.answers().entrySet().stream()
-            .map(answer -> response(answer.getKey(), answer.getValue()))
-            .toList(),
-        progress.truncated() ? true : null,
-        conditions.list());
+            ? conditions().setReady(reason(progress, verdict), message)
+            : conditions().setNotReady(Problem.temporary("Asking", message));
+    return status
+        .truncated(isTruncated ? true : null)
+        .conditions(verdict.addTo(conditions))
+        .build();
   }
 
-  private static String reason(QueryProgress progress) {
-    return progress.unanswered().isEmpty() ? "AllResponded" : "TimedOut";
+  /** Adds as many responses as fit, and returns whether any was cut or left out. */
+  private static boolean addResponses(
+      SerfQueryStatusBuilder status, SentMessages.Progress progress) {
+    var answers = new ArrayList<>(progress.handlers().answers());
+    boolean isTruncated =
+        answers.size() < progress.handlers().results().map(HandlerResults::accepted).orElse(0)
+            || progress.members().filter(QueryProgress::truncated).isPresent();
+    progress
+        .members()
+        .ifPresent(
+            members ->
+                members
+                    .answers()
+                    .forEach(
+                        (from, body) -> answers.add(new Delivery.Answer(from, "", body, false))));
+    var responses = new ArrayList<Response>();
+    int bytes = 0;
+    for (var answer : answers) {
+      boolean fits =
+          responses.size() < SerfQueryStatus.MAX_RESPONSES
+              && bytes + answer.body().length <= MAX_RESPONSE_BYTES;
+      if (fits) {
+        responses.add(response(answer));
+        bytes += answer.body().length;
+      }
+      isTruncated |= !fits || answer.isCut();
+    }
+    status.responses(responses);
+    return isTruncated;
+  }
+
+  private static Response response(Delivery.Answer answer) {
+    var pod = answer.pod().isEmpty() ? null : answer.pod();
+    Boolean isCut = answer.isCut() ? true : null;
+    try {
+      var text =
+          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(answer.body())).toString();
+      return new Response(answer.node(), pod, text, null, isCut);
+    } catch (CharacterCodingException e) {
+      return new Response(
+          answer.node(), pod, null, Base64.getEncoder().encodeToString(answer.body()), isCut);
+    }
+  }
+
+  /** A member without a handler for the query never responds. */
+  private static String reason(SentMessages.Progress progress, Verdict verdict) {
+    if (verdict.reason().equals(HANDLER_FAILED)
+        || (verdict.reason().equals(NO_HANDLER) && progress.members().isEmpty())) {
+      return verdict.reason();
+    }
+    if (progress.members().stream().allMatch(members -> members.unanswered().isEmpty())) {
+      return "AllResponded";
+    }
+    return verdict.reason().equals(DELIVERED) ? "AllPodsResponded" : "TimedOut";
   }
 
   private static String summary(QueryProgress progress) {
@@ -137,47 +189,11 @@ final class QueryStatusTransitions implements StatusTransitions<SerfQueryStatus>
         + Listing.ofFirst(MAX_NAMES_LISTED, unacknowledged, ", ");
   }
 
-  private static Response response(String from, byte[] answer) {
-    try {
-      var text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(answer)).toString();
-      return new Response(from, text, null);
-    } catch (CharacterCodingException e) {
-      return new Response(from, null, Base64.getEncoder().encodeToString(answer));
-    }
-  }
-
-  /** When the query may be deleted; empty if it is not over, or is to be kept. */
-  Optional<Instant> expiry(@Nullable String timeToLive) {
-    if (!isOver() || timeToLive == null) {
-      return Optional.empty();
-    }
-    return previous
-        .condition(Conditions.RECONCILING)
-        .map(Condition::lastTransitionTime)
-        .map(since -> since.plus(Durations.parse(timeToLive)));
-  }
-
-  private SerfQueryStatus failed(String reason, String message) {
-    return notAnswered(Phase.FAILED, attempts(), Problem.permanent(reason, message));
-  }
-
-  private SerfQueryStatus notAnswered(Phase phase, int attempts, Problem why) {
-    return new SerfQueryStatus(
-        generation,
-        phase,
-        attempts,
-        null,
-        null,
-        null,
-        null,
-        null,
-        List.of(),
-        null,
-        conditions().setNotReady(why).list());
-  }
-
-  private Conditions conditions() {
-    return new Conditions(previous.conditions(), generation, now);
+  private SerfQueryStatusBuilder next(Phase phase) {
+    return SerfQueryStatusBuilder.builder()
+        .observedGeneration(generation)
+        .phase(phase)
+        .attempts(attempts());
   }
 
   private int attempts() {

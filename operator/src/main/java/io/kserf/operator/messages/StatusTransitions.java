@@ -1,29 +1,118 @@
 package io.kserf.operator.messages;
 
+import io.kserf.api.v1alpha1.Condition;
+import io.kserf.api.v1alpha1.HandlerResults;
+import io.kserf.api.v1alpha1.HasConditions;
+import io.kserf.operator.Conditions;
+import io.kserf.operator.Durations;
 import io.kserf.operator.Problem;
-import io.kserf.operator.agentclient.QueryProgress;
+import io.kserf.operator.handler.Delivery;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transitions that the statuses of SerfEvent and SerfQuery share. Pure.
  *
  * @param <S> the status
  */
-interface StatusTransitions<S> {
+abstract sealed class StatusTransitions<S extends HasConditions>
+    permits EventStatusTransitions, QueryStatusTransitions {
+  /** The condition that is true when all pods and scripts have accepted the message. */
+  static final String DELIVERED = "Delivered";
+
+  /** The reason if no pod or script gets the message. */
+  static final String NO_HANDLER = "NoHandler";
+
+  static final String HANDLER_FAILED = "HandlerFailed";
+
+  final S previous;
+  final @Nullable Long generation;
+  private final Instant now;
+
+  StatusTransitions(S previous, @Nullable Long generation, Instant now) {
+    this.previous = previous;
+    this.generation = generation;
+    this.now = now;
+  }
+
+  /** Whether nothing more will be done. */
+  abstract boolean isOver();
+
   /** Nothing was handed to an agent yet, because something is missing. */
-  S waiting(Problem problem);
+  abstract S waiting(Problem problem);
 
-  /** It is handed to an agent next. */
-  S sending();
+  /** The message is handed to an agent next. */
+  abstract S sending();
 
-  /** After {@link #sending}: it may have been sent, and is sent again to be sure. */
-  S unknownOutcome(String why);
+  /** After {@link #sending}: the message may have been sent, and is sent again to be sure. */
+  abstract S unknownOutcome(String why);
 
-  /** After {@link #sending}: the agent rejected it. */
-  S refused(String why);
-
-  /** It is invalid, and will never be sent. */
-  S invalid(String why);
+  /** The message will never be sent, or be sent any further. */
+  abstract S failed(Problem problem);
 
   /** The responses so far, while they arrive and at the end. */
-  S progress(QueryProgress queryProgress);
+  abstract S progress(SentMessages.Progress progress);
+
+  /** Why the message is waiting, as its status last said. */
+  final Optional<String> lastProblem() {
+    return previous.condition(Conditions.READY).map(Condition::message);
+  }
+
+  /** When the object may be deleted; empty if it is not over, or is to be kept. */
+  final Optional<Instant> expiry(@Nullable String timeToLive) {
+    if (!isOver() || timeToLive == null) {
+      return Optional.empty();
+    }
+    return previous
+        .condition(Conditions.RECONCILING)
+        .map(reconciling -> reconciling.lastTransitionTime().plus(Durations.parse(timeToLive)));
+  }
+
+  final Conditions conditions() {
+    return new Conditions(previous.conditions(), generation, now);
+  }
+
+  /** The conditions of a message that has a problem before its handlers could report. */
+  final List<Condition> notSent(Problem problem) {
+    return conditions().setNotReady(problem).setFalse(DELIVERED, problem.reason(), "").list();
+  }
+
+  /** The reason and message of the condition {@value #DELIVERED}. */
+  record Verdict(String reason, String message) {
+    static Verdict of(Delivery.Progress handlers) {
+      var results = handlers.results().orElse(null);
+      if (results == null) {
+        return new Verdict(NO_HANDLER, "no SerfHandler or script is registered for this name");
+      }
+      if (results.expected() == 0) {
+        return new Verdict(
+            NO_HANDLER,
+            "the SerfHandlers for this name select no ready pod: kubectl get serfhandlers --all-namespaces shows why");
+      }
+      var message =
+          "%d of %d pods and scripts have accepted it"
+                  .formatted(results.accepted(), results.expected())
+              + (results.notReady() == 0
+                  ? ""
+                  : ", and %d more pods were not ready".formatted(results.notReady()))
+              + results.failures().stream().findFirst().map(Verdict::describe).orElse("");
+      if (results.accepted() == results.expected()) {
+        return new Verdict(DELIVERED, message);
+      }
+      return new Verdict(handlers.isOver() ? HANDLER_FAILED : "Delivering", message);
+    }
+
+    private static String describe(HandlerResults.Failure failure) {
+      return "; %s: %s"
+          .formatted(
+              failure.pod() == null ? "node " + failure.node() : "pod " + failure.pod(),
+              failure.message());
+    }
+
+    List<Condition> addTo(Conditions conditions) {
+      return conditions.set(DELIVERED, reason.equals(DELIVERED), reason, message).list();
+    }
+  }
 }

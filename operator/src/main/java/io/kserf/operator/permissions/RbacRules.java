@@ -24,7 +24,12 @@ final class RbacRules {
             "Read the custom resources.",
             KSERF,
             List.of(
-                "serfclusters", "serfevents", "serfqueries", "serfservices", "serfmemberslices"),
+                "serfclusters",
+                "serfevents",
+                "serfqueries",
+                "serfhandlers",
+                "serfservices",
+                "serfmemberslices"),
             "get",
             "list",
             "watch"),
@@ -35,6 +40,7 @@ final class RbacRules {
                 "serfclusters/status",
                 "serfevents/status",
                 "serfqueries/status",
+                "serfhandlers/status",
                 "serfservices/status"),
             "patch"),
         RbacRule.to(
@@ -72,7 +78,7 @@ final class RbacRules {
             "patch"),
         RbacRule.to(
             "The operator's own Secrets, and those that a SerfCluster, SerfEvent,"
-                + " SerfQuery or SerfHealingPolicy names. The operator reads them by name: it"
+                + " SerfQuery, SerfHandler or SerfHealingPolicy names. The operator reads them by name: it"
                 + " cannot list or watch Secrets.",
             "",
             List.of("secrets"),
@@ -90,7 +96,7 @@ final class RbacRules {
             "patch",
             "delete"),
         RbacRule.to(
-            "Watch the agents. To update an agent, the operator deletes its pod, and the"
+            "Watch the agents, and the pods that SerfHandlers select. To update an agent, the operator deletes its pod, and the"
                 + " DaemonSet creates a new one.",
             "",
             List.of("pods"),
@@ -133,6 +139,7 @@ final class RbacRules {
                 "serfclusters",
                 "serfevents",
                 "serfqueries",
+                "serfhandlers",
                 "serfservices",
                 "serfmemberslices",
                 "serfhealingpolicies"),
@@ -147,7 +154,7 @@ final class RbacRules {
         RbacRule.to(
             "Users with role edit or admin may write them.",
             KSERF,
-            List.of("serfclusters", "serfevents", "serfqueries", "serfservices"),
+            List.of("serfclusters", "serfevents", "serfqueries", "serfhandlers", "serfservices"),
             "create",
             "update",
             "patch",
@@ -165,6 +172,11 @@ final class RbacRules {
             "get",
             "list",
             "watch"),
+        RbacRule.to(
+            "Read the labels of a namespace, for a SerfCluster's spec.allowedNamespaces.",
+            "",
+            List.of("namespaces"),
+            "get"),
         RbacRule.to(
             "Read the healing policies, and set their finalizer: before a policy is"
                 + " deleted, its steps are undone.",

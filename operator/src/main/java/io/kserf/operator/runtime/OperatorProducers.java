@@ -10,6 +10,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.kserf.operator.OperatorSettings;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.agentclient.AgentTimeouts;
+import io.kserf.operator.handler.HandlerRegistry;
 import io.quarkiverse.operatorsdk.runtime.QuarkusConfigurationService;
 import io.quarkiverse.operatorsdk.runtime.QuarkusControllerConfiguration;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,6 +42,12 @@ final class OperatorProducers {
   @Singleton
   AgentEventSource agents(OperatorSettings settings) {
     return new AgentEventSource(settings.agentTimeouts());
+  }
+
+  @Produces
+  @Singleton
+  HandlerRegistry handlers(AgentEventSource agents, Clock clock) {
+    return new HandlerRegistry(agents, clock);
   }
 
   @Produces

@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a Service's EndpointSlices equal to the members that are alive and match. It reads the
  * members from the SerfMemberSlices, so that it continues from there after a restart. If nothing is
- * known (the cluster is gone), endpoints stay as they are.
+ * known (the cluster is gone), endpoints stay as they are. If the cluster does not allow the
+ * namespace, they are removed.
  */
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
@@ -82,17 +83,25 @@ public final class SerfServiceReconciler implements Reconciler<SerfService> {
       String serviceName,
       ServiceStatusFactory statusFactory,
       Context<SerfService> context) {
-    var cluster = service.getSpec().clusterRef().name();
-    var namespace = service.getMetadata().getNamespace();
-    if (SerfClusterLookup.isMissing(namespace, cluster, context.getClient())) {
-      return statusFactory.failed(SerfClusterLookup.notFound(namespace, cluster));
+    var cluster = service.getSpec().clusterRef().from(service);
+    try {
+      if (SerfClusterLookup.of(service, service.getSpec().clusterRef(), context.getClient())
+          instanceof SerfClusterLookup.Unusable(var problem)) {
+        if (!problem.reason().equals(SerfClusterLookup.NOT_ALLOWED)) {
+          return statusFactory.failed(problem);
+        }
+        context
+            .getSecondaryResourcesAsStream(EndpointSlice.class)
+            .forEach(slice -> context.getClient().resource(slice).delete());
+        return statusFactory.withdrawn(problem);
+      }
+    } catch (KubernetesClientException e) {
+      return statusFactory.failed(ApiServerErrors.problemOrRethrow(e, "SerfService"));
     }
     EndpointSelection selection;
     try {
-      var members = SerfClusterLookup.members(namespace, cluster, context);
-      selection =
-          EndpointSelection.of(
-              service.getSpec(), members, drainedNodes(namespace, cluster, context));
+      var members = SerfClusterLookup.members(cluster.namespace(), cluster.name(), context);
+      selection = EndpointSelection.of(service.getSpec(), members, drainedNodes(cluster, context));
     } catch (IllegalArgumentException e) {
       return statusFactory.failed(
           Problem.permanent("SelectorMalformed", "spec.selector: " + e.getMessage()));
@@ -111,8 +120,7 @@ public final class SerfServiceReconciler implements Reconciler<SerfService> {
 
   /** Nodes that a SerfHealingPolicy lists as drained. */
   private static Set<String> drainedNodes(
-      String namespace, String cluster, Context<SerfService> context) {
-    var clusterRef = new NamespacedClusterRef(namespace, cluster);
+      NamespacedClusterRef clusterRef, Context<SerfService> context) {
     return EventSources.of(SerfHealingPolicy.class, context)
         .list(policy -> policy.getSpec().clusterRef().equals(clusterRef))
         .flatMap(policy -> drainedNodes(policy).stream())
@@ -208,9 +216,7 @@ public final class SerfServiceReconciler implements Reconciler<SerfService> {
       NamespacedClusterRef cluster, EventSourceContext<SerfService> context) {
     return context
         .getPrimaryCache()
-        .list(
-            cluster.namespace(),
-            service -> service.getSpec().clusterRef().name().equals(cluster.name()))
+        .list(service -> service.getSpec().clusterRef().from(service).equals(cluster))
         .map(ResourceID::fromResource)
         .collect(Collectors.toSet());
   }

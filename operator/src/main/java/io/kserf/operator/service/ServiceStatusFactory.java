@@ -40,6 +40,12 @@ final class ServiceStatusFactory {
         generation, serviceName, previous.endpoints(), conditions().setNotReady(problem).list());
   }
 
+  /** All endpoints were removed. */
+  SerfServiceStatus withdrawn(Problem problem) {
+    return new SerfServiceStatus(
+        generation, serviceName, null, conditions().setNotReady(problem).list());
+  }
+
   /** Endpoints are what they should be. */
   SerfServiceStatus published(EndpointSelection selection) {
     var endpoints =

@@ -24,7 +24,6 @@ abstract class AgentConnectionsFixture {
           Duration.ofMillis(300),
           Duration.ofMillis(200),
           Duration.ofSeconds(2),
-          Duration.ofSeconds(1),
           Duration.ofMillis(400),
           Duration.ofMillis(10),
           Duration.ofMillis(20),
@@ -40,14 +39,13 @@ abstract class AgentConnectionsFixture {
           Duration.ofMinutes(1),
           Duration.ofMinutes(1),
           Duration.ofMinutes(1),
-          Duration.ofMinutes(1),
           Duration.ofMinutes(10),
           QUICK.debounce(),
           QUICK.backoffMin(),
           QUICK.backoffMax());
 
   final AtomicInteger changes = new AtomicInteger();
-  AgentConnections cluster = new AgentConnections(QUICK, changes::incrementAndGet);
+  AgentConnections cluster = new AgentConnections(QUICK, changes::incrementAndGet, (_, _, _) -> {});
   private final List<FakeAgent> agents = new ArrayList<>();
 
   @AfterEach
@@ -82,7 +80,7 @@ abstract class AgentConnectionsFixture {
   /** Replaces the connections by new ones, without any agent yet. */
   void useTimeouts(AgentTimeouts timeouts) {
     cluster.close();
-    cluster = new AgentConnections(timeouts, changes::incrementAndGet);
+    cluster = new AgentConnections(timeouts, changes::incrementAndGet, (_, _, _) -> {});
   }
 
   /** As {@link #QUICK}, with these pauses. */
@@ -92,7 +90,6 @@ abstract class AgentConnectionsFixture {
         QUICK.call(),
         QUICK.verifyAlive(),
         QUICK.slowCall(),
-        QUICK.echo(),
         refresh,
         QUICK.debounce(),
         backoffMin,

@@ -26,7 +26,6 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
           Duration.ofMinutes(10),
           QUICK.verifyAlive(),
           QUICK.slowCall(),
-          QUICK.echo(),
           QUICK.refresh(),
           QUICK.debounce(),
           QUICK.backoffMin(),
@@ -333,7 +332,13 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     try (var files = new TlsFiles();
         var connection =
             AgentConnection.start(
-                a.agent(), FakeAgent.credentials("token"), files, PATIENT, polling, () -> {})) {
+                a.agent(),
+                FakeAgent.credentials("token"),
+                files,
+                PATIENT,
+                polling,
+                () -> {},
+                (_, _) -> {})) {
       awaitThat(() -> connection.report().answers() && a.connected() == 0);
       var received = a.received();
       a.answersAfter(Duration.ofSeconds(1));

@@ -3,7 +3,7 @@ package io.kserf.operator.agentclient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kserf.operator.agentclient.AgentSession.UserEventReceipt;
+import io.kserf.operator.agentclient.AgentSession.Receipt;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcRequest;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ class AgentSessionTest extends AgentConnectionsFixture {
 
     var sent = broadcast(cluster);
 
-    assertThat(sent.lamportTime()).hasValue(1);
+    assertThat(sent.lamportTime()).isEqualTo(1);
     assertThat(Stream.of(a, b).filter(of -> !of.requests(RpcRequest.Event.class).isEmpty()))
         .singleElement()
         .satisfies(of -> assertThat(of.agent().name()).isEqualTo(sent.sentBy()))
@@ -103,7 +103,7 @@ class AgentSessionTest extends AgentConnectionsFixture {
         .isInstanceOfSatisfying(RpcException.class, e -> assertThat(e.refused()).isFalse());
   }
 
-  private static UserEventReceipt broadcast(AgentConnections cluster) {
+  private static Receipt broadcast(AgentConnections cluster) {
     try (var session = cluster.openSession()) {
       return session.broadcast("deploy", "v1".getBytes(StandardCharsets.UTF_8), true);
     }

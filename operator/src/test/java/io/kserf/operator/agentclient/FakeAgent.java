@@ -61,7 +61,6 @@ public final class FakeAgent implements AutoCloseable {
   private volatile Map<String, Integer> keys = Map.of();
   private volatile FakeKeys keyrings = new FakeKeys();
   private final AtomicInteger connections = new AtomicInteger();
-  private long lamportTime; // guarded by this
 
   private FakeAgent(String name, String token, ServerSocket server, Optional<TlsServer> tls) {
     this.tls = tls;
@@ -386,7 +385,11 @@ public final class FakeAgent implements AutoCloseable {
           client.write(changed(seq, keyrings.execute(new KeyOperation.Remove(remove.key()))));
       case RpcRequest.SetEncryption set ->
           client.write(RpcEncoder.response(seq, keyrings.setEncryption(name, set)));
-      case RpcRequest.Event event -> event(client, seq, event);
+      case RpcRequest.Event _ -> event(client, seq);
+      case RpcRequest.LamportTime _ ->
+          client.write(
+              RpcEncoder.response(
+                  seq, "", new RpcResponse.Sent(requests(RpcRequest.Event.class).size())));
       default -> client.write(RpcEncoder.response(seq, ""));
     }
   }
@@ -438,19 +441,14 @@ public final class FakeAgent implements AutoCloseable {
         : RpcEncoder.response(seq, "", new RpcResponse.KeysListed(held, held, Map.of(), 0, 1, 1));
   }
 
-  private void event(Client client, long seq, RpcRequest.Event event) throws IOException {
+  private void event(Client client, long seq) throws IOException {
     if (!refusal.isEmpty()) {
       client.write(RpcEncoder.response(seq, refusal));
     } else if (losesAnswers) {
       client.close();
     } else {
       client.write(RpcEncoder.response(seq, ""));
-      stream(new RpcEvent.User(tick(), event.name(), event.payload(), event.coalesce()));
     }
-  }
-
-  private synchronized long tick() {
-    return ++lamportTime;
   }
 
   public void suspects(String member) {

@@ -26,7 +26,8 @@ class KeyringClientTest {
 
   private final AtomicInteger changes = new AtomicInteger();
   private final AgentConnections cluster =
-      new AgentConnections(AgentConnectionsFixture.PATIENT, changes::incrementAndGet);
+      new AgentConnections(
+          AgentConnectionsFixture.PATIENT, changes::incrementAndGet, (_, _, _) -> {});
   private final List<FakeAgent> agents = new ArrayList<>();
 
   @AfterEach

@@ -23,7 +23,8 @@ class NodePortProberTest {
 
   private final FakeAgent a = FakeAgent.start("a", "t");
   private final FakeAgent b = FakeAgent.start("b", "t");
-  private final AgentConnections cluster = new AgentConnections(AgentTimeouts.DEFAULT, () -> {});
+  private final AgentConnections cluster =
+      new AgentConnections(AgentTimeouts.DEFAULT, () -> {}, (_, _, _) -> {});
   private final NodePortProber nodePortProber = cluster.portProber();
 
   @BeforeEach
@@ -121,7 +122,7 @@ class NodePortProberTest {
     a.reaches("b", "c");
     b.reaches("a", "c");
 
-    try (var next = new AgentConnections(AgentTimeouts.DEFAULT, () -> {})) {
+    try (var next = new AgentConnections(AgentTimeouts.DEFAULT, () -> {}, (_, _, _) -> {})) {
       next.update(List.of(a.agent(), b.agent()), Map.of(), FakeAgent.credentials("t"));
       await()
           .atMost(SOON)

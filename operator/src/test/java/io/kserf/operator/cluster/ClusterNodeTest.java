@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
-import io.kserf.api.v1alpha1.NodeExpression;
-import io.kserf.api.v1alpha1.NodeExpression.Operator;
+import io.kserf.api.v1alpha1.LabelExpression;
+import io.kserf.api.v1alpha1.LabelExpression.Operator;
+import io.kserf.api.v1alpha1.LabelSelector;
 import io.kserf.api.v1alpha1.NodePlacement;
-import io.kserf.api.v1alpha1.NodeSelector;
 import io.kserf.api.v1alpha1.Toleration;
 import java.util.List;
 import java.util.Map;
@@ -64,27 +64,27 @@ class ClusterNodeTest {
 
   @Test
   void anEmptySelectorTakesEveryNode() {
-    assertThat(names(nodes(new NodeSelector(Map.of(), List.of()))))
+    assertThat(names(nodes(new LabelSelector(Map.of(), List.of()))))
         .containsExactly("a", "b", "c", "w");
   }
 
   @Test
   void expressionsNarrowTheChoice() {
-    var notLinux = new NodeExpression("kubernetes.io/os", Operator.NOT_IN, List.of("linux"));
-    var noZone = new NodeExpression("zone", Operator.DOES_NOT_EXIST, List.of());
-    var zone = new NodeExpression("zone", Operator.EXISTS, List.of());
-    var linux = new NodeExpression("kubernetes.io/os", Operator.IN, List.of("linux", "other"));
+    var notLinux = new LabelExpression("kubernetes.io/os", Operator.NOT_IN, List.of("linux"));
+    var noZone = new LabelExpression("zone", Operator.DOES_NOT_EXIST, List.of());
+    var zone = new LabelExpression("zone", Operator.EXISTS, List.of());
+    var linux = new LabelExpression("kubernetes.io/os", Operator.IN, List.of("linux", "other"));
 
-    assertThat(names(nodes(new NodeSelector(Map.of(), List.of(notLinux, noZone)))))
+    assertThat(names(nodes(new LabelSelector(Map.of(), List.of(notLinux, noZone)))))
         .containsExactly("w");
-    assertThat(names(nodes(new NodeSelector(Map.of(), List.of(zone))))).isEmpty();
-    assertThat(names(nodes(new NodeSelector(Map.of(), List.of(linux)))))
+    assertThat(names(nodes(new LabelSelector(Map.of(), List.of(zone))))).isEmpty();
+    assertThat(names(nodes(new LabelSelector(Map.of(), List.of(linux)))))
         .containsExactly("a", "b", "c");
   }
 
   @Test
   void withoutATolerationATaintedNodeIsLeftOutButAnUnreachableOneIsNot() {
-    assertThat(names(new NodePlacement(NodeSelector.LINUX, List.of()))).containsExactly("b", "c");
+    assertThat(names(new NodePlacement(LabelSelector.LINUX, List.of()))).containsExactly("b", "c");
   }
 
   /** Pods that do not tolerate this taint are deleted, and their volumes are detached by force. */
@@ -99,7 +99,7 @@ class ClusterNodeTest {
                     .addNewTaint("NoExecute", "node.kubernetes.io/out-of-service", null, "yes")
                     .endSpec());
 
-    assertThat(select(new NodePlacement(NodeSelector.LINUX, List.of()), List.of(outOfService)))
+    assertThat(select(new NodePlacement(LabelSelector.LINUX, List.of()), List.of(outOfService)))
         .isEmpty();
     assertThat(select(NodePlacement.DEFAULT, List.of(outOfService))).hasSize(1);
   }
@@ -151,14 +151,14 @@ class ClusterNodeTest {
         placement, store.values().map(TrimmedItemStore::clusterNode).toList());
   }
 
-  private static NodePlacement nodes(NodeSelector selector) {
+  private static NodePlacement nodes(LabelSelector selector) {
     return new NodePlacement(selector, List.of(Toleration.EVERYTHING));
   }
 
   private static NodePlacement tolerating(
       String key, Toleration.Operator operator, @Nullable String value) {
     return new NodePlacement(
-        NodeSelector.LINUX, List.of(new Toleration(key, operator, value, null, null)));
+        LabelSelector.LINUX, List.of(new Toleration(key, operator, value, null, null)));
   }
 
   private static List<String> names(NodePlacement wanted) {

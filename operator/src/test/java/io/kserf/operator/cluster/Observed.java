@@ -271,6 +271,7 @@ final class Observed {
         .disputed(disputesLast ? view.disputed() : new TreeSet<>())
         .rttEstimates(rttEstimates)
         .commandFailures(List.copyOf(failures))
+        .scriptProblems(new TreeMap<>())
         .blockedPaths(List.copyOf(paths))
         .credentials(credentials)
         .keys(keys())

@@ -4,8 +4,8 @@ import static io.kserf.operator.cluster.SampleMembers.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.ExternalCluster;
+import io.kserf.api.v1alpha1.LabelSelector;
 import io.kserf.api.v1alpha1.NodePlacement;
-import io.kserf.api.v1alpha1.NodeSelector;
 import io.kserf.api.v1alpha1.Ports;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.api.v1alpha1.SerfClusterSpec;
@@ -88,7 +88,7 @@ class PortConflictTest {
                 .ports(ports)
                 .nodes(
                     new NodePlacement(
-                        new NodeSelector(labels, List.of()), List.of(Toleration.EVERYTHING)))
+                        new LabelSelector(labels, List.of()), List.of(Toleration.EVERYTHING)))
                 .build());
     cluster.getMetadata().setName(name);
     cluster.getMetadata().setCreationTimestamp(created);

@@ -2,6 +2,7 @@ package io.kserf.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.kserf.api.v1alpha1.AllowedNamespaces;
 import io.kserf.api.v1alpha1.Encryption;
 import io.kserf.api.v1alpha1.ObservedMember;
 import io.kserf.api.v1alpha1.ObservedMemberBuilder;
@@ -61,6 +62,7 @@ public final class SampleMembers {
         encryption,
         seeds,
         defaults.agent(),
+        AllowedNamespaces.SAME,
         false,
         null);
   }

@@ -9,7 +9,9 @@ import io.kserf.api.v1alpha1.ClusterRef;
 import io.kserf.api.v1alpha1.SerfEvent;
 import io.kserf.api.v1alpha1.SerfEventSpecBuilder;
 import io.kserf.operator.Problem;
+import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +27,8 @@ class EventOrderTest {
   private final List<SerfEvent> events = new ArrayList<>();
   private final Set<SerfEvent> sent = new HashSet<>();
   private final List<String> reconciled = new ArrayList<>();
-  private final EventOrder eventOrder = new EventOrder(new Cache(), sent::contains, event -> {});
+  private final EventOrder eventOrder =
+      new EventOrder(new Cache(), sent::contains, Clock.fixed(NOON.plusSeconds(2), ZoneOffset.UTC));
 
   EventOrderTest() {
     eventOrder.setEventHandler(
@@ -81,13 +84,25 @@ class EventOrderTest {
   }
 
   @Test
-  void anEventThatWaitsForItsPayloadBlocksNoOther() {
+  void anEventThatWaitsForItsPayloadBlocksOnlyEventsOfTheSameName() {
     var first = event("first", NOON, "100");
     first.setStatus(
         EventStatusTransitions.of(first, NOON)
             .waiting(Problem.temporary(Payload.NOT_FOUND, "create the ConfigMap")));
+    var sameName = event("first-again", NOON, "101");
 
-    assertThat(eventOrder.blockedBy(event("second", NOON, "101"))).isEmpty();
+    sameName.setStatus(
+        EventStatusTransitions.of(sameName, NOON)
+            .waiting(eventOrder.blockedBy(sameName).orElseThrow()));
+
+    assertThat(eventOrder.blockedBy(event("second", NOON, "102"))).isEmpty();
+  }
+
+  @Test
+  void anEventWhoseDeadlineHasPassedBlocksNoOther() {
+    event("first", NOON.minusSeconds(300), "100");
+
+    assertThat(eventOrder.blockedBy(event("first-again", NOON, "101"))).isEmpty();
   }
 
   @Test
@@ -100,11 +115,11 @@ class EventOrderTest {
   }
 
   @Test
-  void anEventWhoseReconciliationFailsBlocksNoOtherUntilItSucceeds() {
+  void anEventWhoseReconciliationFailsBlocksNoOtherNameUntilItSucceeds() {
     var first = event("first", NOON, "100");
     var second = event("second", NOON, "101");
 
-    eventOrder.skipFailed(first);
+    eventOrder.onError(first);
     assertThat(eventOrder.blockedBy(second)).isEmpty();
     assertThat(reconciled).containsExactly("second");
 
@@ -119,7 +134,9 @@ class EventOrderTest {
     elsewhere.getMetadata().setNamespace("there");
     var other = event("other", NOON, "102");
     other.setSpec(
-        SerfEventSpecBuilder.builder(other.getSpec()).clusterRef(new ClusterRef("other")).build());
+        SerfEventSpecBuilder.builder(other.getSpec())
+            .clusterRef(ClusterRef.named("other"))
+            .build());
 
     assertThat(eventOrder.blockedBy(elsewhere)).isEmpty();
     assertThat(eventOrder.blockedBy(other)).isEmpty();
@@ -132,11 +149,12 @@ class EventOrderTest {
     event("second", NOON, "101");
     sent.add(first);
 
-    eventOrder.triggerNext(first);
+    eventOrder.onSent(first);
 
     assertThat(reconciled).containsExactly("second");
   }
 
+  /** The name of the user event is {@code name} up to its first hyphen. */
   private SerfEvent event(String name, Instant created, String version) {
     var event = new SerfEvent();
     event.getMetadata().setName(name);
@@ -145,7 +163,10 @@ class EventOrderTest {
     event.getMetadata().setCreationTimestamp(created.toString());
     event.getMetadata().setResourceVersion(version);
     event.setSpec(
-        SerfEventSpecBuilder.builder().clusterRef(new ClusterRef("fleet")).name("deploy").build());
+        SerfEventSpecBuilder.builder()
+            .clusterRef(ClusterRef.named("fleet"))
+            .name(name.split("-", 2)[0])
+            .build());
     events.add(event);
     return event;
   }

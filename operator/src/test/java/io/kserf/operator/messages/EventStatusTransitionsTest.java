@@ -4,20 +4,21 @@ import static io.kserf.operator.cluster.SampleMembers.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.ClusterRef;
-import io.kserf.api.v1alpha1.MemberSelector;
+import io.kserf.api.v1alpha1.HandlerResults;
 import io.kserf.api.v1alpha1.SerfEvent;
-import io.kserf.api.v1alpha1.SerfEventSpec;
+import io.kserf.api.v1alpha1.SerfEventSpecBuilder;
 import io.kserf.api.v1alpha1.SerfEventStatus;
 import io.kserf.api.v1alpha1.SerfEventStatus.Phase;
 import io.kserf.operator.Problem;
-import io.kserf.operator.agentclient.AgentSession.UserEventReceipt;
-import java.util.OptionalLong;
+import io.kserf.operator.agentclient.AgentSession;
+import io.kserf.operator.handler.Delivery;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class EventStatusTransitionsTest {
-  private static final UserEventReceipt SENT =
-      new UserEventReceipt("node-1", NOON, OptionalLong.of(7));
+  private static final SentMessages.Progress SENT = progress(true, null);
 
   @Test
   void anEventThatWaitsNamesTheReasonAndHasNoAttempts() {
@@ -56,7 +57,7 @@ class EventStatusTransitionsTest {
 
   @Test
   void aSentEventSaysWhenAndFromWhere() {
-    var status = after(after(null).sending()).sent(SENT);
+    var status = after(after(null).sending()).progress(SENT);
 
     assertThat(status.phase()).isEqualTo(Phase.BROADCAST);
     assertThat(status.sentBy()).isEqualTo("node-1");
@@ -69,7 +70,9 @@ class EventStatusTransitionsTest {
 
   @Test
   void aRefusedEventHasFailedForGood() {
-    var status = after(after(null).sending()).refused("user event exceeds configured limit");
+    var status =
+        after(after(null).sending())
+            .failed(Problem.permanent("Refused", "user event exceeds configured limit"));
 
     assertThat(status.phase()).isEqualTo(Phase.FAILED);
     assertThat(after(status).isOver()).isTrue();
@@ -80,18 +83,60 @@ class EventStatusTransitionsTest {
   @Test
   void itExpiresAfterItWasFinishedAndNotBefore() {
     var waiting = after(null).waiting(Problem.temporary("NoReachableAgent", ""));
-    var sent = after(after(waiting).sending()).sent(SENT);
+    var sent = after(after(waiting).sending()).progress(SENT);
 
     assertThat(after(sent).expiry("1h30m5s")).contains(NOON.plusSeconds(5405));
     assertThat(after(sent).expiry(null)).isEmpty();
     assertThat(after(waiting).expiry("1s")).isEmpty();
   }
 
+  @Test
+  void anEventIsDeliveredOnlyIfAtLeastOnePodWasMeantAndAllHaveAcceptedIt() {
+    var sending = after(after(null).sending());
+    var failure = new HandlerResults.Failure("shop/web-1", "node-1", "reload", 500, "status 500");
+
+    var all = sending.progress(progress(true, new HandlerResults(2, 2, 0, "2/2", List.of())));
+    var some =
+        sending.progress(progress(true, new HandlerResults(2, 1, 0, "1/2", List.of(failure))));
+    var none = sending.progress(progress(true, new HandlerResults(0, 0, 2, "0/0", List.of())));
+
+    assertThat(List.of(all, some, none))
+        .extracting(SerfEventStatus::phase)
+        .containsExactly(Phase.DELIVERED, Phase.FAILED, Phase.BROADCAST);
+    assertThat(List.of(all, some, none))
+        .extracting(status -> status.condition("Delivered").orElseThrow().isTrue())
+        .containsExactly(true, false, false);
+    assertThat(some.condition("Ready").orElseThrow().message())
+        .isEqualTo("1 of 2 pods and scripts have accepted it; pod shop/web-1: status 500");
+  }
+
+  @Test
+  void anEventThatIsBeingDeliveredIsNotPendingAgainWhileTheNextOperatorWaits() {
+    var delivering =
+        after(after(null).sending())
+            .progress(progress(false, new HandlerResults(2, 1, 0, "1/2", List.of())));
+
+    var status = after(delivering).waiting(Problem.temporary("NoReachableAgent", ""));
+
+    assertThat(status.phase()).isEqualTo(Phase.DELIVERING);
+    assertThat(status.lamportTime()).isEqualTo(7);
+  }
+
+  private static SentMessages.Progress progress(boolean isOver, @Nullable HandlerResults results) {
+    return new SentMessages.Progress(
+        NOON,
+        Optional.of(new AgentSession.Receipt("node-1", NOON, 7)),
+        Optional.empty(),
+        new Delivery.Progress(isOver, Optional.ofNullable(results), List.of()));
+  }
+
   private static EventStatusTransitions after(@Nullable SerfEventStatus status) {
     var event = new SerfEvent();
     event.setSpec(
-        new SerfEventSpec(
-            new ClusterRef("fleet"), "deploy", null, null, null, MemberSelector.ALL, true, null));
+        SerfEventSpecBuilder.builder()
+            .clusterRef(ClusterRef.named("fleet"))
+            .name("deploy")
+            .build());
     event.setStatus(status);
     return EventStatusTransitions.of(event, NOON);
   }

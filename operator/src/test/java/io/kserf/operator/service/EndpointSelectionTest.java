@@ -165,7 +165,7 @@ class EndpointSelectionTest {
       MemberSelector selector, Set<String> drained, ObservedMember... members) {
     var port = new EndpointPort("http", 80, "port", Protocol.TCP);
     return EndpointSelection.of(
-        new SerfServiceSpec(new ClusterRef("fleet"), selector, null, List.of(port)),
+        new SerfServiceSpec(ClusterRef.named("fleet"), selector, null, List.of(port)),
         List.of(members),
         drained);
   }

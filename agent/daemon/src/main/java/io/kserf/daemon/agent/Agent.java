@@ -2,6 +2,7 @@ package io.kserf.daemon.agent;
 
 import io.kserf.daemon.config.AgentConfig;
 import io.kserf.daemon.handler.EventHandlers;
+import io.kserf.daemon.handler.PodHandlers;
 import io.kserf.node.Query;
 import io.kserf.node.Serf;
 import io.kserf.serf.ClusterEvent;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A member with the additions of Serf's agent: event handlers, a tags file, and a log of all
@@ -28,6 +28,7 @@ public final class Agent implements AutoCloseable {
   private final Serf serf;
   private final Optional<TagsFile> tagsFile;
   private final EventHandlers handlers;
+  private final PodHandlers podHandlers;
   private final EventFanout events;
   private final EventFanout rawEvents;
   private final JoinState joinState;
@@ -41,6 +42,7 @@ public final class Agent implements AutoCloseable {
     this.log = log;
     joinState = new JoinState(config);
     handlers = new EventHandlers(config.handlers(), serf::localMember, log, telemetry);
+    podHandlers = new PodHandlers(serf.localMember().name(), handlers, log, telemetry);
     events = new EventFanout("coalesced", log);
     rawEvents = new EventFanout("raw", log);
     if (config.ui().isPresent()) { // The web page shows the events of the start, too.
@@ -76,6 +78,7 @@ public final class Agent implements AutoCloseable {
   private void subscribeToEvents() {
     events.add(this::logEvent);
     events.add(handlers::onEvent);
+    events.add(podHandlers::onEvent);
     handlers.start();
     events.subscribeTo(serf.events());
     rawEvents.subscribeTo(serf.rawEvents());
@@ -100,6 +103,10 @@ public final class Agent implements AutoCloseable {
 
   public EventHandlers handlers() {
     return handlers;
+  }
+
+  public PodHandlers podHandlers() {
+    return podHandlers;
   }
 
   /** Events as handlers see them, coalesced. */
@@ -143,19 +150,20 @@ public final class Agent implements AutoCloseable {
   }
 
   /** Does not wait, see {@link Serf#userEventAsync}. */
-  public CompletableFuture<@Nullable Void> userEvent(
-      String name, byte[] payload, boolean coalesce) {
+  public CompletableFuture<Long> userEvent(String name, byte[] payload, boolean coalesce) {
     log.log(
         Level.DEBUG,
         () ->
             "agent: Requesting user event send: %s. Coalesced: %s. Payload: %d bytes"
                 .formatted(name, coalesce, payload.length));
-    CompletableFuture<@Nullable Void> accepted = serf.userEventAsync(name, payload, coalesce);
-    accepted.exceptionally(
-        e -> {
-          logFailure("send user event", e);
-          return null;
-        });
+    CompletableFuture<Long> accepted = serf.userEventAsync(name, payload, coalesce);
+    var _ =
+        accepted.whenComplete(
+            (_, e) -> {
+              if (e != null) {
+                logFailure("send user event", e);
+              }
+            });
     return accepted;
   }
 
@@ -263,6 +271,7 @@ public final class Agent implements AutoCloseable {
   public void close() {
     log.log(Level.INFO, () -> "agent: requesting serf shutdown");
     serf.close();
+    podHandlers.close();
     log.log(Level.INFO, () -> "agent: shutdown complete");
   }
 }

@@ -20,6 +20,16 @@ public final class AgentStats {
     sections.put("serf", agent.serf().stats());
     sections.put("tags", self.tags());
     sections.put("event_handlers", handlers(agent));
+    agent
+        .handlers()
+        .failures()
+        .forEach((handler, why) -> section(sections, "handler_failures").put(handler, why));
+    if (agent.handlers().lacksShell()) {
+      section(sections, "handlers").put("shell", "missing");
+    }
+    if (agent.podHandlers().size() > 0) {
+      section(sections, "handlers").put("pods", String.valueOf(agent.podHandlers().size()));
+    }
     for (String suspect : agent.serf().suspects()) {
       section(sections, "suspects").put(suspect, "true");
     }

@@ -20,6 +20,8 @@ public sealed interface Action {
 
   /** A command for {@code /bin/sh}, as in Serf. */
   record Script(String text) implements Program {
+    static final String SHELL = "/bin/sh";
+
     @Override
     public String kind() {
       return "script";
@@ -27,7 +29,7 @@ public sealed interface Action {
 
     @Override
     public List<String> command() {
-      return List.of("/bin/sh", "-c", text);
+      return List.of(SHELL, "-c", text);
     }
 
     @Override

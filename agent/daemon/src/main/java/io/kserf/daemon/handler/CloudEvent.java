@@ -60,12 +60,12 @@ final class CloudEvent {
       case ClusterEvent.User user -> {
         writeSubject(user.name());
         json.writeObjectFieldStart("data");
-        writeNameAndPayload(user.name(), user.lamportTime(), user.payload());
+        writeData(user.name(), user.lamportTime(), received.namespace(), user.payload());
       }
       case ClusterEvent.Query query -> {
         writeSubject(query.name());
         json.writeObjectFieldStart("data");
-        writeNameAndPayload(query.name(), query.lamportTime(), query.payload());
+        writeData(query.name(), query.lamportTime(), received.namespace(), query.payload());
       }
     }
     json.writeEndObject();
@@ -79,11 +79,16 @@ final class CloudEvent {
     }
   }
 
-  private void writeNameAndPayload(String name, long lamportTime, byte[] payload)
+  /** Only a gossiped event has a Lamport time, and only other events have a namespace. */
+  private void writeData(String name, long lamportTime, String namespace, byte[] payload)
       throws IOException {
     json.writeStringField("name", replaceInvalidUtf8(name));
-    json.writeFieldName("ltime");
-    json.writeNumber(Long.toUnsignedString(lamportTime));
+    if (namespace.isEmpty()) {
+      json.writeFieldName("ltime");
+      json.writeNumber(Long.toUnsignedString(lamportTime));
+    } else {
+      json.writeStringField("namespace", namespace);
+    }
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(payload)).toString();
       json.writeStringField("payload", text);

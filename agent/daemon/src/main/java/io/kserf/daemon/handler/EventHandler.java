@@ -1,5 +1,6 @@
 package io.kserf.daemon.handler;
 
+import io.kserf.serf.HandlerFilter;
 import java.time.Duration;
 import java.util.List;
 

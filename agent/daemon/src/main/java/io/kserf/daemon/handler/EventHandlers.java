@@ -7,10 +7,16 @@ import io.kserf.serf.SerfMember;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.Telemetry;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,6 +33,7 @@ public final class EventHandlers {
   static final int BACKLOG = 1024;
 
   private static final double NANOS_PER_MILLI = 1e6;
+  private static final HandlerOutcome DONE = new HandlerOutcome.Done(new byte[0]);
 
   private final Supplier<SerfMember> localMember;
   private final Log log;
@@ -39,11 +46,19 @@ public final class EventHandlers {
       HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
 
   private final AtomicLong eventCount = new AtomicLong();
-  private final BlockingQueue<ReceivedEvent> waiting = new LinkedBlockingQueue<>(BACKLOG);
+  private final DeliveryLog deliveries = new DeliveryLog();
+  private final BlockingQueue<Waiting> waiting = new LinkedBlockingQueue<>(BACKLOG);
   private volatile Configured configured;
 
-  /** Handlers that were configured together, and their connections. */
-  private record Configured(List<EventHandler> handlers, Webhooks webhooks) {}
+  private record Waiting(ReceivedEvent received, CompletableFuture<HandlerOutcome> outcome) {}
+
+  /**
+   * Handlers that were configured together, and their connections.
+   *
+   * @param failures why the latest run of a handler failed, by the handler's action
+   */
+  private record Configured(
+      List<EventHandler> handlers, Webhooks webhooks, Map<String, String> failures) {}
 
   /**
    * @param telemetry must be thread-safe
@@ -59,7 +74,7 @@ public final class EventHandlers {
 
   private Configured configure(List<EventHandler> handlers) {
     var webhooks = new Webhooks(warning -> log.log(Level.WARN, () -> "agent: " + warning));
-    return new Configured(List.copyOf(handlers), webhooks);
+    return new Configured(List.copyOf(handlers), webhooks, new ConcurrentHashMap<>());
   }
 
   /** Begins to run handlers, until the process ends. */
@@ -77,66 +92,121 @@ public final class EventHandlers {
     return configured.handlers;
   }
 
+  /** The handlers whose latest run failed, with the reason. */
+  public Map<String, String> failures() {
+    return Map.copyOf(configured.failures);
+  }
+
+  /** Whether scripts are configured although there is no shell, as in the container image. */
+  public boolean lacksShell() {
+    return all().stream().anyMatch(handler -> handler.action() instanceof Action.Script)
+        && !Files.isExecutable(Path.of(Action.Script.SHELL));
+  }
+
+  boolean wants(ClusterEvent event) {
+    return all().stream().anyMatch(handler -> handler.filter().matches(event));
+  }
+
   /** Never blocks. */
   public void onEvent(ClusterEvent event) {
-    if (configured.handlers.isEmpty()) {
+    if (!wants(event)) {
       return;
     }
-    String id = idPrefix + "-" + eventCount.incrementAndGet();
-    if (!waiting.offer(new ReceivedEvent(event, id, clock.instant()))) {
+    var received =
+        new ReceivedEvent(
+            event, idPrefix + "-" + eventCount.incrementAndGet(), clock.instant(), "");
+    var _ =
+        event instanceof ClusterEvent.User
+            ? deliveries.onGossip(ReceivedEvent.idOf(event), () -> enqueue(received))
+            : enqueue(received);
+  }
+
+  /**
+   * Returns the outcome of the operator's SerfEvent with this UID: the first failure, if any
+   * handler fails.
+   */
+  CompletableFuture<HandlerOutcome> onOperator(ReceivedEvent received, String uid) {
+    return deliveries.onOperator(received.id(), uid, () -> enqueue(received));
+  }
+
+  private CompletableFuture<HandlerOutcome> enqueue(ReceivedEvent received) {
+    var outcome = new CompletableFuture<HandlerOutcome>();
+    if (!waiting.offer(new Waiting(received, outcome))) {
+      String why =
+          "dropped %s, %d events wait already"
+              .formatted(HandlerInput.kindOf(received.event()), BACKLOG);
       telemetry.count("agent.handler.dropped", 1);
-      log.log(
-          Level.WARN,
-          () ->
-              "agent: Event handlers are too slow: dropped %s, %d events wait already"
-                  .formatted(HandlerInput.kindOf(event), BACKLOG));
+      log.log(Level.WARN, () -> "agent: Event handlers are too slow: " + why);
+      outcome.complete(new HandlerOutcome.Failed(why));
     }
+    return outcome;
   }
 
   private void run() {
     Configured current = configured;
     try {
       while (true) {
-        ReceivedEvent received = waiting.take();
+        Waiting next = waiting.take();
         if (configured != current) {
           current.webhooks.close();
           current = configured;
         }
-        handle(received, current);
+        next.outcome.complete(handle(next.received, current));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void handle(ReceivedEvent received, Configured current) throws InterruptedException {
+  private HandlerOutcome handle(ReceivedEvent received, Configured current)
+      throws InterruptedException {
     SerfMember self;
     try {
       self = localMember.get();
     } catch (SerfException e) {
-      return; // The member has stopped, and the agent ends.
+      return new HandlerOutcome.Failed("the agent is stopping");
     }
+    HandlerOutcome firstFailure = null;
     for (EventHandler handler : current.handlers) {
       if (!handler.filter().matches(received.event())) {
         continue;
       }
-      try {
-        invoke(handler, received, self, current.webhooks);
-      } catch (RuntimeException | Error e) {
-        // For instance an event name that is invalid in an environment variable, an answer that
-        // does not fit into memory, or a class that is missing because the files of the running
-        // agent were replaced. Handlers still run for later events.
-        telemetry.count("agent.handler.failed", 1);
-        log.log(
-            Level.ERR,
-            () ->
-                "agent: Dropped %s for its handler: %s"
-                    .formatted(HandlerInput.kindOf(received.event()), e.getMessage()));
+      String action = handler.action().toString();
+      String error = invokeSafely(handler, received, self, current.webhooks).error();
+      if (error.isEmpty()) {
+        current.failures.remove(action);
+      } else {
+        current.failures.put(action, error);
+        firstFailure =
+            Objects.requireNonNullElse(
+                firstFailure,
+                new HandlerOutcome.Failed(
+                    "%s '%s': %s".formatted(handler.action().kind(), action, error)));
       }
+    }
+    return Objects.requireNonNullElse(firstFailure, DONE);
+  }
+
+  private HandlerOutcome invokeSafely(
+      EventHandler handler, ReceivedEvent received, SerfMember self, Webhooks webhooks)
+      throws InterruptedException {
+    try {
+      return invoke(handler, received, self, webhooks);
+    } catch (RuntimeException | Error e) {
+      // For instance an event name that is invalid in an environment variable, an answer that
+      // does not fit into memory, or a class that is missing because the files of the running
+      // agent were replaced. Handlers still run for later events.
+      telemetry.count("agent.handler.failed", 1);
+      log.log(
+          Level.ERR,
+          () ->
+              "agent: Dropped %s for its handler: %s"
+                  .formatted(HandlerInput.kindOf(received.event()), e.getMessage()));
+      return new HandlerOutcome.Failed(String.valueOf(e.getMessage()));
     }
   }
 
-  private void invoke(
+  private HandlerOutcome invoke(
       EventHandler handler, ReceivedEvent received, SerfMember self, Webhooks webhooks)
       throws InterruptedException {
     long start = System.nanoTime();
@@ -151,14 +221,19 @@ public final class EventHandlers {
                   handler.timeout());
           case Action.Webhook hook ->
               webhooks.deliver(
-                  hook,
-                  CloudEvent.of(received, self.name()),
-                  event instanceof ClusterEvent.Query,
-                  handler.timeout());
+                  hook, CloudEvent.of(received, self.name()), handler.timeout(), () -> true);
         };
+    if (event instanceof ClusterEvent.Query
+        && outcome instanceof HandlerOutcome.Done(byte[] answer)
+        && answer.length > Webhooks.MAX_ANSWER_BYTES) {
+      outcome =
+          new HandlerOutcome.Failed(
+              "the answer is longer than %d bytes".formatted(Webhooks.MAX_ANSWER_BYTES));
+    }
     telemetry.sampleNamed(
         "agent.invoke", handler.action().toString(), (System.nanoTime() - start) / NANOS_PER_MILLI);
     handleOutcome(handler.action(), event, outcome);
+    return outcome;
   }
 
   private void handleOutcome(Action action, ClusterEvent event, HandlerOutcome outcome) {
@@ -166,9 +241,9 @@ public final class EventHandlers {
       case HandlerOutcome.Done(byte[] answer) when event instanceof ClusterEvent.Query query ->
           respond(query, answer);
       case HandlerOutcome.Done _ -> {}
-      case HandlerOutcome.Failed(String why) -> {
+      case HandlerOutcome.Failed failed -> {
         telemetry.count("agent.handler.failed", 1);
-        logFailure(action, why);
+        logFailure(action, failed.why());
       }
       case HandlerOutcome.TimedOut(var timeout) -> {
         telemetry.count("agent.handler.timeout", 1);
@@ -183,7 +258,8 @@ public final class EventHandlers {
         Level.ERR, () -> "agent: Error invoking %s '%s': %s".formatted(action.kind(), action, why));
   }
 
-  private void respond(ClusterEvent.Query query, byte[] answer) {
+  /** Sends this member's response to a query, unless it is empty. */
+  void respond(ClusterEvent.Query query, byte[] answer) {
     if (answer.length == 0) {
       return;
     }

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * have received an earlier attempt, and can detect this by the event's id. Redirects are not
  * followed.
  *
- * <p>The JDK's client is loaded by the first event. Used by one thread at a time.
+ * <p>The JDK's client is loaded by the first event, or by {@link #prepare}. Thread-safe.
  */
 final class Webhooks implements AutoCloseable {
   static final int MAX_ATTEMPTS = 4;
@@ -61,16 +62,27 @@ final class Webhooks implements AutoCloseable {
     /**
      * @param pause the pause that the server asked for
      */
-    record Again(String why, Duration pause) implements Try {}
+    record Again(String why, int httpStatus, Duration pause) implements Try {
+      Again(String why) {
+        this(why, 0, Duration.ZERO);
+      }
+    }
+  }
+
+  /** Loads the client for a hook without TLS, so that the first event does not wait for that. */
+  void prepare(Action.Webhook hook) {
+    client(hook);
   }
 
   /**
-   * Blocks until it is delivered, or given up.
+   * Blocks until it is delivered, or given up. A success has the start of the response's body: at
+   * most one byte more than {@link #MAX_ANSWER_BYTES}.
    *
-   * @param wantsAnswer whether the response's body is an answer to a query
    * @param timeout for everything; never zero
+   * @param mayConnect is asked before each attempt
    */
-  HandlerOutcome deliver(Action.Webhook hook, byte[] event, boolean wantsAnswer, Duration timeout)
+  HandlerOutcome deliver(
+      Action.Webhook hook, byte[] event, Duration timeout, BooleanSupplier mayConnect)
       throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     HttpClient client;
@@ -80,18 +92,22 @@ final class Webhooks implements AutoCloseable {
       return new HandlerOutcome.Failed(String.valueOf(e.getMessage()));
     }
     for (int attempt = 1; ; attempt++) {
+      if (!mayConnect.getAsBoolean()) {
+        return new HandlerOutcome.Failed("the address is no longer valid");
+      }
       long remainingNanos = deadline - System.nanoTime();
-      switch (attempt(client, hook, event, wantsAnswer, remainingNanos)) {
+      switch (attempt(client, hook, event, remainingNanos)) {
         case Try.Over(HandlerOutcome.TimedOut _) -> {
           return new HandlerOutcome.TimedOut(timeout);
         }
         case Try.Over(HandlerOutcome outcome) -> {
           return outcome;
         }
-        case Try.Again(String why, Duration requestedPause) -> {
+        case Try.Again(String why, int httpStatus, Duration requestedPause) -> {
           long pause = Math.max(requestedPause.toMillis(), pauseMillis(attempt));
           if (attempt == MAX_ATTEMPTS || pause * NANOS_PER_MILLI >= deadline - System.nanoTime()) {
-            return new HandlerOutcome.Failed("%s (given up after try %d)".formatted(why, attempt));
+            return new HandlerOutcome.Failed(
+                "%s (given up after try %d)".formatted(why, attempt), httpStatus);
           }
           Thread.sleep(pause);
         }
@@ -108,7 +124,7 @@ final class Webhooks implements AutoCloseable {
     return pause + ThreadLocalRandom.current().nextLong(pause / 2);
   }
 
-  private HttpClient client(Action.Webhook hook) {
+  private synchronized HttpClient client(Action.Webhook hook) {
     var tls = new ClientTls(hook.ca(), Optional.empty(), Optional.empty(), tlsServerName(hook));
     HttpClient client = clients.get(tls);
     if (client == null) {
@@ -146,24 +162,20 @@ final class Webhooks implements AutoCloseable {
   }
 
   private static Try attempt(
-      HttpClient client,
-      Action.Webhook hook,
-      byte[] event,
-      boolean wantsAnswer,
-      long remainingNanos)
+      HttpClient client, Action.Webhook hook, byte[] event, long remainingNanos)
       throws InterruptedException {
     HttpRequest request;
     try {
       request = request(hook, event);
     } catch (UnknownHostException e) {
-      return new Try.Again("no such host", Duration.ZERO);
+      return new Try.Again("no such host");
     } catch (IOException e) {
       return new Try.Over(new HandlerOutcome.Failed(String.valueOf(e.getMessage())));
     }
     CompletableFuture<HttpResponse<byte[]>> response =
         client.sendAsync(request, head -> new BoundedBody(MAX_ANSWER_BYTES + 1));
     try {
-      return resultOf(response.get(remainingNanos, TimeUnit.NANOSECONDS), wantsAnswer);
+      return resultOf(response.get(remainingNanos, TimeUnit.NANOSECONDS));
     } catch (TimeoutException e) {
       return new Try.Over(new HandlerOutcome.TimedOut(Duration.ofNanos(remainingNanos)));
     } catch (ExecutionException e) {
@@ -173,21 +185,18 @@ final class Webhooks implements AutoCloseable {
     }
   }
 
-  private static Try resultOf(HttpResponse<byte[]> response, boolean wantsAnswer) {
+  private static Try resultOf(HttpResponse<byte[]> response) {
     int status = response.statusCode();
     String why = "status " + status;
     if (status / 100 == 2) {
-      return new Try.Over(
-          wantsAnswer && response.body().length > MAX_ANSWER_BYTES
-              ? new HandlerOutcome.Failed(
-                  "the answer is longer than %d bytes".formatted(MAX_ANSWER_BYTES))
-              : new HandlerOutcome.Done(response.body()));
+      return new Try.Over(new HandlerOutcome.Done(response.body()));
     }
     if (status == TOO_MANY_REQUESTS || status / 100 == 5) {
-      return new Try.Again(why, retryAfter(response));
+      return new Try.Again(why, status, retryAfter(response));
     }
     return new Try.Over(
-        new HandlerOutcome.Failed(status / 100 == 3 ? why + ": redirects are not followed" : why));
+        new HandlerOutcome.Failed(
+            status / 100 == 3 ? why + ": redirects are not followed" : why, status));
   }
 
   private static Duration retryAfter(HttpResponse<?> response) {
@@ -202,21 +211,20 @@ final class Webhooks implements AutoCloseable {
     return switch (failure) {
       case SSLException tls -> new Try.Over(new HandlerOutcome.Failed("TLS: " + tls.getMessage()));
       case HttpConnectTimeoutException _ ->
-          new Try.Again("no connection within " + CONNECT_TIMEOUT.toSeconds() + "s", Duration.ZERO);
+          new Try.Again("no connection within " + CONNECT_TIMEOUT.toSeconds() + "s");
       case ConnectException refused when refused.getCause() instanceof UnresolvedAddressException ->
-          new Try.Again("no such host", Duration.ZERO);
+          new Try.Again("no such host");
       case ConnectException refused ->
           new Try.Again(
-              refused.getMessage() == null ? "the connection was refused" : refused.getMessage(),
-              Duration.ZERO);
-      case IOException io -> new Try.Again(String.valueOf(io.getMessage()), Duration.ZERO);
+              refused.getMessage() == null ? "the connection was refused" : refused.getMessage());
+      case IOException io -> new Try.Again(String.valueOf(io.getMessage()));
       case null, default -> new Try.Over(new HandlerOutcome.Failed(String.valueOf(failure)));
     };
   }
 
   /** Ends connections that are kept for the next event. */
   @Override
-  public void close() {
+  public synchronized void close() {
     clients.values().forEach(HttpClient::shutdownNow);
     clients.clear();
   }

@@ -1,8 +1,8 @@
 package io.kserf.daemon.rpc;
 
-import io.kserf.daemon.handler.HandlerFilter;
 import io.kserf.rpc.RpcEncoder;
 import io.kserf.serf.ClusterEvent;
+import io.kserf.serf.HandlerFilter;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import java.util.List;

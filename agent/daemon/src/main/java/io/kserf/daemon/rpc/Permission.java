@@ -40,6 +40,8 @@ enum Permission {
           RpcRequest.RemoveKey _,
           RpcRequest.SetEncryption _,
           RpcRequest.ProbePort _,
+          RpcRequest.SyncHandlers _,
+          RpcRequest.LamportTime _,
           RpcRequest.CompareViews _ ->
           false;
     };

@@ -5,7 +5,6 @@ import io.kserf.daemon.agent.AgentStats;
 import io.kserf.daemon.agent.EventFanout;
 import io.kserf.daemon.config.AgentConfig;
 import io.kserf.daemon.config.ConfigException;
-import io.kserf.daemon.handler.HandlerFilter;
 import io.kserf.daemon.log.LogWriter;
 import io.kserf.node.Query;
 import io.kserf.node.ViewCollector;
@@ -14,6 +13,7 @@ import io.kserf.rpc.RpcEncoder;
 import io.kserf.rpc.RpcRequest;
 import io.kserf.rpc.RpcResponse;
 import io.kserf.serf.Coordinate;
+import io.kserf.serf.HandlerFilter;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
@@ -54,6 +54,9 @@ final class RpcSession implements AutoCloseable {
   private final Map<Long, EventFanout.Registration> streams = new HashMap<>();
   private final Set<QueryReplyStream> openQueries = ConcurrentHashMap.newKeySet();
   private Optional<Monitor> monitor = Optional.empty();
+
+  /** Of the last event or query that was sent. The event loop writes it for events. */
+  private volatile long lastLamportTime;
 
   private record Monitor(long seq, LogWriter.Registration registration) {}
 
@@ -139,6 +142,8 @@ final class RpcSession implements AutoCloseable {
       case RpcRequest.GetCoordinate r -> coordinate(seq, agent.serf().coordinate(r.node()));
       case RpcRequest.ProbePort r -> probePort(seq, r);
       case RpcRequest.CompareViews _ -> compareViews(seq);
+      case RpcRequest.LamportTime _ -> answer(seq, "", new RpcResponse.Sent(lastLamportTime));
+      case RpcRequest.SyncHandlers r -> syncHandlers(seq, r);
       case RpcRequest.Unsupported r -> {
         answer(seq, "Unsupported command");
         throw new ConnectionRejectedException("command '" + r.command() + "' not recognized");
@@ -210,6 +215,7 @@ final class RpcSession implements AutoCloseable {
     responseBatch.add(
         agent
             .userEvent(request.name(), request.payload(), request.coalesce())
+            .thenAccept(time -> lastLamportTime = time)
             .handle((taken, e) -> e == null ? "" : String.valueOf(e.getMessage()))
             .thenApply(error -> RpcEncoder.response(seq, error)));
   }
@@ -323,9 +329,20 @@ final class RpcSession implements AutoCloseable {
   }
 
   private Query startQuery(RpcRequest.Query request, QueryParams params) {
-    return request.event()
-        ? agent.userEvent(request.name(), request.payload(), params)
-        : agent.query(request.name(), request.payload(), params);
+    Query query =
+        request.event()
+            ? agent.userEvent(request.name(), request.payload(), params)
+            : agent.query(request.name(), request.payload(), params);
+    lastLamportTime = query.lamportTime();
+    return query;
+  }
+
+  private void syncHandlers(long seq, RpcRequest.SyncHandlers request) throws InterruptedException {
+    try {
+      answer(seq, "", agent.podHandlers().sync(request));
+    } catch (IllegalArgumentException e) {
+      answer(seq, String.valueOf(e.getMessage()));
+    }
   }
 
   private void coordinate(long seq, @Nullable Coordinate known) throws InterruptedException {

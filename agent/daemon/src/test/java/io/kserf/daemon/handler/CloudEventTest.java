@@ -18,7 +18,7 @@ class CloudEventTest {
 
   private static JsonNode written(ClusterEvent event, String self) throws IOException {
     return new ObjectMapper()
-        .readTree(CloudEvent.of(new ReceivedEvent(event, "run-1", TIME), self));
+        .readTree(CloudEvent.of(new ReceivedEvent(event, "run-1", TIME, ""), self));
   }
 
   @Test

@@ -2,8 +2,8 @@ package io.kserf.daemon.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.daemon.handler.HandlerFilter;
 import io.kserf.serf.ClusterEvent;
+import io.kserf.serf.HandlerFilter;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -39,6 +39,8 @@ class ReadTokenTest {
           new RpcRequest.UseKey("AAAAAAAAAAAAAAAAAAAAAA=="),
           new RpcRequest.RemoveKey("AAAAAAAAAAAAAAAAAAAAAA=="),
           new RpcRequest.SetEncryption(List.of(), false, false),
+          new RpcRequest.LamportTime(),
+          new RpcRequest.SyncHandlers(List.of(), List.of()),
           new RpcRequest.ProbePort(List.of("one"), 22, List.of()),
           new RpcRequest.ListKeys(),
           new RpcRequest.Leave());

@@ -321,6 +321,7 @@ public final class ApiServer implements AutoCloseable {
     awaitServed(
         "serfclusters.kserf.io",
         "serfevents.kserf.io",
+        "serfhandlers.kserf.io",
         "serfhealingpolicies.kserf.io",
         "serfmemberslices.kserf.io",
         "serfqueries.kserf.io",

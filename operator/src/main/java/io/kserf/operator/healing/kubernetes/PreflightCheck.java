@@ -7,6 +7,7 @@ import io.kserf.api.v1alpha1.HealingStep;
 import io.kserf.api.v1alpha1.HealingWebhook;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.WebhookSecret;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
@@ -99,7 +100,7 @@ final class PreflightCheck {
   private static Optional<String> problem(
       HealingWebhook webhook, String namespace, KubernetesClient client) {
     try {
-      return WebhookSecret.read(webhook, namespace, client).problem();
+      return WebhookSecret.read(webhook.secretRef(), namespace, client).problem();
     } catch (KubernetesClientException e) {
       return Optional.empty();
     }

@@ -53,10 +53,9 @@ final class SerfEventClient {
             .build());
     event.setSpec(
         SerfEventSpecBuilder.builder()
-            .clusterRef(new ClusterRef(policy.getSpec().clusterRef().name()))
+            .clusterRef(ClusterRef.named(policy.getSpec().clusterRef().name()))
             .name(eventName)
             .payload(payload)
-            .coalesce(false) // The events of two nodes have the same name.
             .ttlAfterFinished(KEPT_FOR)
             .build());
     try {

@@ -42,7 +42,8 @@ final class UserEventExecutor implements StepExecutor {
         new SerfEventClient(request.policy(), client)
             .send(RESOURCE_PREFIX + request.key(), name, payload);
     var status = Objects.requireNonNullElse(sent.getStatus(), SerfEventStatus.empty());
-    if (status.phase() == Phase.BROADCAST) {
+    // Healing does not wait for pods and scripts: some of them are on the lost node.
+    if (status.sentAt() != null) {
       return StepOutcome.completed(newState);
     }
     var message =

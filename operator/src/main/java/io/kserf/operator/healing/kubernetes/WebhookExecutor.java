@@ -5,7 +5,9 @@ import io.kserf.api.v1alpha1.HealingWebhook;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.Json;
 import io.kserf.operator.ResourceNames;
+import io.kserf.operator.WebhookSecret;
 import io.kserf.operator.healing.StepOutcome;
+import io.kserf.rpc.http.WebhookSignature;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +42,8 @@ final class WebhookExecutor implements StepExecutor {
 
   private StepOutcome send(String type, StepRequest request, StepState newState) {
     var secret =
-        WebhookSecret.read(webhook, request.policy().getSpec().clusterRef().namespace(), client);
+        WebhookSecret.read(
+            webhook.secretRef(), request.policy().getSpec().clusterRef().namespace(), client);
     var problem = urlProblem(webhook).or(secret::problem);
     if (problem.isPresent()) {
       return new StepOutcome.Retry(problem.get());
@@ -48,13 +51,10 @@ final class WebhookExecutor implements StepExecutor {
     if (newState == StepState.DONE && request.isOutdated()) {
       return StepRequest.OUTDATED;
     }
-    var signature = new Signature(secret.key().orElseThrow());
+    var key = secret.key().orElseThrow();
     var body = Json.write(event(type, request)).getBytes(StandardCharsets.UTF_8);
     return webhookClient.ask(
-        request.key(),
-        secret.authorities(),
-        () -> httpRequest(request.key(), body, signature),
-        newState);
+        request.key(), secret.authorities(), () -> httpRequest(request.key(), body, key), newState);
   }
 
   /**
@@ -93,15 +93,12 @@ final class WebhookExecutor implements StepExecutor {
         Map.of("node", request.node(), "address", request.address(), "reason", request.reason()));
   }
 
-  private HttpRequest httpRequest(String id, byte[] body, Signature signature) {
-    long now = Instant.now().getEpochSecond(); // By the wall clock, as the receiver checks it.
-    return HttpRequest.newBuilder(URI.create(webhook.url()))
-        .header("Content-Type", "application/cloudevents+json")
-        .header("User-Agent", "kserf-operator")
-        .header("webhook-id", id)
-        .header("webhook-timestamp", Long.toString(now))
-        .header("webhook-signature", signature.of(id, now, body))
-        .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-        .build();
+  private HttpRequest httpRequest(String id, byte[] body, byte[] key) {
+    var request =
+        HttpRequest.newBuilder(URI.create(webhook.url()))
+            .header("Content-Type", "application/cloudevents+json")
+            .header("User-Agent", "kserf-operator");
+    WebhookSignature.headers(key, id, Instant.now(), body).forEach(request::header);
+    return request.POST(HttpRequest.BodyPublishers.ofByteArray(body)).build();
   }
 }

@@ -143,16 +143,4 @@ class WebhookClientTest {
           .isEqualTo(new StepOutcome.Retry("localhost does not answer within 2 s"));
     }
   }
-
-  /** The example of the specification's own libraries. */
-  @Test
-  void signaturesAreThoseOfStandardWebhooks() {
-    var key = java.util.Base64.getDecoder().decode("MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
-
-    var signature =
-        new Signature(key)
-            .of("msg_p5jXN8AQM9LWM0D4loKWxJek", 1614265330, "{\"test\": 2432232314}".getBytes());
-
-    assertThat(signature).isEqualTo("v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
-  }
 }

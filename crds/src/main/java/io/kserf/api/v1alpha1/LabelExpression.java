@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** One requirement on a node's labels. */
+/** One requirement on an object's labels. */
 @ValidationRule(
     value =
         "self.operator in ['In', 'NotIn'] ? has(self.values) && size(self.values) > 0"
@@ -17,20 +17,20 @@ import java.util.List;
 @ValidationRule(
     value =
         "self.key.matches('"
-            + NodeSelector.KEY
+            + LabelSelector.KEY
             + "') && (!has(self.values) || self.values.all(value, value.matches('"
-            + NodeSelector.VALUE
+            + LabelSelector.VALUE
             + "')))",
-    message = "nodes have no such label: " + NodeSelector.ADVICE)
+    message = "this label is not valid: " + LabelSelector.ADVICE)
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record NodeExpression(
+public record LabelExpression(
     @JsonPropertyDescription("The label's key.") @Required @Size(min = 1, max = 317) String key,
     @JsonPropertyDescription("The operator, as in label selectors of Kubernetes.") @Required
         Operator operator,
     @JsonPropertyDescription("Values for In and NotIn.") @Size(max = 64)
         List<@Size(max = 63) String> values) {
 
-  public NodeExpression {
+  public LabelExpression {
     values = ImmutableCopies.of(values);
   }
 

@@ -1,6 +1,5 @@
-package io.kserf.daemon.handler;
+package io.kserf.serf;
 
-import io.kserf.serf.ClusterEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -55,18 +54,24 @@ public record HandlerFilter(String event, String name) {
   }
 
   public boolean matches(ClusterEvent candidate) {
-    if (event.equals(ALL)) {
-      return true;
-    }
     return switch (candidate) {
-      case ClusterEvent.Members members -> event.equals(members.kind().text());
-      case ClusterEvent.User user -> event.equals(USER) && matchesName(user.name());
-      case ClusterEvent.Query query -> event.equals(QUERY) && matchesName(query.name());
+      case ClusterEvent.Members members -> matches(members.kind().text(), "");
+      case ClusterEvent.User user -> matchesUserEvent(user.name());
+      case ClusterEvent.Query query -> matchesQuery(query.name());
     };
   }
 
-  private boolean matchesName(String candidate) {
-    return name.isEmpty() || name.equals(candidate);
+  public boolean matchesUserEvent(String eventName) {
+    return matches(USER, eventName);
+  }
+
+  public boolean matchesQuery(String queryName) {
+    return matches(QUERY, queryName);
+  }
+
+  private boolean matches(String candidateEvent, String candidateName) {
+    return event.equals(ALL)
+        || (event.equals(candidateEvent) && (name.isEmpty() || name.equals(candidateName)));
   }
 
   /** As a user writes it: {@code member-join}, {@code user:deploy}. */

@@ -1,7 +1,7 @@
-package io.kserf.operator.healing.kubernetes;
+package io.kserf.operator;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.HealingWebhook;
+import io.kserf.api.v1alpha1.SecretRef;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -11,13 +11,14 @@ import java.util.Optional;
  *
  * @param authorities that may sign the server's certificate, in PEM; empty for the public ones
  */
-record WebhookSecret(String name, Optional<byte[]> key, Optional<byte[]> authorities) {
+public record WebhookSecret(String name, Optional<byte[]> key, Optional<byte[]> authorities) {
   private static final String KEY = "hmac";
   private static final String AUTHORITIES = "ca.crt";
   private static final int MIN_KEY_BYTES = 32;
 
-  static WebhookSecret read(HealingWebhook webhook, String namespace, KubernetesClient client) {
-    var name = webhook.secretRef().name();
+  /** Reads from the API server. A missing Secret has no key. */
+  public static WebhookSecret read(SecretRef ref, String namespace, KubernetesClient client) {
+    var name = ref.name();
     var data =
         Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get())
             .flatMap(secret -> Optional.ofNullable(secret.getData()))
@@ -30,7 +31,7 @@ record WebhookSecret(String name, Optional<byte[]> key, Optional<byte[]> authori
   }
 
   /** Why the key cannot be used; empty if it can. */
-  Optional<String> problem() {
+  public Optional<String> problem() {
     return key.filter(bytes -> bytes.length >= MIN_KEY_BYTES).isPresent()
         ? Optional.empty()
         : Optional.of(

@@ -8,24 +8,24 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import java.util.Map;
 
-/** A label selector over nodes. Everything in it must hold; an empty one matches every node. */
+/** Kubernetes' label selector. All requirements must hold; an empty selector matches everything. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record NodeSelector(
-    @JsonPropertyDescription("Labels that a node must have, with these values.")
+public record LabelSelector(
+    @JsonPropertyDescription("Labels that an object must have, with these values.")
         @Size(max = 32)
         @ValidationRule(
             value =
                 "self.all(key, key.matches('"
-                    + NodeSelector.KEY
+                    + LabelSelector.KEY
                     + "') && self[key].matches('"
-                    + NodeSelector.VALUE
+                    + LabelSelector.VALUE
                     + "'))",
-            message = "nodes have no such label: " + NodeSelector.ADVICE)
+            message = "this label is not valid: " + LabelSelector.ADVICE)
         Map<String, @Size(max = 63) String> matchLabels,
-    @JsonPropertyDescription("Further requirements on a node's labels; all must hold.")
+    @JsonPropertyDescription("Further requirements on an object's labels; all must hold.")
         @Size(max = 16)
-        List<NodeExpression> matchExpressions) {
+        List<LabelExpression> matchExpressions) {
 
   /** As a regular expression of CEL: the key of a label or taint. */
   static final String KEY =
@@ -38,21 +38,21 @@ public record NodeSelector(
       "keys are like topology.kubernetes.io/zone, and values have letters, digits, '-', '_' and '.'";
 
   /** Every node that runs Linux. */
-  public static final NodeSelector LINUX =
-      new NodeSelector(Map.of("kubernetes.io/os", "linux"), List.of());
+  public static final LabelSelector LINUX =
+      new LabelSelector(Map.of("kubernetes.io/os", "linux"), List.of());
 
-  public NodeSelector {
+  public LabelSelector {
     matchLabels = ImmutableCopies.of(matchLabels);
     matchExpressions = ImmutableCopies.of(matchExpressions);
   }
 
-  /** Whether a node with these labels takes part. */
+  /** Whether an object with these labels is selected. */
   public boolean matches(Map<String, String> labels) {
     return labels.entrySet().containsAll(matchLabels.entrySet())
         && matchExpressions.stream().allMatch(expression -> holds(expression, labels));
   }
 
-  private static boolean holds(NodeExpression expression, Map<String, String> labels) {
+  private static boolean holds(LabelExpression expression, Map<String, String> labels) {
     var value = labels.get(expression.key());
     return switch (expression.operator()) {
       case IN -> value != null && expression.values().contains(value);

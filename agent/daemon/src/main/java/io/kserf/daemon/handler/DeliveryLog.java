@@ -1,0 +1,62 @@
+package io.kserf.daemon.handler;
+
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * The outcomes of the last {@value #CAPACITY} events of one receiver. A SerfEvent reaches an agent
+ * twice, in either order: by gossip, and from the operator, which repeats it until it has read the
+ * outcome. Only the first copy is delivered. Thread-safe.
+ */
+final class DeliveryLog {
+  static final int CAPACITY = 128;
+
+  /** By the id of the event; the entry that was used last comes last. */
+  private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
+
+  /**
+   * Events with and without a target use different Lamport clocks, so two events can have the same
+   * id. An entry therefore stands for at most one gossiped copy and one SerfEvent.
+   *
+   * @param uid of the SerfEvent or SerfQuery; empty until the operator's copy has arrived
+   */
+  private record Entry(
+      CompletableFuture<HandlerOutcome> outcome, boolean wasGossiped, String uid) {}
+
+  /**
+   * Returns the outcome of a gossiped event. Calls {@code deliver} unless the operator's copy came
+   * first.
+   */
+  synchronized CompletableFuture<HandlerOutcome> onGossip(
+      String id, Supplier<CompletableFuture<HandlerOutcome>> deliver) {
+    Entry known = entries.get(id);
+    return put(
+        id,
+        known == null || known.wasGossiped
+            ? new Entry(deliver.get(), true, "")
+            : new Entry(known.outcome, true, known.uid));
+  }
+
+  /**
+   * Returns the outcome of the operator's message. Calls {@code deliver} if this is its first copy.
+   */
+  synchronized CompletableFuture<HandlerOutcome> onOperator(
+      String id, String uid, Supplier<CompletableFuture<HandlerOutcome>> deliver) {
+    Entry known = entries.get(id);
+    return put(
+        id,
+        known != null && (known.uid.isEmpty() || known.uid.equals(uid))
+            ? new Entry(known.outcome, known.wasGossiped, uid)
+            : new Entry(deliver.get(), false, uid));
+  }
+
+  private CompletableFuture<HandlerOutcome> put(String id, Entry entry) {
+    entries.putLast(id, entry);
+    if (entries.size() > CAPACITY) {
+      entries.pollFirstEntry();
+    }
+    return entry.outcome;
+  }
+}

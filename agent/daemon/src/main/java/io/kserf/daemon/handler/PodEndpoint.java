@@ -1,0 +1,264 @@
+package io.kserf.daemon.handler;
+
+import io.kserf.rpc.HandlerSync;
+import io.kserf.rpc.http.WebhookSignature;
+import io.kserf.serf.ClusterEvent;
+import io.kserf.serf.HandlerFilter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/**
+ * Delivers the events of one SerfHandler to one pod, one at a time and in order. Each endpoint has
+ * its own queue and threads, so a slow pod delays nothing else.
+ *
+ * <p>Events wait, until their deadline, while the pod is not ready or its {@link PodAddress} is not
+ * confirmed. If more than {@value #MAX_WAITING_BYTES} bytes wait, further events fail. Thread-safe;
+ * no method blocks.
+ */
+final class PodEndpoint implements AutoCloseable {
+  static final int MAX_WAITING_BYTES = 256 << 10;
+
+  /** How long an event that may be coalesced waits for a newer one; Serf's quiescent period. */
+  private static final Duration COALESCE_PERIOD = Duration.ofSeconds(1);
+
+  private final URI uri;
+  private final PodAddress address;
+  private final Webhooks webhooks;
+  private final BiConsumer<String, HandlerOutcome> onFailure;
+  private final DeliveryLog deliveries = new DeliveryLog();
+  private final Thread sender =
+      Thread.ofVirtual().name("kserf-pod-delivery").unstarted(this::sendAll);
+  private final Thread checker =
+      Thread.ofVirtual().name("kserf-pod-check").unstarted(this::checkPort);
+
+  // All guarded by this.
+  private final Deque<Waiting> queue = new ArrayDeque<>();
+  private HandlerSync.Endpoint settings;
+  private List<HandlerFilter> filters = List.of();
+  private long waitingBytes;
+  private boolean hasBeenReady;
+  private String lastFailure = "";
+
+  /**
+   * A request, which all pods that get the event share.
+   *
+   * @param body the CloudEvent
+   * @param deadline by {@link System#nanoTime}; the request does not start later
+   */
+  record Request(ReceivedEvent received, byte[] body, long deadline) {
+    /** Whether a newer event may replace this one. Gossiped events were coalesced before. */
+    private boolean mayCoalesce() {
+      return received.event() instanceof ClusterEvent.User user && user.coalesce();
+    }
+
+    private boolean replaces(Request older) {
+      return received.event() instanceof ClusterEvent.User user
+          && older.received.event() instanceof ClusterEvent.User olderUser
+          && olderUser.coalesce()
+          && user.name().equals(olderUser.name())
+          && received.namespace().equals(older.received.namespace());
+    }
+  }
+
+  private record Waiting(
+      Request request, long notBefore, CompletableFuture<HandlerOutcome> outcome) {}
+
+  /**
+   * @param onFailure gets the pod's name and each outcome that is not a success
+   * @throws IllegalArgumentException if the URL has no IP address or no port
+   */
+  PodEndpoint(
+      HandlerSync.Endpoint settings,
+      Webhooks webhooks,
+      BiConsumer<String, HandlerOutcome> onFailure) {
+    this.settings = settings;
+    this.webhooks = webhooks;
+    this.onFailure = onFailure;
+    uri = URI.create(settings.url());
+    var ip = InetAddress.ofLiteral(String.valueOf(uri.getHost()));
+    address = new PodAddress(new InetSocketAddress(ip, uri.getPort()), System::nanoTime);
+  }
+
+  /** Applies the operator's settings, whose URL must be that of this endpoint. */
+  synchronized void update(HandlerSync.Endpoint updated) {
+    settings = updated;
+    filters =
+        updated.events().stream().flatMap(text -> HandlerFilter.parseList(text).stream()).toList();
+    address.confirm(updated.confirmedEpoch());
+    if (updated.isReady() && !hasBeenReady) {
+      hasBeenReady = true;
+      checker.start();
+      sender.start();
+    }
+    notifyAll();
+  }
+
+  synchronized HandlerSync.Endpoint settings() {
+    return settings;
+  }
+
+  synchronized HandlerSync.EndpointState state() {
+    return new HandlerSync.EndpointState(
+        settings.id(), address.epoch(), address.isConfirmed(), address.error(), lastFailure);
+  }
+
+  /** A pod that is still starting gets no events. */
+  synchronized boolean wants(ClusterEvent event) {
+    return hasBeenReady && filters.stream().anyMatch(filter -> filter.matches(event));
+  }
+
+  /** Returns the outcome of a gossiped event. */
+  CompletableFuture<HandlerOutcome> onGossip(Request request) {
+    return request.received.event() instanceof ClusterEvent.Members
+        ? enqueue(request, Duration.ZERO)
+        : deliveries.onGossip(request.received.id(), () -> enqueue(request, Duration.ZERO));
+  }
+
+  /** Returns the outcome of the operator's message with this UID. */
+  CompletableFuture<HandlerOutcome> onOperator(Request request, String uid) {
+    Duration delay = request.mayCoalesce() ? COALESCE_PERIOD : Duration.ZERO;
+    return deliveries.onOperator(request.received.id(), uid, () -> enqueue(request, delay));
+  }
+
+  private synchronized CompletableFuture<HandlerOutcome> enqueue(Request request, Duration delay) {
+    var outcome = new CompletableFuture<HandlerOutcome>();
+    long notBefore = System.nanoTime() + delay.toNanos();
+    // Only the newest waiting event can be replaced, so that the order of the others is kept.
+    if (queue.peekLast() instanceof Waiting last
+        && request.mayCoalesce()
+        && request.replaces(last.request)) {
+      waitingBytes -= queue.removeLast().request.body.length;
+      notBefore = last.notBefore;
+      outcome = last.outcome;
+    } else if (waitingBytes > MAX_WAITING_BYTES) {
+      finish(
+          outcome,
+          new HandlerOutcome.Failed(
+              "dropped, because %d events wait for this pod".formatted(queue.size())));
+      return outcome;
+    }
+    queue.addLast(new Waiting(request, notBefore, outcome));
+    waitingBytes += request.body.length;
+    notifyAll();
+    return outcome;
+  }
+
+  private void checkPort() {
+    try {
+      webhooks.prepare(new Action.Webhook(uri, Map.of(), Optional.empty(), Optional.empty()));
+      while (true) {
+        address.check();
+        Thread.sleep(PodAddress.CHECK_INTERVAL);
+      }
+    } catch (InterruptedException _) {
+      // The endpoint was closed.
+    }
+  }
+
+  private void sendAll() {
+    try {
+      while (true) {
+        Waiting next = take();
+        try {
+          finish(next.outcome, send(next.request));
+        } catch (RuntimeException e) {
+          finish(next.outcome, new HandlerOutcome.Failed("internal error (" + e + ")"));
+        }
+      }
+    } catch (InterruptedException _) {
+      // The endpoint was closed.
+    }
+  }
+
+  private synchronized Waiting take() throws InterruptedException {
+    while (queue.isEmpty() || queue.getFirst().notBefore - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(
+          this, queue.isEmpty() ? Long.MAX_VALUE : queue.getFirst().notBefore - System.nanoTime());
+    }
+    waitingBytes -= queue.getFirst().request.body.length;
+    return queue.removeFirst();
+  }
+
+  /** A request that fails because the pod's container stops is sent again when the pod is back. */
+  private HandlerOutcome send(Request request) throws InterruptedException {
+    while (awaitPod(request.deadline)) {
+      long epoch = address.epoch();
+      HandlerSync.Endpoint current = settings();
+      Map<String, String> headers =
+          current.signingKey().length == 0
+              ? Map.of()
+              : WebhookSignature.headers(
+                  current.signingKey(), request.received.id(), Instant.now(), request.body);
+      var hook = new Action.Webhook(uri, headers, Optional.empty(), Optional.empty());
+      HandlerOutcome outcome =
+          webhooks.deliver(hook, request.body, current.timeout(), address::isConfirmed);
+      if (outcome instanceof HandlerOutcome.Done(byte[] body)) {
+        // One byte more than the limit shows that the answer was longer.
+        int kept =
+            request.received.event() instanceof ClusterEvent.Query
+                ? Math.min(body.length, HandlerSync.MAX_ANSWER_BYTES + 1)
+                : 0;
+        return new HandlerOutcome.Done(Arrays.copyOf(body, kept));
+      }
+      if (outcome instanceof HandlerOutcome.TimedOut
+          || (address.isConfirmed() && address.epoch() == epoch)) {
+        return outcome;
+      }
+    }
+    return new HandlerOutcome.Failed(
+        "the pod was busy, not ready or not reachable until the deadline");
+  }
+
+  /** Waits until the pod can get a request. Returns false at the deadline. */
+  private synchronized boolean awaitPod(long deadline) throws InterruptedException {
+    for (long left = deadline - System.nanoTime(); left > 0; left = deadline - System.nanoTime()) {
+      if (settings.isReady() && address.isConfirmed()) {
+        return true;
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+    }
+    return false;
+  }
+
+  private synchronized void finish(
+      CompletableFuture<HandlerOutcome> future, HandlerOutcome outcome) {
+    if (outcome instanceof HandlerOutcome.Done) {
+      lastFailure = "";
+      future.complete(outcome);
+      return;
+    }
+    onFailure.accept(settings.pod(), outcome);
+    int status = outcome instanceof HandlerOutcome.Failed failed ? failed.httpStatus() : 0;
+    lastFailure = outcome.error() + ": " + advice(outcome, status);
+    future.complete(new HandlerOutcome.Failed(lastFailure, status));
+  }
+
+  private static String advice(HandlerOutcome outcome, int status) {
+    if (outcome instanceof HandlerOutcome.TimedOut) {
+      return "make the pod respond sooner, or raise the SerfHandler's spec.http.timeout";
+    }
+    return switch (status) {
+      case 404, 405, 501 -> "check that the SerfHandler's spec.http.path accepts POST requests";
+      default -> "see the log of the pod";
+    };
+  }
+
+  /** Drops the waiting events, and aborts a running request. */
+  @Override
+  public void close() {
+    checker.interrupt();
+    sender.interrupt();
+  }
+}

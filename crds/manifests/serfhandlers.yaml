@@ -1,0 +1,301 @@
+# Generated from the Java types in crds: see CrdManifestsTest.
+apiVersion: "apiextensions.k8s.io/v1"
+kind: "CustomResourceDefinition"
+metadata:
+  labels:
+    app.kubernetes.io/part-of: "kserf"
+  name: "serfhandlers.kserf.io"
+spec:
+  conversion:
+    strategy: "None"
+  group: "kserf.io"
+  names:
+    kind: "SerfHandler"
+    categories:
+    - "kserf"
+    listKind: "SerfHandlerList"
+    plural: "serfhandlers"
+    shortNames:
+    - "shd"
+    singular: "serfhandler"
+  scope: "Namespaced"
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: ".spec.clusterRef.name"
+      name: "Cluster"
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+      name: "Ready"
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+      name: "Reason"
+      type: "string"
+    - jsonPath: ".status.pods.reachable"
+      name: "Pods"
+      type: "integer"
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "Age"
+      type: "date"
+    - jsonPath: ".spec.events"
+      name: "Events"
+      priority: 1
+      type: "string"
+    name: "v1alpha1"
+    schema:
+      openAPIV3Schema:
+        description: "Delivers the events and queries of a cluster to pods. The agent\
+          \ on each node sends an HTTP POST with a CloudEvent to the selected ready\
+          \ pods on that node. The body of a pod's response to a query is its answer."
+        properties:
+          spec:
+            description: "The desired state."
+            properties:
+              clusterRef:
+                description: "The cluster whose events are delivered."
+                properties:
+                  name:
+                    description: "The name of the SerfCluster."
+                    maxLength: 63
+                    minLength: 1
+                    type: "string"
+                  namespace:
+                    description: "The namespace of the SerfCluster. Default: the namespace\
+                      \ of this object. A SerfCluster in another namespace must allow\
+                      \ this namespace in its spec.allowedNamespaces."
+                    maxLength: 63
+                    minLength: 1
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "clusterRef.namespace takes the name of a namespace,\
+                        \ such as kserf-system"
+                      rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
+                required:
+                - "name"
+                type: "object"
+              events:
+                description: "The events to deliver, in Serf's filter syntax: user,\
+                  \ user:NAME, query, query:NAME, member-join, member-leave, member-failed,\
+                  \ member-update, member-reap, or * for all."
+                items:
+                  maxLength: 128
+                  type: "string"
+                maxItems: 16
+                minItems: 1
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+                x-kubernetes-validations:
+                - message: "each element of events is one of user, user:NAME, query,\
+                    \ query:NAME, member-join, member-leave, member-failed, member-update,\
+                    \ member-reap and *"
+                  rule: "self.all(filter, filter.matches('^([*]|(user|query)(:[^,]+)?|member-(join|leave|failed|update|reap))$'))"
+              http:
+                description: "The request that each pod receives."
+                properties:
+                  path:
+                    default: "/"
+                    description: "The path of the request, with an optional query.\
+                      \ Default: a single slash."
+                    maxLength: 256
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "http.path starts with a slash, such as /-/reload,\
+                        \ and other characters than those of a URL must be percent-encoded"
+                      rule: "self.matches('^/([-A-Za-z0-9._~!$&()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$')"
+                  port:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    description: "The port of the pods: the name of a container port,\
+                      \ or a number."
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: "http.port takes a number from 1 to 65535, or the name\
+                        \ of a container port"
+                      rule: "type(self) == int ? self >= 1 && self <= 65535 : size(self)\
+                        \ >= 1 && size(self) <= 15"
+                  signingSecretRef:
+                    description: "A Secret in this namespace whose key hmac, of at\
+                      \ least 32 bytes, signs every request as the Standard Webhooks\
+                      \ specification defines. Requests are not signed if it is not\
+                      \ set."
+                    properties:
+                      name:
+                        description: "The name of the Secret. A SerfHandler reads\
+                          \ it from its own namespace, and other kinds from the namespace\
+                          \ of the SerfCluster."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                    required:
+                    - "name"
+                    type: "object"
+                  timeout:
+                    default: "10s"
+                    description: "How long a pod may take for one event, including\
+                      \ retries, at most 5m. Later events for the same pod wait meanwhile.\
+                      \ Default: 10s."
+                    maxLength: 16
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "http.timeout takes a duration such as 10s or 2m, more\
+                        \ than 0s, at most 5m"
+                      rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                        \ && duration(self) > duration('0s') && duration(self) <=\
+                        \ duration('5m')"
+                required:
+                - "port"
+                type: "object"
+              podSelector:
+                description: "Selects the pods in this namespace that receive the\
+                  \ events while they are ready. An empty selector selects all pods."
+                properties:
+                  matchExpressions:
+                    description: "Further requirements on an object's labels; all\
+                      \ must hold."
+                    items:
+                      properties:
+                        key:
+                          description: "The label's key."
+                          maxLength: 317
+                          minLength: 1
+                          type: "string"
+                        operator:
+                          description: "The operator, as in label selectors of Kubernetes."
+                          enum:
+                          - "DoesNotExist"
+                          - "Exists"
+                          - "In"
+                          - "NotIn"
+                          type: "string"
+                        values:
+                          description: "Values for In and NotIn."
+                          items:
+                            maxLength: 63
+                            type: "string"
+                          maxItems: 64
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                      required:
+                      - "key"
+                      - "operator"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - message: "operators In and NotIn need values, Exists and DoesNotExist\
+                          \ take none"
+                        rule: "self.operator in ['In', 'NotIn'] ? has(self.values)\
+                          \ && size(self.values) > 0 : !has(self.values) || size(self.values)\
+                          \ == 0"
+                      - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
+                          \ and values have letters, digits, '-', '_' and '.'"
+                        rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                          \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
+                    maxItems: 16
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                  matchLabels:
+                    additionalProperties:
+                      maxLength: 63
+                      type: "string"
+                    description: "Labels that an object must have, with these values."
+                    maxProperties: 32
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
+                        \ and values have letters, digits, '-', '_' and '.'"
+                      rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                        \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
+                type: "object"
+            required:
+            - "clusterRef"
+            - "events"
+            - "http"
+            - "podSelector"
+            type: "object"
+          status:
+            default:
+              observedGeneration: -1
+            description: "The current state, written by the operator."
+            properties:
+              conditions:
+                description: "Ready: the agents can deliver to all selected pods that\
+                  \ are ready, and no pod has failed its latest request. Reconciling:\
+                  \ the operator is not finished, or waits for something. Stalled:\
+                  \ it cannot finish until you change something."
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: "When status last changed."
+                      format: "date-time"
+                      type: "string"
+                    message:
+                      description: "The reason as a sentence: what is wrong, where,\
+                        \ and what to do."
+                      maxLength: 32768
+                      type: "string"
+                    observedGeneration:
+                      description: "The generation of the spec that this is about."
+                      format: "int64"
+                      type: "integer"
+                    reason:
+                      description: "The reason for the status, as one word for programs."
+                      maxLength: 1024
+                      type: "string"
+                    status:
+                      description: "True, False or Unknown."
+                      enum:
+                      - "False"
+                      - "True"
+                      - "Unknown"
+                      type: "string"
+                    type:
+                      description: "Type of the condition, such as Ready."
+                      maxLength: 316
+                      type: "string"
+                  required:
+                  - "lastTransitionTime"
+                  - "message"
+                  - "reason"
+                  - "status"
+                  - "type"
+                  type: "object"
+                maxItems: 16
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "type"
+                x-kubernetes-list-type: "map"
+              observedGeneration:
+                description: "The generation of the spec that this status is about."
+                format: "int64"
+                type: "integer"
+              pods:
+                description: "The number of pods."
+                properties:
+                  failing:
+                    description: "Ready pods that have failed their latest request."
+                    format: "int32"
+                    type: "integer"
+                  reachable:
+                    description: "Ready pods to which the agent on their node can\
+                      \ deliver."
+                    format: "int32"
+                    type: "integer"
+                  ready:
+                    description: "Selected pods that are ready."
+                    format: "int32"
+                    type: "integer"
+                  selected:
+                    description: "Pods that match the selector, and have neither finished\
+                      \ nor been deleted."
+                    format: "int32"
+                    type: "integer"
+                type: "object"
+            type: "object"
+        required:
+        - "spec"
+        type: "object"
+    selectableFields:
+    - jsonPath: ".spec.clusterRef.name"
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,450 @@
+package io.kserf.operator.handler;
+
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.operator.agentclient.AgentReport;
+import io.kserf.rpc.HandlerSync;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcRequest;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the agents of one cluster in step with its SerfHandlers and running {@link Delivery
+ * deliveries}. Whenever the operator polls an agent, it sends everything that the agent should
+ * have, so an agent that has restarted or missed a request needs no special treatment. A change
+ * only makes the next poll happen sooner. Thread-safe.
+ */
+public final class ClusterHandlers {
+  /**
+   * The most messages for one endpoint in a request, so that a pod that is stuck leaves room for
+   * others.
+   */
+  private static final int MAX_MESSAGES_PER_ENDPOINT = 32;
+
+  private static final Duration MIN_PAUSE = Duration.ofMillis(10);
+  private static final Duration MAX_PAUSE_WHILE_DELIVERING = Duration.ofSeconds(2);
+
+  /**
+   * Between two polls of an idle agent. The pause is longer if that exceeds ten polls per second.
+   */
+  private static final Duration IDLE_PAUSE = Duration.ofSeconds(15);
+
+  private final Agents agents;
+  private final Predicate<SelectedPod> stillHasAddress;
+  private final Consumer<ResourceID> statusChanged;
+  private final Clock clock;
+
+  // All guarded by this.
+  private final Map<ResourceID, Registration> handlers = new HashMap<>();
+  private final Map<String, Node> nodes = new HashMap<>();
+  private final List<Delivery> deliveries = new ArrayList<>();
+
+  /** The agents of the cluster. No method blocks. */
+  interface Agents {
+    /** Empty if the node has no agent. */
+    Optional<AgentReport> report(String node);
+
+    /** Makes the operator poll the agent of a node now. */
+    void poll(String node);
+  }
+
+  /**
+   * The state of a selected pod.
+   *
+   * @param obstacle why events cannot reach the pod, if a reason is known
+   * @param isReachable whether its agent delivers to it
+   * @param lastFailure why its latest request failed; empty if it did not
+   */
+  record PodState(
+      Receiver receiver, Optional<String> obstacle, boolean isReachable, String lastFailure) {}
+
+  private record Registration(Receiver.Handler handler, Set<Receiver> receivers) {}
+
+  private static final class Node {
+    final Map<String, Receiver> receivers = new HashMap<>();
+    final Map<String, Long> confirmedEpochs = new HashMap<>();
+    Map<String, HandlerSync.EndpointState> states = Map.of();
+    Set<String> excess = Set.of();
+    Optional<String> error = Optional.empty();
+    Optional<Instant> busySince = Optional.empty();
+    CompletableFuture<Boolean> nextPoll = new CompletableFuture<>();
+    boolean isConfirming;
+  }
+
+  /**
+   * @param stillHasAddress reads the pod from the API server, and may block or throw
+   * @param statusChanged gets each SerfHandler whose pods have another state; must not block
+   */
+  ClusterHandlers(
+      Agents agents,
+      Predicate<SelectedPod> stillHasAddress,
+      Consumer<ResourceID> statusChanged,
+      Clock clock) {
+    this.agents = agents;
+    this.stillHasAddress = stillHasAddress;
+    this.statusChanged = statusChanged;
+    this.clock = clock;
+  }
+
+  /** Adds or replaces a SerfHandler with its pods, and returns their states. */
+  synchronized List<PodState> put(Receiver.Handler handler, List<SelectedPod> pods) {
+    var receivers = pods.stream().map(pod -> Receiver.of(handler, pod)).toList();
+    var registration = new Registration(handler, Set.copyOf(receivers));
+    replace(handlers.put(handler.id(), registration), registration.receivers());
+    return receivers.stream().map(this::stateOf).toList();
+  }
+
+  synchronized void remove(ResourceID handler) {
+    replace(handlers.remove(handler), Set.of());
+  }
+
+  private void replace(@Nullable Registration previous, Set<Receiver> after) {
+    Set<Receiver> before = previous == null ? Set.of() : previous.receivers();
+    var changed = new HashSet<String>();
+    for (var receiver : before) {
+      if (!after.contains(receiver)) {
+        node(receiver.pod().node()).receivers.remove(receiver.id());
+        changed.add(receiver.pod().node());
+      }
+    }
+    for (var receiver : after) {
+      if (!before.contains(receiver)) {
+        node(receiver.pod().node()).receivers.put(receiver.id(), receiver);
+        changed.add(receiver.pod().node());
+      }
+    }
+    changed.forEach(this::pollNow);
+  }
+
+  /** Polls the agents of all nodes that have selected pods. */
+  synchronized void pollAll() {
+    List.copyOf(nodes.keySet()).forEach(this::pollNow);
+  }
+
+  private void pollNow(String name) {
+    var node = node(name);
+    node.busySince = Optional.empty();
+    if (node.receivers.isEmpty()) {
+      nodes.remove(name);
+    }
+    agents.poll(name);
+  }
+
+  private Node node(String name) {
+    return nodes.computeIfAbsent(name, _ -> new Node());
+  }
+
+  /**
+   * Chooses the receivers of a message.
+   *
+   * @param isTarget whether the message is meant for a node
+   * @param scriptNodes the nodes whose agents run a script for the message
+   * @param sentAt when a previous operator sent the message; empty if it is sent now
+   */
+  public synchronized Delivery.Plan plan(
+      HandlerSync.Message message,
+      Predicate<String> isTarget,
+      List<String> scriptNodes,
+      Optional<Instant> sentAt) {
+    var interested =
+        handlers.values().stream()
+            .filter(registration -> registration.handler().wants(message))
+            .toList();
+    var targets = new ArrayList<Delivery.Target>();
+    var notReady = new HashSet<String>();
+    interested.stream()
+        .flatMap(registration -> registration.receivers().stream())
+        .filter(receiver -> isTarget.test(receiver.pod().node()))
+        .sorted(
+            Comparator.comparing((Receiver receiver) -> receiver.pod().path())
+                .thenComparing(Receiver::id))
+        .forEach(
+            receiver -> {
+              var pod = receiver.pod();
+              if (sentAt.map(pod::mayHaveBeenReadyAt).orElse(pod.isReady())) {
+                targets.add(
+                    new Delivery.Target(
+                        pod.node(), receiver.id(), pod.path(), receiver.handler().id().getName()));
+              } else {
+                notReady.add(pod.uid());
+              }
+            });
+    scriptNodes.stream()
+        .filter(isTarget)
+        .forEach(node -> targets.add(new Delivery.Target(node, HandlerSync.SCRIPTS, null, null)));
+    return new Delivery.Plan(targets, notReady.size(), !interested.isEmpty() || !targets.isEmpty());
+  }
+
+  /**
+   * Starts to deliver a message. Each receiver gets its messages in the order of these calls.
+   *
+   * @param changed is called when the delivery has reached all agents or is over; must not block
+   */
+  public synchronized Delivery start(
+      HandlerSync.Message message, Delivery.Plan plan, Instant deadline, Runnable changed) {
+    var delivery = new Delivery(this, message, deadline, plan, changed);
+    deliveries.add(delivery);
+    delivery.nodes().forEach(this::pollNow);
+    return delivery;
+  }
+
+  synchronized void end(Delivery delivery) {
+    deliveries.remove(delivery);
+  }
+
+  /**
+   * Sends an agent its endpoints and messages, and blocks until it has responded.
+   *
+   * @param hasEndpoints whether the agent has any endpoints, which may have to be removed
+   * @param agent sends the request; throws {@link RpcException}
+   */
+  void synchronize(
+      String name,
+      boolean hasEndpoints,
+      Function<RpcRequest.SyncHandlers, HandlerSync.Report> agent) {
+    RpcRequest.SyncHandlers request;
+    List<Delivery> running;
+    synchronized (this) {
+      request = requestFor(name);
+      running = List.copyOf(deliveries);
+    }
+    var report = new HandlerSync.Report(List.of(), List.of());
+    Optional<String> error = Optional.empty();
+    if (hasEndpoints || !request.endpoints().isEmpty() || !request.deliveries().isEmpty()) {
+      try {
+        report = agent.apply(request);
+      } catch (RpcException e) {
+        error = Optional.of(String.valueOf(e.getMessage()));
+      }
+    }
+    onReport(name, report, error, running);
+  }
+
+  private RpcRequest.SyncHandlers requestFor(String name) {
+    var node = node(name);
+    // The oldest handlers come first, so that a new handler cannot displace them.
+    var receivers =
+        node.receivers.values().stream()
+            .filter(Receiver::hasAddress)
+            .sorted(
+                Comparator.comparing((Receiver receiver) -> receiver.handler().createdAt())
+                    .thenComparing(Receiver::id))
+            .toList();
+    node.excess =
+        receivers.stream()
+            .skip(HandlerSync.MAX_ENTRIES)
+            .map(Receiver::id)
+            .collect(Collectors.toSet());
+    var endpoints =
+        receivers.stream()
+            .limit(HandlerSync.MAX_ENTRIES)
+            .map(
+                receiver -> receiver.endpoint(node.confirmedEpochs.getOrDefault(receiver.id(), 0L)))
+            .toList();
+
+    var room = new HashMap<String, Integer>(Map.of(HandlerSync.SCRIPTS, MAX_MESSAGES_PER_ENDPOINT));
+    endpoints.forEach(endpoint -> room.put(endpoint.id(), MAX_MESSAGES_PER_ENDPOINT));
+    var messages = new ArrayList<HandlerSync.Delivery>();
+    var now = clock.instant();
+    for (var delivery : deliveries) {
+      var timeLeft = delivery.timeLeft(now);
+      if (timeLeft.isPositive() && messages.size() < HandlerSync.MAX_ENTRIES) {
+        var pending = delivery.pendingOn(name).filter(id -> room.getOrDefault(id, 0) > 0).toList();
+        pending.forEach(id -> room.merge(id, -1, Integer::sum));
+        if (!pending.isEmpty()) {
+          messages.add(new HandlerSync.Delivery(delivery.message(), timeLeft, pending));
+        }
+      }
+    }
+    return new RpcRequest.SyncHandlers(endpoints, messages);
+  }
+
+  private synchronized void onReport(
+      String name, HandlerSync.Report report, Optional<String> error, List<Delivery> running) {
+    var node = node(name);
+    var states =
+        report.endpoints().stream()
+            .collect(Collectors.toMap(HandlerSync.EndpointState::id, state -> state));
+    node.receivers.forEach(
+        (id, receiver) -> {
+          if (!Objects.equals(states.get(id), node.states.get(id)) || !error.equals(node.error)) {
+            statusChanged.accept(receiver.handler().id());
+          }
+        });
+    node.states = states;
+    node.error = error;
+    node.confirmedEpochs.keySet().retainAll(states.keySet());
+    running.forEach(delivery -> delivery.onSync(name, report.results()));
+    confirmAddresses(name, node);
+    scheduleNextPoll(name, node);
+  }
+
+  /**
+   * Confirms the epochs that the agent has reported, if the pods still have their addresses. The
+   * pods are read from the API server after the report, because a watch may be late.
+   */
+  private void confirmAddresses(String name, Node node) {
+    var epochs = new HashMap<Receiver, Long>();
+    node.states.forEach(
+        (id, state) -> {
+          if (node.receivers.get(id) instanceof Receiver receiver
+              && state.epoch() != 0
+              && !state.isConfirmed()
+              && state.epoch() != node.confirmedEpochs.getOrDefault(id, 0L)) {
+            epochs.put(receiver, state.epoch());
+          }
+        });
+    if (!epochs.isEmpty() && !node.isConfirming) {
+      node.isConfirming = true;
+      Thread.ofVirtual().name("confirm-pods-" + name).start(() -> confirm(name, node, epochs));
+    }
+  }
+
+  private void confirm(String name, Node node, Map<Receiver, Long> epochs) {
+    var confirmed = new HashMap<String, Long>();
+    try {
+      epochs.forEach(
+          (receiver, epoch) -> {
+            if (stillHasAddress.test(receiver.pod())) {
+              confirmed.put(receiver.id(), epoch);
+            }
+          });
+    } catch (RuntimeException _) {
+      // The API server does not answer. The next poll tries again.
+    }
+    synchronized (this) {
+      node.isConfirming = false;
+      node.confirmedEpochs.putAll(confirmed);
+      if (!confirmed.isEmpty()) {
+        pollNow(name);
+      }
+    }
+  }
+
+  /** While something is unfinished, the pause is a quarter of the time that it has taken so far. */
+  private void scheduleNextPoll(String name, Node node) {
+    var now = clock.instant();
+    boolean isDelivering =
+        deliveries.stream().anyMatch(delivery -> delivery.pendingOn(name).findAny().isPresent());
+    boolean isBusy =
+        isDelivering
+            || node.receivers.values().stream()
+                .anyMatch(
+                    receiver ->
+                        receiver.pod().isReady()
+                            && receiver.hasAddress()
+                            && !isConfirmed(node, receiver));
+    node.busySince = isBusy ? node.busySince.or(() -> Optional.of(now)) : Optional.empty();
+    node.nextPoll.cancel(false);
+    if (!isBusy && node.receivers.isEmpty()) {
+      nodes.remove(name);
+      return;
+    }
+    long longest =
+        isDelivering
+            ? MAX_PAUSE_WHILE_DELIVERING.toMillis()
+            : Math.max(IDLE_PAUSE.toMillis(), nodes.size() * 100L);
+    long pause =
+        node.busySince
+            .map(
+                since ->
+                    Math.clamp(
+                        Duration.between(since, now).toMillis() / 4, MIN_PAUSE.toMillis(), longest))
+            .orElse(longest);
+    node.nextPoll =
+        new CompletableFuture<Boolean>().completeOnTimeout(true, pause, TimeUnit.MILLISECONDS);
+    var _ = node.nextPoll.thenRun(() -> agents.poll(name));
+  }
+
+  private static boolean isConfirmed(Node node, Receiver receiver) {
+    return node.states.get(receiver.id()) instanceof HandlerSync.EndpointState state
+        && state.isConfirmed();
+  }
+
+  private PodState stateOf(Receiver receiver) {
+    var node = node(receiver.pod().node());
+    var obstacle = obstacle(node, receiver);
+    var lastFailure =
+        Optional.ofNullable(node.states.get(receiver.id()))
+            .map(HandlerSync.EndpointState::lastFailure)
+            .orElse("");
+    return new PodState(
+        receiver, obstacle, obstacle.isEmpty() && isConfirmed(node, receiver), lastFailure);
+  }
+
+  /** Whether a receiver's pod and SerfHandler, or the agent of a script, still exist. */
+  boolean exists(Delivery.Target target) {
+    return target.pod() == null
+        ? agents.report(target.node()).isPresent()
+        : receiverOf(target).isPresent();
+  }
+
+  private Optional<Receiver> receiverOf(Delivery.Target target) {
+    return Optional.ofNullable(nodes.get(target.node()))
+        .map(node -> node.receivers.get(target.endpoint()));
+  }
+
+  boolean agentAnswers(String node) {
+    return agents.report(node).filter(AgentReport::answers).isPresent();
+  }
+
+  /** Why a message cannot reach a receiver at present, if a reason is known. */
+  Optional<String> obstacle(Delivery.Target target) {
+    return receiverOf(target)
+        .map(receiver -> obstacle(node(target.node()), receiver))
+        .orElseGet(() -> agentProblem(target.node()));
+  }
+
+  private Optional<String> obstacle(Node node, Receiver receiver) {
+    var name = receiver.pod().node();
+    if (receiver.port().isEmpty()) {
+      return Optional.of(
+          "the pod has no TCP port named %s: name a port of its containers, or set the SerfHandler's spec.http.port to a number"
+              .formatted(receiver.handler().spec().http().port().getStrVal()));
+    }
+    if (node.excess.contains(receiver.id())) {
+      return Optional.of(
+          "SerfHandlers select more than %d pods on node %s: use fewer SerfHandlers"
+              .formatted(HandlerSync.MAX_ENTRIES, name));
+    }
+    return agentProblem(name)
+        .or(
+            () ->
+                node.error.map(
+                    why -> "the agent on node %s has not taken its pods: %s".formatted(name, why)))
+        .or(() -> receiver.pod().isReady() ? Optional.empty() : Optional.of("the pod is not ready"))
+        .or(
+            () ->
+                Optional.ofNullable(node.states.get(receiver.id()))
+                    .map(HandlerSync.EndpointState::portError)
+                    .filter(why -> !why.isEmpty())
+                    .map(
+                        why ->
+                            "port %d does not accept connections (%s): check the SerfHandler's spec.http.port, and that the server listens on the pod's IP address"
+                                .formatted(receiver.port().orElseThrow(), why)));
+  }
+
+  private Optional<String> agentProblem(String node) {
+    return agents.report(node).isEmpty()
+        ? Optional.of("node %s has no agent: check spec.nodes of the SerfCluster".formatted(node))
+        : Optional.of("the agent on node %s does not answer the operator".formatted(node))
+            .filter(_ -> !agentAnswers(node));
+  }
+}

@@ -1,0 +1,90 @@
+package io.kserf.operator.handler;
+
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.api.v1alpha1.SerfHandler;
+import io.kserf.api.v1alpha1.SerfHandlerSpec;
+import io.kserf.operator.Digest;
+import io.kserf.operator.Durations;
+import io.kserf.rpc.HandlerSync;
+import io.kserf.serf.HandlerFilter;
+import io.netty.util.NetUtil;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * One pod of one SerfHandler.
+ *
+ * @param id of its endpoint at the agent
+ */
+record Receiver(String id, Handler handler, SelectedPod pod) {
+
+  /**
+   * The settings of a SerfHandler.
+   *
+   * @param signingKey in base64; empty if requests are not signed
+   */
+  record Handler(
+      ResourceID id, String uid, String createdAt, SerfHandlerSpec spec, String signingKey) {
+    static Handler of(SerfHandler handler, String signingKey) {
+      var metadata = handler.getMetadata();
+      return new Handler(
+          ResourceID.fromResource(handler),
+          metadata.getUid(),
+          metadata.getCreationTimestamp(),
+          handler.getSpec(),
+          signingKey);
+    }
+
+    /** A message that is not gossiped reaches only the handlers of its own namespace. */
+    boolean wants(HandlerSync.Message message) {
+      return (message.namespace().isEmpty()
+              || id.getNamespace().equals(Optional.of(message.namespace())))
+          && spec.events().stream().anyMatch(filter -> matches(filter, message));
+    }
+
+    @Override
+    public String toString() {
+      return "Handler[%s, key hidden]".formatted(id);
+    }
+  }
+
+  static Receiver of(Handler handler, SelectedPod pod) {
+    return new Receiver(Digest.of(handler.uid(), pod.uid()), handler, pod);
+  }
+
+  private static boolean matches(String filters, HandlerSync.Message message) {
+    return HandlerFilter.parseList(filters).stream()
+        .anyMatch(
+            filter ->
+                message.isQuery()
+                    ? filter.matchesQuery(message.name())
+                    : filter.matchesUserEvent(message.name()));
+  }
+
+  /** Empty if the pod has no port with the name that the handler uses. */
+  Optional<Integer> port() {
+    var port = handler.spec().http().port();
+    return Optional.ofNullable(
+        port.getIntVal() != null ? port.getIntVal() : pod.ports().get(port.getStrVal()));
+  }
+
+  boolean hasAddress() {
+    return !pod.ip().isEmpty() && port().isPresent();
+  }
+
+  /** Requires {@link #hasAddress}. */
+  HandlerSync.Endpoint endpoint(long confirmedEpoch) {
+    var http = handler.spec().http();
+    var url =
+        "http://" + NetUtil.toSocketAddressString(pod.ip(), port().orElseThrow()) + http.path();
+    return new HandlerSync.Endpoint(
+        id,
+        pod.path(),
+        url,
+        handler.spec().events(),
+        Durations.parse(http.timeout()),
+        pod.isReady(),
+        Base64.getDecoder().decode(handler.signingKey()),
+        confirmedEpoch);
+  }
+}

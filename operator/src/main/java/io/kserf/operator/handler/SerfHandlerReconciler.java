@@ -1,0 +1,227 @@
+package io.kserf.operator.handler;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
+import io.kserf.api.v1alpha1.SecretRef;
+import io.kserf.api.v1alpha1.SerfHandler;
+import io.kserf.api.v1alpha1.SerfHandlerStatus;
+import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.Conditions;
+import io.kserf.operator.EventRecorder;
+import io.kserf.operator.OperatorSettings;
+import io.kserf.operator.Problem;
+import io.kserf.operator.ResourceNames;
+import io.kserf.operator.StatusPatcher;
+import io.kserf.operator.WebhookSecret;
+import io.kserf.operator.cluster.EventSources;
+import io.kserf.operator.cluster.SerfClusterLookup;
+import io.kserf.operator.handler.ClusterHandlers.PodState;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Registers each SerfHandler and its pods in the {@link HandlerRegistry}, and reports in its status
+ * whether events reach the pods. If the API server does not answer, the pods stay registered.
+ */
+@Singleton
+@GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
+@ControllerConfiguration(name = "serfhandler", fieldManager = ResourceNames.MANAGER)
+public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
+  /** The SerfCluster, the labels of the namespace and the signing Secret are not watched. */
+  private static final Duration RESYNC = Duration.ofSeconds(10);
+
+  private static final Duration RESYNC_WHEN_NOT_READY = Duration.ofSeconds(3);
+  private static final String HANDLER_FAILED = "HandlerFailed";
+
+  private final HandlerRegistry registry;
+  private final Clock clock;
+  private final EventRecorder eventRecorder;
+  private final StatusPatcher<SerfHandler, SerfHandlerStatus> statusPatcher;
+  private @Nullable PodWatches podWatches;
+
+  public SerfHandlerReconciler(OperatorSettings settings, HandlerRegistry registry, Clock clock) {
+    this.registry = registry;
+    this.clock = clock;
+    eventRecorder = new EventRecorder(settings.instance());
+    statusPatcher = new StatusPatcher<>(SerfHandler::new, clock);
+  }
+
+  @Override
+  public UpdateControl<SerfHandler> reconcile(SerfHandler handler, Context<SerfHandler> context) {
+    Optional<SerfHandlerStatus> status;
+    try {
+      status = register(handler, context.getClient());
+    } catch (KubernetesClientException e) {
+      status = Optional.of(disable(handler, ApiServerErrors.missingRight(e).orElseThrow(() -> e)));
+    }
+    if (EventSources.isDeleted(handler, context)) {
+      podWatches().onResourceDeleted(handler);
+      return UpdateControl.noUpdate();
+    }
+    if (status.isEmpty()) {
+      return UpdateControl.<SerfHandler>noUpdate().rescheduleAfter(RESYNC_WHEN_NOT_READY);
+    }
+    var ready = status.get().condition(Conditions.READY).orElseThrow();
+    var wasFailing =
+        previous(handler)
+            .condition(Conditions.READY)
+            .filter(before -> before.reason().equals(HANDLER_FAILED))
+            .isPresent();
+    var control =
+        statusPatcher.write(
+            handler, status.get(), ready.isTrue() ? RESYNC : RESYNC_WHEN_NOT_READY, context);
+    if (ready.reason().equals(HANDLER_FAILED) && !wasFailing) {
+      eventRecorder.record(handler, HANDLER_FAILED, true, ready.message(), context.getClient());
+    }
+    return control;
+  }
+
+  /** Returns the new status; empty while the pods are being listed. */
+  private Optional<SerfHandlerStatus> register(SerfHandler handler, KubernetesClient client) {
+    var problem =
+        switch (SerfClusterLookup.of(handler, handler.getSpec().clusterRef(), client)) {
+          case SerfClusterLookup.Unusable unusable -> Optional.of(unusable.problem());
+          case SerfClusterLookup.Found(var cluster) ->
+              SerfClusterLookup.withoutAgents(
+                  cluster, "deliver events: set spec.clusterRef to another SerfCluster");
+        };
+    if (problem.isPresent()) {
+      return Optional.of(disable(handler, problem.get()));
+    }
+    var signingKey = "";
+    if (handler.getSpec().http().signingSecretRef() instanceof SecretRef ref) {
+      var secret = WebhookSecret.read(ref, handler.getMetadata().getNamespace(), client);
+      if (secret.problem().isPresent()) {
+        return Optional.of(
+            disable(handler, Problem.temporary("SecretNotFound", secret.problem().orElseThrow())));
+      }
+      signingKey = Base64.getEncoder().encodeToString(secret.key().orElseThrow());
+    }
+    var pods = podWatches().of(handler);
+    return pods.isEmpty()
+        ? Optional.empty()
+        : Optional.of(statusOf(handler, registry.put(handler, signingKey, pods.get())));
+  }
+
+  private SerfHandlerStatus disable(SerfHandler handler, Problem problem) {
+    podWatches().close(ResourceID.fromResource(handler));
+    registry.disable(handler);
+    return new SerfHandlerStatus(
+        handler.getMetadata().getGeneration(),
+        null,
+        conditions(handler).setNotReady(problem).list());
+  }
+
+  private SerfHandlerStatus statusOf(SerfHandler handler, List<PodState> selected) {
+    var ready = selected.stream().filter(pod -> pod.receiver().pod().isReady()).toList();
+    var counts =
+        new SerfHandlerStatus.Pods(
+            selected.size(),
+            ready.size(),
+            (int) ready.stream().filter(PodState::isReachable).count(),
+            (int) ready.stream().filter(pod -> !pod.lastFailure().isEmpty()).count());
+    var conditions = conditions(handler);
+    problem(selected, ready)
+        .ifPresentOrElse(
+            conditions::setNotReady,
+            () ->
+                conditions.setReady(
+                    "AgentsReady", "the agents deliver to %d ready pods".formatted(ready.size())));
+    return new SerfHandlerStatus(handler.getMetadata().getGeneration(), counts, conditions.list());
+  }
+
+  /** The most important reason why events do not reach all ready pods. */
+  private static Optional<Problem> problem(List<PodState> selected, List<PodState> ready) {
+    if (selected.isEmpty()) {
+      return Optional.of(
+          Problem.temporary(
+              "NoMatchingPods",
+              "no pod in this namespace matches spec.podSelector: compare it with kubectl get pods --show-labels"));
+    }
+    return describe(
+            "PortNotFound",
+            selected,
+            pod -> pod.receiver().port().isEmpty() ? pod.obstacle() : Optional.empty())
+        .or(
+            () ->
+                ready.isEmpty()
+                    ? Optional.of(
+                        Problem.temporary(
+                            "NoReadyPods",
+                            "none of the %d selected pods is ready: kubectl describe pods shows why"
+                                .formatted(selected.size())))
+                    : Optional.empty())
+        .or(
+            () ->
+                describe(
+                    HANDLER_FAILED,
+                    ready,
+                    pod -> Optional.of(pod.lastFailure()).filter(why -> !why.isEmpty())))
+        .or(() -> describe("PodsUnreachable", ready, PodState::obstacle))
+        .or(
+            () ->
+                describe(
+                    "Connecting",
+                    ready,
+                    pod ->
+                        pod.isReachable()
+                            ? Optional.empty()
+                            : Optional.of("its agent is verifying its address")));
+  }
+
+  /** Counts the pods that have a problem, and names the first. */
+  private static Optional<Problem> describe(
+      String reason, List<PodState> pods, Function<PodState, Optional<String>> problemOf) {
+    var affected = pods.stream().filter(pod -> problemOf.apply(pod).isPresent()).toList();
+    return affected.stream()
+        .findFirst()
+        .map(
+            first ->
+                Problem.temporary(
+                    reason,
+                    "%d of %d pods are affected, such as %s: %s"
+                        .formatted(
+                            affected.size(),
+                            pods.size(),
+                            first.receiver().pod().name(),
+                            problemOf.apply(first).orElseThrow())));
+  }
+
+  private Conditions conditions(SerfHandler handler) {
+    return new Conditions(
+        previous(handler).conditions(),
+        handler.getMetadata().getGeneration(),
+        clock.instant().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  private static SerfHandlerStatus previous(SerfHandler handler) {
+    return Objects.requireNonNullElse(handler.getStatus(), SerfHandlerStatus.empty());
+  }
+
+  @Override
+  public List<EventSource<?, SerfHandler>> prepareEventSources(
+      EventSourceContext<SerfHandler> context) {
+    podWatches = new PodWatches(registry, context);
+    return List.of(podWatches);
+  }
+
+  private PodWatches podWatches() {
+    return Objects.requireNonNull(podWatches, "event sources are prepared before anything else");
+  }
+}

@@ -1,0 +1,101 @@
+package io.kserf.operator.messages;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.javaoperatorsdk.operator.processing.event.Event;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
+import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
+import io.kserf.operator.agentclient.AgentSession;
+import io.kserf.operator.agentclient.QueryProgress;
+import io.kserf.operator.agentclient.RunningQuery;
+import io.kserf.operator.handler.Delivery;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The messages of one kind that were sent, until their final status is written. An unreachable API
+ * server therefore does not make the operator send a message twice. When a resource is deleted, the
+ * operator stops following its message.
+ */
+final class SentMessages<P extends HasMetadata> extends AbstractEventSource<SentMessages.Sent, P>
+    implements ResourceEventAware<P> {
+  private final Map<String, Sent> byUid = new ConcurrentHashMap<>();
+
+  /**
+   * A message that was sent.
+   *
+   * @param receipt of the agent that gossips it; empty if it is not gossiped
+   * @param query collects the responses of members; empty if they send none
+   * @param delivery to pods and scripts
+   */
+  record Sent(
+      Instant sentAt,
+      Optional<AgentSession.Receipt> receipt,
+      Optional<RunningQuery> query,
+      Delivery delivery) {
+    Progress progress(Instant now) {
+      return new Progress(
+          sentAt, receipt, query.map(RunningQuery::progress), delivery.progress(now));
+    }
+
+    void close() {
+      query.ifPresent(RunningQuery::close);
+      delivery.close();
+    }
+  }
+
+  /** The responses to a {@link Sent} message so far. */
+  record Progress(
+      Instant sentAt,
+      Optional<AgentSession.Receipt> receipt,
+      Optional<QueryProgress> members,
+      Delivery.Progress handlers) {
+    boolean areMembersIn(QueryProgress.State state) {
+      return members.filter(progress -> progress.state() == state).isPresent();
+    }
+  }
+
+  SentMessages() {
+    super(Sent.class, "sent-messages");
+  }
+
+  Optional<Sent> of(P resource) {
+    return Optional.ofNullable(byUid.get(resource.getMetadata().getUid()));
+  }
+
+  void add(P resource, Sent sent) {
+    byUid.put(resource.getMetadata().getUid(), sent);
+  }
+
+  /** Stops following a message: its outcome is in the status, or is no longer needed. */
+  void end(P resource) {
+    Optional.ofNullable(byUid.remove(resource.getMetadata().getUid())).ifPresent(Sent::close);
+  }
+
+  /** Triggers a reconciliation. */
+  void reconcile(P resource) {
+    if (isRunning()) {
+      getEventHandler().handleEvent(new Event(ResourceID.fromResource(resource)));
+    }
+  }
+
+  @Override
+  public void onResourceDeleted(P resource) {
+    end(resource);
+  }
+
+  @Override
+  public void stop() {
+    super.stop();
+    byUid.values().forEach(Sent::close);
+    byUid.clear();
+  }
+
+  @Override
+  public Set<Sent> getSecondaryResources(P resource) {
+    return of(resource).map(Set::of).orElse(Set.of());
+  }
+}
