@@ -110,9 +110,9 @@ spec:
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: "http.port takes a number from 1 to 65535, or the name\
-                        \ of a container port"
+                        \ of a container port: write a number without quotes"
                       rule: "type(self) == int ? self >= 1 && self <= 65535 : size(self)\
-                        \ >= 1 && size(self) <= 15"
+                        \ <= 15 && self.matches('[a-z]')"
                   signingSecretRef:
                     description: "A Secret in this namespace whose key hmac, of at\
                       \ least 32 bytes, signs every request as the Standard Webhooks\

@@ -53,12 +53,11 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- The playground that an integration test starts runs both: they must be packaged before. -->
+    <!-- The playground that an integration test starts runs both: they must be packaged before. Fake agents use the agent's code for pods. -->
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-daemon</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
       <scope>test</scope>
       <exclusions>
         <exclusion>

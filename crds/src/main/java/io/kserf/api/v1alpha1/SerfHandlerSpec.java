@@ -48,8 +48,9 @@ public record SerfHandlerSpec(
           @Required
           @ValidationRule(
               value =
-                  "type(self) == int ? self >= 1 && self <= 65535 : size(self) >= 1 && size(self) <= 15",
-              message = "http.port takes a number from 1 to 65535, or the name of a container port")
+                  "type(self) == int ? self >= 1 && self <= 65535 : size(self) <= 15 && self.matches('[a-z]')",
+              message =
+                  "http.port takes a number from 1 to 65535, or the name of a container port: write a number without quotes")
           IntOrString port,
       @JsonPropertyDescription(
               "The path of the request, with an optional query. Default: a single slash.")

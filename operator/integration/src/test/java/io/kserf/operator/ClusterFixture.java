@@ -8,10 +8,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.kserf.api.v1alpha1.Condition;
+import io.kserf.api.v1alpha1.HasConditions;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.api.v1alpha1.SerfClusterStatus;
 import io.kserf.api.v1alpha1.SerfEvent;
 import io.kserf.api.v1alpha1.SerfEventStatus;
+import io.kserf.api.v1alpha1.SerfHandler;
+import io.kserf.api.v1alpha1.SerfHandlerStatus;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfQuery;
 import io.kserf.api.v1alpha1.SerfQueryStatus;
@@ -99,21 +103,25 @@ final class ClusterFixture implements AutoCloseable {
 
   /** Creates an object that refers to the SerfCluster. */
   void create(String kind, String name, String spec) {
+    create(kind, name, "{name: fleet}", spec);
+  }
+
+  void create(String kind, String name, String clusterRef, String spec) {
     apply(
         """
         apiVersion: kserf.io/v1alpha1
         kind: %s
         metadata: {name: %s, namespace: %s}
-        spec: {clusterRef: {name: fleet}, %s}
+        spec: {clusterRef: %s, %s}
         """
-            .formatted(kind, name, namespace, spec));
+            .formatted(kind, name, namespace, clusterRef, spec));
   }
 
   /**
    * Like kubectl apply --server-side, which takes longer to start than most of the tests' other
    * steps.
    */
-  private void apply(String manifest) {
+  void apply(String manifest) {
     client
         .resource(
             client
@@ -164,6 +172,20 @@ final class ClusterFixture implements AutoCloseable {
 
   SerfServiceStatus awaitService(String name, Predicate<SerfServiceStatus> wanted) {
     return await().atMost(SOON).until(() -> serviceStatus(name), wanted);
+  }
+
+  SerfHandlerStatus awaitHandler(String name, Predicate<SerfHandlerStatus> wanted) {
+    var handler = client.resources(SerfHandler.class).inNamespace(namespace).withName(name);
+    return await().atMost(SOON).until(() -> handler.get().getStatus(), wanted);
+  }
+
+  /** The reason of the condition Ready; empty if there is none yet. */
+  static String reason(HasConditions status) {
+    return status.condition("Ready").map(Condition::reason).orElse("");
+  }
+
+  static String message(HasConditions status) {
+    return status.condition("Ready").orElseThrow().message();
   }
 
   /** Creates a cluster with one node, whose agent sees only itself. */
@@ -234,6 +256,7 @@ final class ClusterFixture implements AutoCloseable {
   public void close() {
     client.resources(SerfEvent.class).inNamespace(namespace).delete();
     client.resources(SerfQuery.class).inNamespace(namespace).delete();
+    client.resources(SerfHandler.class).inNamespace(namespace).delete();
     client.resources(SerfService.class).inNamespace(namespace).delete();
     client.resources(SerfCluster.class).inNamespace(namespace).delete();
     fakeNodes.close();

@@ -36,7 +36,7 @@ class JavaClientIT {
         new RpcQueryRecord.Response("web1", "0.42".getBytes(UTF_8)));
 
     assertThat(load(fixture.client, fixture.namespace))
-        .containsExactly(new Response("web1", "0.42", null));
+        .containsExactly(new Response("web1", null, "0.42", null, null));
   }
 
   // tag::example

@@ -131,6 +131,20 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], selector: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], selector: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], mode: Try} | upported values
+      SerfCluster {allowedNamespaces: {from: Selector}}          | takes a selector if from is Selector
+      SerfCluster {allowedNamespaces: {selector: {matchLabels: {a: b}}}} | takes a selector if from is Selector
+      SerfEvent {clusterRef: {name: f, namespace: a/b}, name: x} | takes the name of a namespace
+      SerfEvent {clusterRef: {name: f}, name: x, deadline: 720h} | deadline takes a duration
+      SerfQuery {clusterRef: {name: f}, name: x, deadline: 0s}   | deadline takes a duration
+      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}} | spec.podSelector
+      SerfHandler {clusterRef: {name: f}, events: [], podSelector: {}, http: {port: 80}} | at least 1
+      SerfHandler {clusterRef: {name: f}, events: [config-update], podSelector: {}, http: {port: 80}} | each element of events is one of
+      SerfHandler {clusterRef: {name: f}, events: ['user:a,query'], podSelector: {}, http: {port: 80}} | each element of events is one of
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 0}} | http.port takes a number from 1 to 65535
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: '8080'}} | write a number without quotes
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 80, path: reload}} | http.path starts with a slash
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 80, path: '/a b'}} | must be percent-encoded
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 80, timeout: 1h}} | http.timeout takes a duration
       SerfService {clusterRef: {name: f}}                        | spec.ports
       SerfService {clusterRef: {name: f}, ports: []}             | at least 1
       SerfService {clusterRef: {name: f}, ports: [{name: http}]} | spec.ports[0].port
@@ -164,6 +178,8 @@ final class Manifests {
       SerfCluster {agent: {update: {maxUnavailable: 25%}}}
       SerfCluster {agent: {tls: {issuerRef: {name: corporate, kind: ClusterIssuer}}}}
       SerfCluster {profile: Fast}
+      SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {kubernetes.io/metadata.name: shop}}}}
+      SerfHandler {clusterRef: {name: f, namespace: ns}, events: ['*', 'query:a b', member-failed], podSelector: {}, http: {port: http, path: '/-/reload?a=%20b'}}
       SerfCluster {tags: {role: db}, nodeLabelsAsTags: [topology.kubernetes.io/zone]}
       SerfEvent {clusterRef: {name: f}, name: x, payload: a, ttlAfterFinished: 1h30m}
       SerfEvent {clusterRef: {name: f}, name: x, payloadBase64: YWE=, target: {tags: {env: 'prod|test'}, nodes: [a, b]}}

@@ -39,6 +39,14 @@ final class OperatorFixture implements BeforeEachCallback, AfterEachCallback {
     return fixture;
   }
 
+  /** Starts an operator that also watches another namespace. */
+  void startOperator(String otherNamespace) {
+    cutter = ConnectionCutter.manual();
+    operator =
+        RunningOperator.ofNamespaces(
+            () -> api.newOperatorClient(cutter), fixture.namespace, otherNamespace);
+  }
+
   void startOperator() {
     cutter = ConnectionCutter.manual();
     operator = RunningOperator.start(() -> api.newOperatorClient(cutter), fixture.namespace);

@@ -1,12 +1,12 @@
 package io.kserf.operator;
 
+import static io.kserf.operator.ClusterFixture.reason;
 import static io.kserf.operator.agentclient.FakeAgent.alive;
 import static io.kserf.operator.agentclient.FakeAgent.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.SerfEvent;
-import io.kserf.api.v1alpha1.SerfEventStatus;
 import io.kserf.api.v1alpha1.SerfEventStatus.Phase;
 import io.kserf.operator.agentclient.FakeAgent;
 import io.kserf.rpc.RpcQueryRecord;
@@ -222,6 +222,33 @@ class SerfEventIT {
   }
 
   @Test
+  void anEventOrQueryThatCannotBeSentFailsAtItsDeadline() {
+    fixture.event("late", ", deadline: 3s");
+    fixture.query("late", ", deadline: 3s");
+
+    var event = fixture.awaitEvent("late", now -> now.phase() == Phase.FAILED);
+    fixture.awaitQuery("late", now -> reason(now).equals("DeadlineExceeded"));
+
+    assertThat(reason(event)).isEqualTo("DeadlineExceeded");
+    assertThat(event.attempts()).isZero();
+  }
+
+  @Test
+  void aPayloadInAConfigMapThatIsTooLargeFailsTheEvent() {
+    fixture.apply(
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: big, namespace: %s}, data: {k: %s}}"
+            .formatted(fixture.namespace, "x".repeat(600)));
+
+    fixture.create(
+        "SerfEvent", "big", "name: deploy, payloadFrom: {configMapKeyRef: {name: big, key: k}}");
+
+    assertThat(
+            ClusterFixture.message(fixture.awaitEvent("big", now -> now.phase() == Phase.FAILED)))
+        .startsWith(
+            "name and payload have 606 bytes, and the limit is 512: send a version or a URL");
+  }
+
+  @Test
   void aFinishedEventIsDeletedAfterItsTtl() {
     var agent = fixture.clusterOfOne();
     fixture.event("brief", ", ttlAfterFinished: 2s");
@@ -242,9 +269,5 @@ class SerfEventIT {
 
   private static List<RpcRequest.Event> events(FakeAgent agent) {
     return agent.requests(RpcRequest.Event.class);
-  }
-
-  private static String reason(SerfEventStatus status) {
-    return status.condition("Ready").map(condition -> condition.reason()).orElse("");
   }
 }

@@ -1,5 +1,6 @@
 package io.kserf.operator.agentclient;
 
+import io.kserf.rpc.HandlerSync;
 import io.kserf.rpc.RpcCall;
 import io.kserf.rpc.RpcCoordinate;
 import io.kserf.rpc.RpcEncoder;
@@ -28,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -59,6 +61,10 @@ public final class FakeAgent implements AutoCloseable {
   private volatile Map<String, String> udpFailures = Map.of();
   private volatile Map<String, String> suspects = Map.of();
   private volatile Map<String, Integer> keys = Map.of();
+  private volatile Map<String, String> handlerFailures = Map.of();
+  private volatile Function<RpcRequest.SyncHandlers, HandlerSync.Report> handlers =
+      _ -> new HandlerSync.Report(List.of(), List.of());
+  private volatile boolean hasEndpoints;
   private volatile FakeKeys keyrings = new FakeKeys();
   private final AtomicInteger connections = new AtomicInteger();
 
@@ -367,7 +373,15 @@ public final class FakeAgent implements AutoCloseable {
                           "suspects",
                           suspects,
                           "udp_failures",
-                          udpFailures))));
+                          udpFailures,
+                          "handler_failures",
+                          handlerFailures,
+                          "handlers",
+                          hasEndpoints ? Map.of("pods", "1") : Map.of()))));
+      case RpcRequest.SyncHandlers sync -> {
+        hasEndpoints = !sync.endpoints().isEmpty();
+        client.write(RpcEncoder.response(seq, "", handlers.apply(sync)));
+      }
       case RpcRequest.Join join ->
           client.write(
               RpcEncoder.response(
@@ -449,6 +463,15 @@ public final class FakeAgent implements AutoCloseable {
     } else {
       client.write(RpcEncoder.response(seq, ""));
     }
+  }
+
+  /** Sets the code that delivers to pods. */
+  public void deliversWith(Function<RpcRequest.SyncHandlers, HandlerSync.Report> delivery) {
+    handlers = delivery;
+  }
+
+  public void reportsFailedScripts(Map<String, String> reasonByScript) {
+    handlerFailures = reasonByScript;
   }
 
   public void suspects(String member) {
