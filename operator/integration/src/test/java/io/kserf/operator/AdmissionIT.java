@@ -112,7 +112,7 @@ class AdmissionIT {
 
   @Test
   void nameAndPayloadOfAnEventHave512Bytes() {
-    assertThat(api.accepted(event(payload("x".repeat(506))))).contains("coalesce: true");
+    assertThat(api.accepted(event(payload("x".repeat(506))))).contains("coalesce: false");
     assertThat(api.refusal(event(payload("x".repeat(507)))))
         .contains("name and payload may have 512 bytes together: shorten the payload");
     // Two bytes each.
@@ -160,14 +160,14 @@ class AdmissionIT {
             "NAME", "READY", "ALIVE", "FAILED", "REASON", "AGE", "LEFT", "KEY", "SEEDS", "RTT",
             "P99");
     assertThat(header("sev", "-o", "wide"))
-        .endsWith("AGE", "LAMPORT", "TIME", "ATTEMPTS", "REASON");
-    assertThat(header("sq", "-o", "wide")).endsWith("AGE", "SENT", "BY", "ATTEMPTS", "REASON");
+        .endsWith("AGE", "PHASE", "SENT", "BY", "LAMPORT", "TIME", "ATTEMPTS");
+    assertThat(header("sq", "-o", "wide"))
+        .endsWith("AGE", "PHASE", "EXPECTED", "ACKNOWLEDGED", "SENT", "BY", "ATTEMPTS");
     assertThat(header("ssvc", "-o", "wide")).endsWith("AGE", "LEAVING", "UNUSABLE");
     assertThat(header("sev"))
-        .containsExactly("NAME", "CLUSTER", "EVENT", "PHASE", "SENT", "BY", "AGE");
+        .containsExactly("NAME", "CLUSTER", "EVENT", "READY", "REASON", "ACCEPTED", "AGE");
     assertThat(header("sq"))
-        .containsExactly(
-            "NAME", "CLUSTER", "QUERY", "PHASE", "EXPECTED", "ACKNOWLEDGED", "RESPONDED", "AGE");
+        .containsExactly("NAME", "CLUSTER", "QUERY", "READY", "REASON", "PODS", "MEMBERS", "AGE");
     assertThat(header("ssvc"))
         .containsExactly("NAME", "CLUSTER", "SERVICE", "READY", "ENDPOINTS", "REASON", "AGE");
     assertThat(header("sms")).containsExactly("NAME", "CLUSTER", "FIRST", "MEMBER", "AGE");

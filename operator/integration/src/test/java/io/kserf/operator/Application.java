@@ -23,7 +23,7 @@ final class Application implements AutoCloseable {
     namespace = new ClusterFixture(cluster.api, cluster.namespace + "-" + name);
     clusterRef = "{namespace: %s, name: fleet}".formatted(cluster.namespace);
     namespace.apply(
-        "{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: %s}}"
+        "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: default, namespace: %s}"
             .formatted(namespace.namespace));
   }
 

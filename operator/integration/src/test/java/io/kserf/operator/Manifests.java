@@ -133,6 +133,15 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], mode: Try} | upported values
       SerfCluster {allowedNamespaces: {from: Selector}}          | takes a selector if from is Selector
       SerfCluster {allowedNamespaces: {selector: {matchLabels: {a: b}}}} | takes a selector if from is Selector
+      SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {app: 'a b'}}}} | this label is not valid
+      SerfCluster {allowedNamespaces: {from: Selector, selector: {matchExpressions: [{key: app, operator: In}]}}} | operators In and NotIn need values
+      SerfCluster {allowedNamespaces: {from: Selector, selector: {matchExpressions: [{key: 'a b', operator: Exists}]}}} | this label is not valid
+      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}, podSelector: {matchLabels: {app: 'a b'}}} | this label is not valid
+      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}, podSelector: {matchExpressions: [{key: app, operator: In}]}} | operators In and NotIn need values
+      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}, podSelector: {matchExpressions: [{key: 'a b', operator: Exists}]}} | this label is not valid
+      SerfQuery {clusterRef: {name: f, namespace: a/b}, name: x} | takes the name of a namespace
+      SerfService {clusterRef: {name: f, namespace: a/b}, ports: [{name: a, port: 80}]} | takes the name of a namespace
+      SerfHandler {clusterRef: {name: f, namespace: a/b}, events: [user], podSelector: {}, http: {port: 80}} | takes the name of a namespace
       SerfEvent {clusterRef: {name: f, namespace: a/b}, name: x} | takes the name of a namespace
       SerfEvent {clusterRef: {name: f}, name: x, deadline: 720h} | deadline takes a duration
       SerfQuery {clusterRef: {name: f}, name: x, deadline: 0s}   | deadline takes a duration
@@ -178,8 +187,11 @@ final class Manifests {
       SerfCluster {agent: {update: {maxUnavailable: 25%}}}
       SerfCluster {agent: {tls: {issuerRef: {name: corporate, kind: ClusterIssuer}}}}
       SerfCluster {profile: Fast}
-      SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {kubernetes.io/metadata.name: shop}}}}
-      SerfHandler {clusterRef: {name: f, namespace: ns}, events: ['*', 'query:a b', member-failed], podSelector: {}, http: {port: http, path: '/-/reload?a=%20b'}}
+      SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {team: shop}, matchExpressions: [{key: a, operator: Exists}]}}}
+      SerfEvent {clusterRef: {name: f, namespace: ns}, name: x, deadline: 30s}
+      SerfQuery {clusterRef: {name: f, namespace: ns}, name: x, deadline: 24h}
+      SerfService {clusterRef: {name: f, namespace: ns}, ports: [{name: a, port: 80}]}
+      SerfHandler {clusterRef: {name: f, namespace: ns}, events: ['*', 'query:a b', member-failed], podSelector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: Exists}]}, http: {port: http, path: '/-/reload?a=%20b'}}
       SerfCluster {tags: {role: db}, nodeLabelsAsTags: [topology.kubernetes.io/zone]}
       SerfEvent {clusterRef: {name: f}, name: x, payload: a, ttlAfterFinished: 1h30m}
       SerfEvent {clusterRef: {name: f}, name: x, payloadBase64: YWE=, target: {tags: {env: 'prod|test'}, nodes: [a, b]}}

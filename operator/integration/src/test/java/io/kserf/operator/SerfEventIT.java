@@ -236,7 +236,7 @@ class SerfEventIT {
   @Test
   void aPayloadInAConfigMapThatIsTooLargeFailsTheEvent() {
     fixture.apply(
-        "{apiVersion: v1, kind: ConfigMap, metadata: {name: big, namespace: %s}, data: {k: %s}}"
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: big, namespace: %s}\ndata: {k: %s}"
             .formatted(fixture.namespace, "x".repeat(600)));
 
     fixture.create(
