@@ -12,6 +12,9 @@ import java.util.Map;
  * @param status as this member sees it: others may be a moment ahead or behind
  * @param failureCause {@link FailureCause#UNKNOWN} unless it has failed
  * @param versions protocol numbers as the member advertised them
+ * @param isUnreachable whether several members get no answer from it, not even from its kernel.
+ *     This is an early warning that is withdrawn when the member answers again, so use it only for
+ *     actions that can be undone. True only while the status is {@link MemberStatus#ALIVE}
  */
 public record SerfMember(
     String name,
@@ -19,7 +22,19 @@ public record SerfMember(
     Map<String, String> tags,
     MemberStatus status,
     FailureCause failureCause,
-    Versions versions) {
+    Versions versions,
+    boolean isUnreachable) {
+
+  /** A member that is not unreachable. */
+  public SerfMember(
+      String name,
+      Address address,
+      Map<String, String> tags,
+      MemberStatus status,
+      FailureCause failureCause,
+      Versions versions) {
+    this(name, address, tags, status, failureCause, versions, false);
+  }
 
   /**
    * Protocol versions of memberlist and of Serf: for each the lowest and highest supported version,
@@ -33,7 +48,7 @@ public record SerfMember(
       int delegateMax,
       int delegateCurrent) {}
 
-  /** Whether it answers and has not announced its leave. */
+  /** Whether it has neither failed nor announced its leave. It may be unreachable. */
   public boolean isAlive() {
     return status == MemberStatus.ALIVE;
   }

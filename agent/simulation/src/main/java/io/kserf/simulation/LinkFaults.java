@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which hosts reach each other: partitions, severed links, hosts that only receive or only send.
+ * Which hosts reach each other: partitions, severed and slow links, hosts that only receive or only send.
  */
 final class LinkFaults {
   private final Map<Address, Integer> islands = new HashMap<>();
@@ -16,6 +16,7 @@ final class LinkFaults {
   private final Set<Address> deaf = new HashSet<>();
   private final Set<Address> mute = new HashSet<>();
   private final Map<Address, Double> losses = new HashMap<>();
+  private final Map<Address, Long> delayNanos = new HashMap<>();
   private int islandCount;
 
   private record Link(Address from, Address to) {}
@@ -53,7 +54,16 @@ final class LinkFaults {
     }
   }
 
+  void setDelay(Address host, long nanos) {
+    if (nanos > 0) {
+      delayNanos.put(host, nanos);
+    } else {
+      delayNanos.remove(host);
+    }
+  }
+
   void heal() {
+    delayNanos.clear();
     islands.clear();
     severed.clear();
     deaf.clear();
@@ -83,12 +93,20 @@ final class LinkFaults {
     return 1 - arrives;
   }
 
+  /** The delay on this link, in addition to the latency of the whole network. */
+  long delayNanosBetween(Address from, Address to) {
+    return delayNanos.isEmpty()
+        ? 0
+        : delayNanos.getOrDefault(from, 0L) + delayNanos.getOrDefault(to, 0L);
+  }
+
   /** Whether this host has no faults on any of its links. */
   boolean hasNoFaults(Address host) {
     return islands.isEmpty()
         && !deaf.contains(host)
         && !mute.contains(host)
         && !losses.containsKey(host)
+        && !delayNanos.containsKey(host)
         && severed.stream().noneMatch(link -> link.from.equals(host) || link.to.equals(host));
   }
 }

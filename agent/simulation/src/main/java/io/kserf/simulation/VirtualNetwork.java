@@ -107,6 +107,27 @@ public final class VirtualNetwork {
     trace.line("network", "%s loses %.0f %%".formatted(host.name(), 100 * share));
   }
 
+  /**
+   * Delays everything on this host's link, packets and connections alike. The delay applies to each
+   * direction, so a round trip takes twice as much longer. Zero ends the delay.
+   */
+  public void setDelay(VirtualHost<?> host, Duration oneWay) {
+    linkFaults.setDelay(host.address(), oneWay.toNanos());
+    trace.line("network", "%s has a delay of %d ms".formatted(host.name(), oneWay.toMillis()));
+  }
+
+  /** Takes this host's link down for a while. Everything that arrives meanwhile is lost. */
+  public void interrupt(VirtualHost<?> host, Duration outage) {
+    setDeaf(host, true);
+    setMute(host, true);
+    time.after(
+        outage.toNanos(),
+        () -> {
+          setDeaf(host, false);
+          setMute(host, false);
+        });
+  }
+
   /** Removes all partitions, and all faults of single links and hosts. */
   public void heal() {
     linkFaults.heal();
@@ -161,11 +182,12 @@ public final class VirtualNetwork {
     if (queued < 0 || chance(conditions.loss()) || isLostBetween(from.address(), to)) {
       return;
     }
-    time.after(queued + delay(), () -> arrive(from, to, datagram));
+    long held = queued + linkFaults.delayNanosBetween(from.address(), to);
+    time.after(held + delay(), () -> arrive(from, to, datagram));
     if (chance(conditions.duplication())) {
       // The receiving process may change the bytes.
       byte[] copy = datagram.clone();
-      time.after(queued + delay(), () -> arrive(from, to, copy));
+      time.after(held + delay(), () -> arrive(from, to, copy));
     }
   }
 
@@ -192,7 +214,7 @@ public final class VirtualNetwork {
   }
 
   private void segment(Address from, Address to, long firstResend, Runnable arrival) {
-    long delay = conditions.latency().drawNanos(random);
+    long delay = conditions.latency().drawNanos(random) + linkFaults.delayNanosBetween(from, to);
     long resend = firstResend;
     while (chance(conditions.loss()) || isLostBetween(from, to)) {
       delay += resend;

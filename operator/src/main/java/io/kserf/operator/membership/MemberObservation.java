@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address of the member's gossip, {@code IP:PORT}, IPv6 in brackets
  * @param failureCause null if it is unknown, or the member has not failed
+ * @param isUnreachable whether several members get no answer from it, not even from its kernel;
+ *     true only while the status is {@code ALIVE}
  */
 public record MemberObservation(
     String name,
@@ -18,10 +20,23 @@ public record MemberObservation(
     ObservedMemberStatus status,
     @Nullable ObservedFailureCause failureCause,
     Map<String, String> tags,
-    ProtocolVersions protocol) {
+    ProtocolVersions protocol,
+    boolean isUnreachable) {
 
   public MemberObservation {
     tags = Map.copyOf(tags);
+    isUnreachable &= status == ObservedMemberStatus.ALIVE;
+  }
+
+  /** A member that is not unreachable. */
+  public MemberObservation(
+      String name,
+      String address,
+      ObservedMemberStatus status,
+      @Nullable ObservedFailureCause failureCause,
+      Map<String, String> tags,
+      ProtocolVersions protocol) {
+    this(name, address, status, failureCause, tags, protocol, false);
   }
 
   public boolean isAlive() {
