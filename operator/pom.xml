@@ -127,9 +127,6 @@
               <includes>
                 <include>io/kserf/operator/agentclient/Fake*.class</include>
                 <include>io/kserf/operator/certificates/OperatorTestAuthority*.class</include>
-                <include>io/kserf/operator/healing/kubernetes/ControlPlane*.class</include>
-                <include>io/kserf/operator/healing/kubernetes/Policies*.class</include>
-                <include>io/kserf/operator/healing/kubernetes/WebhookReceiver*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -5,6 +5,7 @@ resources:
   - serfevents.yaml
   - serfhandlers.yaml
   - serfhealingpolicies.yaml
+  - serfhealings.yaml
   - serfmemberslices.yaml
   - serfqueries.yaml
   - serfservices.yaml

@@ -54,26 +54,16 @@ spec:
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
-        description: "Defines what the operator does to a node whose member has failed,\
-          \ on which evidence, and within which limits. The operator undoes it when\
-          \ the member is back. It needs extra rights for this: kubectl apply -k deploy/healing."
+        description: "Defines what the operator does to a node that is down, on which\
+          \ evidence, and within which limits. The operator creates a SerfHealing\
+          \ for each such node, and undoes its steps when the node is back. Mode Enforce\
+          \ needs extra permissions: kubectl apply -k deploy/healing."
         properties:
           spec:
             description: "The desired state."
             properties:
-              agentRestartDelay:
-                description: "How long an agent may be down on a node that is alive\
-                  \ before the operator replaces its pod. The same time passes between\
-                  \ two replacements. Never if not set."
-                maxLength: 18
-                type: "string"
-                x-kubernetes-validations:
-                - message: "agentRestartDelay takes a duration such as 2m or 10m,\
-                    \ from 1s to 24h"
-                  rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
-                    \ && duration(self) >= duration('1s') && duration(self) <= duration('24h')"
               clusterRef:
-                description: "The cluster whose members are watched."
+                description: "The cluster whose agents observe the nodes."
                 properties:
                   name:
                     description: "Name of the SerfCluster."
@@ -117,6 +107,7 @@ spec:
                   nodeReady: "Ignore"
                   probePort: 10250
                   addressTags: []
+                  rebootTimeout: "5m"
                 description: "The evidence that a node is down. All of it must agree."
                 properties:
                   addressTags:
@@ -125,6 +116,8 @@ spec:
                       \ if probePort is silent there as well, and has answered there\
                       \ before: no Lease can replace that."
                     items:
+                      maxLength: 317
+                      minLength: 1
                       type: "string"
                     maxItems: 4
                     type: "array"
@@ -168,11 +161,29 @@ spec:
                     maximum: 65535
                     minimum: 0
                     type: "integer"
+                  rebootTimeout:
+                    default: "5m"
+                    description: "How long a node may be silent after its agent has\
+                      \ left the cluster, as it does when the machine shuts down.\
+                      \ The same time applies to nodes without an agent. Default:\
+                      \ 5m."
+                    maxLength: 18
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "evidence.rebootTimeout takes a duration such as 5m\
+                        \ or 20m, at most 24h"
+                      rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                        \ && duration(self) <= duration('24h')"
                 type: "object"
+                x-kubernetes-validations:
+                - message: "evidence.addressTags needs a probePort other than 0: otherwise\
+                    \ no node could ever be healed"
+                  rule: "self.probePort != 0 || !has(self.addressTags) || size(self.addressTags)\
+                    \ == 0"
               limits:
                 default:
                   maxUnhealthy: "20%"
-                  maxStartsPerMinute: 2
+                  maxStartsPerMinute: 60
                   cooldown: "5m"
                 description: "How much may be healed at once. Beyond these limits\
                   \ the operator only reports the failed nodes, in conditions and\
@@ -190,11 +201,11 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
                         \ && duration(self) <= duration('24h')"
                   maxStartsPerMinute:
-                    default: 2
+                    default: 60
                     description: "How many healings may begin within a minute. Default:\
-                      \ 2."
+                      \ 60."
                     format: "int32"
-                    maximum: 10
+                    maximum: 5000
                     minimum: 1
                     type: "integer"
                   maxUnhealthy:
@@ -204,9 +215,10 @@ spec:
                     default: "20%"
                     description: "How many of the selected nodes may be unhealthy\
                       \ at once: a number, or a percentage of them, rounded up. A\
-                      \ node is unhealthy if its member has failed (unless only the\
-                      \ agent crashed) or if it is being healed. Above the limit there\
-                      \ is a storm: no healing begins or continues. Default: 20%."
+                      \ node is unhealthy if it is unreachable or may be down (unless\
+                      \ only the agent crashed) or if it is being healed. Above the\
+                      \ limit there is a storm: no healing begins or continues. Default:\
+                      \ 20%."
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: "limits.maxUnhealthy takes a number from 1, or a percentage\
@@ -222,23 +234,89 @@ spec:
                     minimum: 1
                     type: "integer"
                 type: "object"
-              markPodsNotReady:
-                default: true
-                description: "Whether the operator marks a lost node's pods not ready\
-                  \ at once, so that Services send them no requests. Other agents\
-                  \ must agree that the member is lost, and get no answer from the\
-                  \ machine at evidence.probePort. The limits do not apply. Default:\
-                  \ true."
-                type: "boolean"
               mode:
                 default: "Observe"
-                description: "Observe: only record in status what would be done; steps\
-                  \ that were done before are still undone. Enforce: do the steps.\
-                  \ Default: Observe."
+                description: "Observe: only record what would be done, which needs\
+                  \ no permissions to change nodes or pods; steps that were done before\
+                  \ are still undone. Enforce: do the steps. Default: Observe."
                 enum:
                 - "Enforce"
                 - "Observe"
                 type: "string"
+              nodeCondition:
+                default:
+                  enabled: true
+                description: "The condition SerfReachable of nodes, for other tools:\
+                  \ True if a node is alive, False if all evidence says that it is\
+                  \ down. The limits do not apply."
+                properties:
+                  enabled:
+                    default: true
+                    description: "Whether the operator sets the condition. Default:\
+                      \ true."
+                    type: "boolean"
+                type: "object"
+              nodeSelector:
+                default: {}
+                description: "Selects the Nodes that this policy heals, by their labels.\
+                  \ All Nodes if empty."
+                properties:
+                  matchExpressions:
+                    description: "Further requirements on an object's labels; all\
+                      \ must hold."
+                    items:
+                      properties:
+                        key:
+                          description: "The label's key."
+                          maxLength: 317
+                          minLength: 1
+                          type: "string"
+                        operator:
+                          description: "The operator, as in label selectors of Kubernetes."
+                          enum:
+                          - "DoesNotExist"
+                          - "Exists"
+                          - "In"
+                          - "NotIn"
+                          type: "string"
+                        values:
+                          description: "Values for In and NotIn."
+                          items:
+                            maxLength: 63
+                            type: "string"
+                          maxItems: 64
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                      required:
+                      - "key"
+                      - "operator"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - message: "operators In and NotIn need values, Exists and DoesNotExist\
+                          \ take none"
+                        rule: "self.operator in ['In', 'NotIn'] ? has(self.values)\
+                          \ && size(self.values) > 0 : !has(self.values) || size(self.values)\
+                          \ == 0"
+                      - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
+                          \ and values have letters, digits, '-', '_' and '.'"
+                        rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                          \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
+                    maxItems: 16
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                  matchLabels:
+                    additionalProperties:
+                      maxLength: 63
+                      type: "string"
+                    description: "Labels that an object must have, with these values."
+                    maxProperties: 32
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
+                        \ and values have letters, digits, '-', '_' and '.'"
+                      rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                        \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
+                type: "object"
               recovery:
                 default:
                   stableFor: "1m"
@@ -246,8 +324,8 @@ spec:
                 properties:
                   stableFor:
                     default: "1m"
-                    description: "How long the member must be alive again before the\
-                      \ steps are undone. Default: 1m."
+                    description: "How long the node must be back before the steps\
+                      \ are undone. Default: 1m."
                     maxLength: 18
                     type: "string"
                     x-kubernetes-validations:
@@ -256,52 +334,25 @@ spec:
                       rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
                         \ && duration(self) <= duration('24h')"
                 type: "object"
-              selector:
-                default: {}
-                description: "Which members are watched, if they run on a node of\
-                  \ this Kubernetes cluster. All of these if empty."
-                properties:
-                  nodes:
-                    description: "Names of the selected members. In events and queries\
-                      \ the list counts towards the size limit: use a tag instead\
-                      \ of many names."
-                    items:
-                      maxLength: 128
-                      minLength: 1
-                      type: "string"
-                    maxItems: 32
-                    type: "array"
-                    x-kubernetes-list-type: "set"
-                  tags:
-                    additionalProperties:
-                      maxLength: 256
-                      type: "string"
-                    description: "Tags that a member must have. Each value is a regular\
-                      \ expression in Go's syntax that must match the whole tag: prod\
-                      \ does not match preprod."
-                    maxProperties: 16
-                    type: "object"
-                    x-kubernetes-validations:
-                    - message: "the name of a tag has 1 to 128 characters"
-                      rule: "self.all(key, size(key) > 0 && size(key) <= 128)"
-                    - message: "expressions for tags take no repetition counts: write\
-                        \ aaa or a+ instead of a{3}"
-                      rule: "self.all(key, !self[key].contains('{'))"
-                type: "object"
-              setNodeCondition:
-                default: true
-                description: "Whether the operator sets the condition SerfReachable\
-                  \ of nodes, for other tools: True if a node is alive, False if all\
-                  \ evidence says that it is down. The limits do not apply. Default:\
-                  \ true."
-                type: "boolean"
               steps:
                 default: []
                 description: "The steps, in this order; they are undone in reverse\
-                  \ order when the member is back. If the policy changes, a running\
+                  \ order when the node is back. If the policy changes, a running\
                   \ healing keeps its steps. Without steps the policy only reports."
                 items:
                   properties:
+                    after:
+                      description: "How long the node must have shown no sign of life,\
+                        \ counted from the failure of its member, before this step\
+                        \ and all later steps run. Required for the first step that\
+                        \ cannot be undone."
+                      maxLength: 18
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "after takes a duration such as 30s or 5m, at most\
+                          \ 24h"
+                        rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                          \ && duration(self) <= duration('24h')"
                     cordon:
                       description: "Makes the node unschedulable, as kubectl cordon\
                         \ does. Before that, the cluster gets the user event drain,\
@@ -337,6 +388,124 @@ spec:
                         \ If a budget forbids an eviction, the operator tries again\
                         \ until the timeout."
                       type: "object"
+                    fence:
+                      description: "Turns the machine off. Only this step counts as\
+                        \ proof that the machine is off."
+                      properties:
+                        methods:
+                          description: "The methods, which are tried in this order\
+                            \ until one succeeds. A method must succeed only if the\
+                            \ machine is off."
+                          items:
+                            properties:
+                              job:
+                                description: "A Job that succeeds when the machine\
+                                  \ is off."
+                                properties:
+                                  template:
+                                    description: "The Job's pod template, as in spec.template\
+                                      \ of a Job. Its containers get the environment\
+                                      \ variables KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS,\
+                                      \ and run on another node."
+                                    properties:
+                                      spec:
+                                        description: "The pod's spec."
+                                        properties:
+                                          containers:
+                                            description: "The pod's containers."
+                                            items:
+                                              properties:
+                                                image:
+                                                  description: "The container's image."
+                                                  maxLength: 1024
+                                                  type: "string"
+                                                name:
+                                                  description: "The container's name."
+                                                  maxLength: 63
+                                                  type: "string"
+                                              required:
+                                              - "image"
+                                              - "name"
+                                              type: "object"
+                                              x-kubernetes-preserve-unknown-fields: true
+                                            maxItems: 16
+                                            minItems: 1
+                                            type: "array"
+                                            x-kubernetes-list-type: "atomic"
+                                          restartPolicy:
+                                            description: "Never or OnFailure."
+                                            maxLength: 16
+                                            type: "string"
+                                        required:
+                                        - "containers"
+                                        type: "object"
+                                        x-kubernetes-preserve-unknown-fields: true
+                                        x-kubernetes-validations:
+                                        - message: "a Job's pod needs restartPolicy:\
+                                            \ set it to Never, or to OnFailure to\
+                                            \ have containers that fail started again"
+                                          rule: "has(self.restartPolicy) && self.restartPolicy\
+                                            \ in ['Never', 'OnFailure']"
+                                    required:
+                                    - "spec"
+                                    type: "object"
+                                    x-kubernetes-preserve-unknown-fields: true
+                                required:
+                                - "template"
+                                type: "object"
+                              webhook:
+                                description: "A webhook that responds with a success\
+                                  \ when the machine is off."
+                                properties:
+                                  secretRef:
+                                    description: "A Secret whose key hmac, of at least\
+                                      \ 32 bytes, signs every request. If the server's\
+                                      \ certificate comes from your own CA, add that\
+                                      \ as ca.crt: it replaces the public CAs."
+                                    properties:
+                                      name:
+                                        description: "The name of the Secret. A SerfHandler\
+                                          \ reads it from its own namespace, and other\
+                                          \ kinds from the namespace of the SerfCluster."
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: "string"
+                                    required:
+                                    - "name"
+                                    type: "object"
+                                  url:
+                                    description: "The URL to which the operator POSTs\
+                                      \ a CloudEvent. A 2xx answer means done, except\
+                                      \ 202, which means still in progress. After\
+                                      \ 202 or a non-2xx answer the operator sends\
+                                      \ the request again, with the same webhook-id."
+                                    maxLength: 1024
+                                    type: "string"
+                                    x-kubernetes-validations:
+                                    - message: "webhook.url takes https://HOST/PATH:\
+                                        \ without TLS anybody on the way could change\
+                                        \ what is asked for. http is for the operator's\
+                                        \ own host only, such as http://127.0.0.1:8080"
+                                      rule: "isURL(self) && size(url(self).getHostname())\
+                                        \ > 0 && (url(self).getScheme() == 'https'\
+                                        \ || (url(self).getScheme() == 'http' && url(self).getHostname()\
+                                        \ in ['127.0.0.1', 'localhost', '::1']))"
+                                required:
+                                - "secretRef"
+                                - "url"
+                                type: "object"
+                            type: "object"
+                            x-kubernetes-validations:
+                            - message: "a method of a fence is either a job or a webhook:\
+                                \ make a method of each"
+                              rule: "has(self.job) != has(self.webhook)"
+                          maxItems: 4
+                          minItems: 1
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                      required:
+                      - "methods"
+                      type: "object"
                     job:
                       description: "Runs a Job and waits until it has succeeded. The\
                         \ Job is stopped after the timeout."
@@ -345,7 +514,7 @@ spec:
                           description: "The Job's pod template, as in spec.template\
                             \ of a Job. Its containers get the environment variables\
                             \ KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS, and run\
-                            \ on another node. The status omits the template."
+                            \ on another node."
                           properties:
                             spec:
                               description: "The pod's spec."
@@ -389,30 +558,28 @@ spec:
                           - "spec"
                           type: "object"
                           x-kubernetes-preserve-unknown-fields: true
+                      required:
+                      - "template"
                       type: "object"
                     machine:
                       description: "Deletes the node's Machine of Cluster API, if\
-                        \ a MachineSet makes a new one. Skipped if a job or webhook\
-                        \ before it has not succeeded. It cannot be undone."
+                        \ a MachineSet makes a new one. Skipped if a fence before\
+                        \ it has failed. Without a fence, it waits until the node's\
+                        \ Lease is overdue."
                       type: "object"
                     outOfService:
                       description: "Releases the node's pods and volumes: adds the\
                         \ taint node.kubernetes.io/out-of-service, and deletes the\
                         \ pods that do not tolerate it without waiting for their kubelet.\
-                        \ Skipped if a job or webhook before it has not succeeded."
+                        \ Skipped if a fence before it has failed. Without a fence,\
+                        \ it waits until the node's Lease is overdue."
                       properties:
                         acceptDataLoss:
-                          description: "Must be true, to accept this risk: if the\
-                            \ machine still runs, two machines may write to the same\
-                            \ volume."
+                          description: "Must be true if no fence comes before this\
+                            \ step, to accept this risk: if the machine still runs,\
+                            \ two machines may write to the same volume."
                           type: "boolean"
                       type: "object"
-                      x-kubernetes-validations:
-                      - message: "outOfService harms data if the machine still runs,\
-                          \ as two machines then write to its volumes. If steps before\
-                          \ it turn the machine off, or you accept that, set outOfService.acceptDataLoss:\
-                          \ true"
-                        rule: "has(self.acceptDataLoss) && self.acceptDataLoss"
                     taint:
                       description: "Adds a taint to the node."
                       properties:
@@ -447,8 +614,9 @@ spec:
                       - "key"
                       type: "object"
                     timeout:
-                      description: "How long the operator tries the step. After that\
-                        \ the step has failed, and the next one begins. Default: 2m."
+                      description: "How long the operator tries the step, or each\
+                        \ method of a fence. After that the step has failed, and the\
+                        \ next one begins. Default: 2m."
                       maxLength: 18
                       type: "string"
                       x-kubernetes-validations:
@@ -502,52 +670,69 @@ spec:
                   - message: "a step does exactly one thing, such as cordon or taint:\
                       \ make a step of each thing to be done"
                     rule: "[has(self.taint), has(self.cordon), has(self.event), has(self.outOfService),\
-                      \ has(self.evict), has(self.job), has(self.webhook), has(self.machine)].filter(given,\
-                      \ given).size() == 1"
+                      \ has(self.evict), has(self.job), has(self.webhook), has(self.fence),\
+                      \ has(self.machine)].filter(given, given).size() == 1"
                 maxItems: 8
                 type: "array"
                 x-kubernetes-list-type: "atomic"
-                x-kubernetes-validations:
-                - message: "a step job needs job.template: a pod template, as in spec.template\
-                    \ of a Job"
-                  rule: "self.all(step, !has(step.job) || has(step.job.template))"
-              trigger:
+              traffic:
                 default:
-                  status: "Failed"
-                  duration: "0s"
-                description: "When a healing begins."
+                  markPodsNotReady:
+                    enabled: true
+                    otherPodsAfter: "30s"
+                description: "How traffic is kept away from a node that is unreachable."
                 properties:
-                  duration:
-                    default: "0s"
-                    description: "How long the member must have this status before\
-                      \ a healing begins. Default: 0s."
-                    maxLength: 18
-                    type: "string"
-                    x-kubernetes-validations:
-                    - message: "trigger.duration takes a duration such as 10s or 2m,\
-                        \ at most 24h"
-                      rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
-                        \ && duration(self) <= duration('24h')"
-                  status:
-                    default: "Failed"
-                    description: "The member's status that begins a healing. Default:\
-                      \ Failed."
-                    enum:
-                    - "Failed"
-                    type: "string"
+                  markPodsNotReady:
+                    default:
+                      enabled: true
+                      otherPodsAfter: "30s"
+                    description: "Marks the pods of a lost node not ready, so that\
+                      \ Services send them no requests. The limits do not apply."
+                    properties:
+                      enabled:
+                        default: true
+                        description: "Whether pods are marked. Interchangeable pods,\
+                          \ those of ReplicaSets and DaemonSets, are marked as soon\
+                          \ as their node is unreachable. The pod label kserf.io/interchangeable,\
+                          \ true or false, overrides this. Default: true."
+                        type: "boolean"
+                      otherPodsAfter:
+                        default: "30s"
+                        description: "How long the node must be down before all other\
+                          \ pods are marked, unless it is fenced earlier. Operators\
+                          \ of databases may fail over when a pod is not ready. Default:\
+                          \ 30s."
+                        maxLength: 18
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "otherPodsAfter takes a duration such as 30s or\
+                            \ 2m, at most 24h"
+                          rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                            \ && duration(self) <= duration('24h')"
+                    type: "object"
                 type: "object"
             required:
             - "clusterRef"
             type: "object"
             x-kubernetes-validations:
-            - message: "a step outOfService or machine needs a job or webhook before\
-                \ it that turns the machine off, or evidence.nodeLease Stale: otherwise\
-                \ the node's kubelet may still run"
-              rule: "!self.steps.exists(step, has(step.outOfService) || has(step.machine))\
-                \ || self.evidence.nodeLease == 'Stale' || (self.steps.exists(step,\
-                \ has(step.job) || has(step.webhook)) && self.steps.map(step, has(step.job)\
-                \ || has(step.webhook)).indexOf(true) < self.steps.map(step, has(step.outOfService)\
-                \ || has(step.machine)).indexOf(true))"
+            - message: "a step that cannot be undone (a NoExecute taint, evict, fence,\
+                \ outOfService, machine) needs after, unless an earlier step has it:\
+                \ set it to longer than your nodes can pause or disconnect, such as\
+                \ after: 30s"
+              rule: "!self.steps.exists(step, has(step.evict) || has(step.fence) ||\
+                \ has(step.outOfService) || has(step.machine) || (has(step.taint)\
+                \ && step.taint.effect == 'NoExecute')) || (self.steps.exists(step,\
+                \ has(step.after)) && self.steps.map(step, has(step.after)).indexOf(true)\
+                \ <= self.steps.map(step, has(step.evict) || has(step.fence) || has(step.outOfService)\
+                \ || has(step.machine) || (has(step.taint) && step.taint.effect ==\
+                \ 'NoExecute')).indexOf(true))"
+            - message: "outOfService can destroy data if the machine still runs: put\
+                \ a step fence before it, or set outOfService.acceptDataLoss: true"
+              rule: "!self.steps.exists(step, has(step.outOfService) && !(has(step.outOfService.acceptDataLoss)\
+                \ && step.outOfService.acceptDataLoss)) || (self.steps.exists(step,\
+                \ has(step.fence)) && self.steps.map(step, has(step.fence)).indexOf(true)\
+                \ < self.steps.map(step, has(step.outOfService) && !(has(step.outOfService.acceptDataLoss)\
+                \ && step.outOfService.acceptDataLoss)).indexOf(true))"
             - message: "a step evict needs a step cordon before it, or a taint NoSchedule\
                 \ or NoExecute: else the node gets its pods back"
               rule: "!self.steps.exists(step, has(step.evict)) || (self.steps.exists(step,\
@@ -560,195 +745,6 @@ spec:
               observedGeneration: -1
             description: "The current state, written by the operator."
             properties:
-              active:
-                description: "Healings in progress."
-                items:
-                  properties:
-                    controlPlane:
-                      description: "True if it is a node of the control plane."
-                      type: "boolean"
-                    failureTime:
-                      description: "When the member failed, as the operator saw it."
-                      format: "date-time"
-                      type: "string"
-                    node:
-                      description: "Name of the node."
-                      type: "string"
-                    reason:
-                      description: "The evidence for the healing, with its age at\
-                        \ that time."
-                      type: "string"
-                    startTime:
-                      description: "When the healing began."
-                      format: "date-time"
-                      type: "string"
-                    steps:
-                      description: "The steps, as they were in the policy when the\
-                        \ healing began."
-                      items:
-                        properties:
-                          detail:
-                            description: "The result of the step, or what it waits\
-                              \ for."
-                            type: "string"
-                          startTime:
-                            description: "When the step began, or when undoing it\
-                              \ began."
-                            format: "date-time"
-                            type: "string"
-                          state:
-                            description: "Pending: not begun yet. Running: in progress\
-                              \ until it succeeds or its timeout is over. Done: succeeded,\
-                              \ and can be undone. AlreadyPresent: its effect existed\
-                              \ before, and stays. Failed: not done in time, or skipped.\
-                              \ Reverting: being undone. Reverted: undone. DryRun:\
-                              \ not done, because the policy only observes."
-                            enum:
-                            - "AlreadyPresent"
-                            - "Done"
-                            - "DryRun"
-                            - "Failed"
-                            - "Pending"
-                            - "Reverted"
-                            - "Reverting"
-                            - "Running"
-                            type: "string"
-                          step:
-                            description: "The step, as in the policy."
-                            properties:
-                              cordon:
-                                description: "Makes the node unschedulable, as kubectl\
-                                  \ cordon does. Before that, the cluster gets the\
-                                  \ user event drain, see spec.drain."
-                                type: "object"
-                              event:
-                                description: "Sends a user event to the cluster, with\
-                                  \ a SerfEvent."
-                                properties:
-                                  name:
-                                    description: "The user event's name, such as node-lost."
-                                    maxLength: 128
-                                    minLength: 1
-                                    type: "string"
-                                  payload:
-                                    description: "The event's payload. $(KSERF_NODE),\
-                                      \ $(KSERF_MEMBER) and $(KSERF_ADDRESS) are replaced\
-                                      \ by the node's name, the member's name and\
-                                      \ its IP address. The node's name if not set."
-                                    maxLength: 256
-                                    type: "string"
-                                  undoName:
-                                    description: "Name of a user event with the same\
-                                      \ payload that is sent when the member is back.\
-                                      \ None if not set."
-                                    maxLength: 128
-                                    minLength: 1
-                                    type: "string"
-                                required:
-                                - "name"
-                                type: "object"
-                              evict:
-                                description: "Evicts the node's pods, as kubectl drain\
-                                  \ does: within their PodDisruptionBudgets, and without\
-                                  \ pods of DaemonSets. If a budget forbids an eviction,\
-                                  \ the operator tries again until the timeout."
-                                type: "object"
-                              job:
-                                description: "Runs a Job and waits until it has succeeded.\
-                                  \ The Job is stopped after the timeout."
-                                type: "object"
-                              machine:
-                                description: "Deletes the node's Machine of Cluster\
-                                  \ API, if a MachineSet makes a new one. Skipped\
-                                  \ if a job or webhook before it has not succeeded.\
-                                  \ It cannot be undone."
-                                type: "object"
-                              outOfService:
-                                description: "Releases the node's pods and volumes:\
-                                  \ adds the taint node.kubernetes.io/out-of-service,\
-                                  \ and deletes the pods that do not tolerate it without\
-                                  \ waiting for their kubelet. Skipped if a job or\
-                                  \ webhook before it has not succeeded."
-                                properties:
-                                  acceptDataLoss:
-                                    description: "Must be true, to accept this risk:\
-                                      \ if the machine still runs, two machines may\
-                                      \ write to the same volume."
-                                    type: "boolean"
-                                type: "object"
-                              taint:
-                                description: "Adds a taint to the node."
-                                properties:
-                                  effect:
-                                    description: "NoSchedule: no new pods. PreferNoSchedule:\
-                                      \ new pods only if no other node fits. NoExecute:\
-                                      \ pods that do not tolerate the taint are evicted."
-                                    enum:
-                                    - "NoExecute"
-                                    - "NoSchedule"
-                                    - "PreferNoSchedule"
-                                    type: "string"
-                                  key:
-                                    description: "The taint's key, such as kserf.io/unreachable."
-                                    maxLength: 253
-                                    type: "string"
-                                  value:
-                                    description: "The taint's value. None if not set."
-                                    maxLength: 63
-                                    type: "string"
-                                required:
-                                - "effect"
-                                - "key"
-                                type: "object"
-                              timeout:
-                                description: "How long the operator tries the step.\
-                                  \ After that the step has failed, and the next one\
-                                  \ begins. Default: 2m."
-                                maxLength: 18
-                                type: "string"
-                              webhook:
-                                description: "Sends a signed request until the answer\
-                                  \ is a success. When the member is back, another\
-                                  \ request reports that."
-                                properties:
-                                  secretRef:
-                                    description: "A Secret whose key hmac, of at least\
-                                      \ 32 bytes, signs every request. If the server's\
-                                      \ certificate comes from your own CA, add that\
-                                      \ as ca.crt: it replaces the public CAs."
-                                    properties:
-                                      name:
-                                        description: "The name of the Secret. A SerfHandler\
-                                          \ reads it from its own namespace, and other\
-                                          \ kinds from the namespace of the SerfCluster."
-                                        maxLength: 253
-                                        minLength: 1
-                                        type: "string"
-                                    required:
-                                    - "name"
-                                    type: "object"
-                                  url:
-                                    description: "The URL to which the operator POSTs\
-                                      \ a CloudEvent. A 2xx answer means done, except\
-                                      \ 202, which means still in progress. After\
-                                      \ 202 or a non-2xx answer the operator sends\
-                                      \ the request again, with the same webhook-id."
-                                    maxLength: 1024
-                                    type: "string"
-                                required:
-                                - "secretRef"
-                                - "url"
-                                type: "object"
-                            type: "object"
-                        type: "object"
-                      type: "array"
-                      x-kubernetes-list-type: "atomic"
-                    zone:
-                      description: "The node's zone, if it has one."
-                      type: "string"
-                  type: "object"
-                type: "array"
-                x-kubernetes-list-type: "atomic"
               conditions:
                 description: "Ready: the policy is active. HealingAllowed: a node\
                   \ that is down would be healed. StormActive: more nodes are unhealthy\
@@ -807,48 +803,6 @@ spec:
                   type: "string"
                 type: "array"
                 x-kubernetes-list-type: "atomic"
-              history:
-                description: "Finished healings, the newest first: the last 20, and\
-                  \ all that still count for limits.maxStartsPerMinute and limits.cooldown."
-                items:
-                  properties:
-                    completionTime:
-                      description: "When the last step was undone, or the node was\
-                        \ gone."
-                      format: "date-time"
-                      type: "string"
-                    node:
-                      description: "Name of the node."
-                      type: "string"
-                    outcome:
-                      description: "Recovered: the member came back, and all steps\
-                        \ are undone. NodeGone: the Node was deleted. Released: the\
-                        \ policy no longer covers the node, because it is not selected,\
-                        \ its member has left while its kubelet is alive, or the SerfCluster\
-                        \ was deleted; all steps are undone. AgentRestarted: only\
-                        \ the agent had failed, and its pod was replaced."
-                      enum:
-                      - "AgentRestarted"
-                      - "NodeGone"
-                      - "Recovered"
-                      - "Released"
-                      type: "string"
-                    reason:
-                      description: "The evidence for the healing."
-                      type: "string"
-                    startTime:
-                      description: "When the healing began."
-                      format: "date-time"
-                      type: "string"
-                    steps:
-                      description: "The result of each step, one line each."
-                      items:
-                        type: "string"
-                      type: "array"
-                      x-kubernetes-list-type: "atomic"
-                  type: "object"
-                type: "array"
-                x-kubernetes-list-type: "atomic"
               nodes:
                 description: "Number of selected nodes, by state."
                 properties:
@@ -874,7 +828,7 @@ spec:
                     type: "integer"
                 type: "object"
               notReadyNodes:
-                description: "Nodes whose pods are marked not ready, see markPodsNotReady.\
+                description: "Nodes whose pods are marked not ready, see traffic.markPodsNotReady.\
                   \ In mode Observe: nodes whose pods would be marked."
                 items:
                   type: "string"
@@ -885,19 +839,33 @@ spec:
                 format: "int64"
                 type: "integer"
               pendingNodes:
-                description: "Up to 20 failed nodes that are not being healed, or\
-                  \ whose healing is paused, with the reason."
+                description: "Up to 20 nodes that may be down and have no SerfHealing,\
+                  \ with the reason."
                 items:
                   properties:
                     blockedBy:
-                      description: "What prevents the healing of a node that is down:\
-                        \ Paused, Exempt, Storm, ZoneLimit, ControlPlane, StartRate\
-                        \ or Cooldown."
+                      description: "What prevents the healing of a node that is down."
+                      enum:
+                      - "ControlPlane"
+                      - "Cooldown"
+                      - "Exempt"
+                      - "Observing"
+                      - "Paused"
+                      - "StartRate"
+                      - "Storm"
+                      - "ZoneLimit"
                       type: "string"
                     diagnosis:
-                      description: "The operator's diagnosis: Pending, Unconfirmed,\
-                        \ AgentDown, Partitioned, NodeDown, or InsufficientData if\
-                        \ it has none."
+                      description: "The operator's diagnosis."
+                      enum:
+                      - "AgentDown"
+                      - "Healthy"
+                      - "InsufficientData"
+                      - "NodeDown"
+                      - "Partitioned"
+                      - "Rebooting"
+                      - "Unconfirmed"
+                      - "Unreachable"
                       type: "string"
                     lastTransitionTime:
                       description: "When diagnosis or blockedBy last changed."

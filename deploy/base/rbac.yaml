@@ -89,13 +89,17 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
-  # Read the healing policies, and set their finalizer: before a policy is deleted, its steps are undone.
+  # Read the healing policies.
   - apiGroups: [kserf.io]
     resources: [serfhealingpolicies]
-    verbs: [get, list, watch, patch]
-  # Write their status.
+    verbs: [get, list, watch]
+  # Manage a SerfHealing for each node that is down, also in mode Observe.
   - apiGroups: [kserf.io]
-    resources: [serfhealingpolicies/status]
+    resources: [serfhealings]
+    verbs: [get, list, watch, create, patch, delete]
+  # Write the status of both.
+  - apiGroups: [kserf.io]
+    resources: [serfhealingpolicies/status, serfhealings/status]
     verbs: [patch]
   # Record Kubernetes Events of nodes and policies, which are in namespace default.
   - apiGroups: [events.k8s.io]
@@ -144,6 +148,33 @@ subjects:
     namespace: kserf-system
 ---
 apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: kserf-node-leases
+  namespace: kube-node-lease
+  labels: {app.kubernetes.io/part-of: kserf}
+rules:
+  # Read the Leases that kubelets renew.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [get, list, watch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: kserf-node-leases
+  namespace: kube-node-lease
+  labels: {app.kubernetes.io/part-of: kserf}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: kserf-node-leases
+subjects:
+  - kind: ServiceAccount
+    name: kserf-operator
+    namespace: kserf-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: kserf-view
@@ -151,7 +182,7 @@ metadata:
 rules:
   # Users with role view may read the custom resources.
   - apiGroups: [kserf.io]
-    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices, serfmemberslices, serfhealingpolicies]
+    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices, serfmemberslices, serfhealingpolicies, serfhealings]
     verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.api.v1alpha1.SerfEvent;
 import io.kserf.api.v1alpha1.SerfHandler;
+import io.kserf.api.v1alpha1.SerfHealing;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfMemberSlice;
 import io.kserf.api.v1alpha1.SerfQuery;
@@ -38,6 +39,7 @@ public final class CrdVersionCheck {
           SerfCluster.class,
           SerfEvent.class,
           SerfHandler.class,
+          SerfHealing.class,
           SerfHealingPolicy.class,
           SerfMemberSlice.class,
           SerfQuery.class,

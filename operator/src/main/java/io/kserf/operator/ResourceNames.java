@@ -18,9 +18,6 @@ public final class ResourceNames {
   /** The namespace where kubelets have their Leases. */
   public static final String NODE_LEASES = "kube-node-lease";
 
-  /** The Lease that a policy holds while it heals a control plane node. */
-  public static final String CONTROL_PLANE_HEALING = "kserf-control-plane-healing";
-
   public static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
   public static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
 

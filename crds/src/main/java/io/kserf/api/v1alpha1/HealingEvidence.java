@@ -7,12 +7,17 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 
 /** The evidence that a node is down. All of it must agree: one sign of life outweighs the rest. */
 @JsonIgnoreProperties(ignoreUnknown = true)
+@ValidationRule(
+    value = "self.probePort != 0 || !has(self.addressTags) || size(self.addressTags) == 0",
+    message =
+        "evidence.addressTags needs a probePort other than 0: otherwise no node could ever be healed")
 @RecordBuilder
 public record HealingEvidence(
     @JsonPropertyDescription(
@@ -48,11 +53,19 @@ public record HealingEvidence(
                 + " network. The node is down only if probePort is silent there as well, and has"
                 + " answered there before: no Lease can replace that.")
         @Size(max = 4)
-        List<String> addressTags) {
+        List<@Size(min = 1, max = 317) String> addressTags,
+    @JsonPropertyDescription(
+            "How long a node may be silent after its agent has left the cluster, as it does when the machine shuts down. The same time applies to nodes without an agent. Default: 5m.")
+        @Default("5m")
+        @Size(max = 18)
+        @ValidationRule(
+            value = MessageSpec.IS_DURATION + " && duration(self) <= duration('24h')",
+            message = "evidence.rebootTimeout takes a duration such as 5m or 20m, at most 24h")
+        String rebootTimeout) {
   private static final int KUBELET_PORT = 10250;
 
   public static final HealingEvidence DEFAULT =
-      new HealingEvidence(2, Lease.IGNORE, Ready.IGNORE, KUBELET_PORT, List.of());
+      new HealingEvidence(2, Lease.IGNORE, Ready.IGNORE, KUBELET_PORT, List.of(), "5m");
 
   public HealingEvidence {
     minObservers = Objects.requireNonNullElse(minObservers, 2);
@@ -60,6 +73,7 @@ public record HealingEvidence(
     nodeReady = Objects.requireNonNullElse(nodeReady, Ready.IGNORE);
     probePort = Objects.requireNonNullElse(probePort, KUBELET_PORT);
     addressTags = addressTags == null ? List.of() : List.copyOf(addressTags);
+    rebootTimeout = Objects.requireNonNullElse(rebootTimeout, "5m");
   }
 
   /** What the node's Lease must show. */

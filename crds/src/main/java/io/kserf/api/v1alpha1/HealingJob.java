@@ -23,10 +23,11 @@ public record HealingJob(
     @JsonPropertyDescription(
             "The Job's pod template, as in spec.template of a Job. Its containers get the"
                 + " environment variables KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS, and run on"
-                + " another node. The status omits the template.")
+                + " another node.")
+        @Required
         @SchemaFrom(type = Template.class)
         @JsonDeserialize(converter = TemplateReader.class)
-        @Nullable PodTemplateSpec template)
+        PodTemplateSpec template)
     implements HealingStep.Action {
 
   @Override

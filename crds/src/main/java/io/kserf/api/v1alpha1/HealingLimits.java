@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record HealingLimits(
     @JsonPropertyDescription(
             "How many of the selected nodes may be unhealthy at once: a number, or a"
-                + " percentage of them, rounded up. A node is unhealthy if its member has failed"
+                + " percentage of them, rounded up. A node is unhealthy if it is unreachable or may be down"
                 + " (unless only the agent crashed) or if it is being healed. Above the limit"
                 + " there is a storm: no healing begins or continues. Default: 20%.")
         @Default("20%")
@@ -36,10 +36,10 @@ public record HealingLimits(
         @Min(1)
         @Max(5000)
         @Nullable Integer maxUnhealthyPerZone,
-    @JsonPropertyDescription("How many healings may begin within a minute. Default: 2.")
-        @Default("2")
+    @JsonPropertyDescription("How many healings may begin within a minute. Default: 60.")
+        @Default("60")
         @Min(1)
-        @Max(10)
+        @Max(5000)
         Integer maxStartsPerMinute,
     @JsonPropertyDescription(
             "How long after a healing the same node is not healed again. Default: 5m.")
@@ -51,11 +51,11 @@ public record HealingLimits(
         String cooldown) {
 
   public static final HealingLimits DEFAULT =
-      new HealingLimits(new IntOrString("20%"), null, 2, "5m");
+      new HealingLimits(new IntOrString("20%"), null, 60, "5m");
 
   public HealingLimits {
     maxUnhealthy = Objects.requireNonNullElse(maxUnhealthy, new IntOrString("20%"));
-    maxStartsPerMinute = Objects.requireNonNullElse(maxStartsPerMinute, 2);
+    maxStartsPerMinute = Objects.requireNonNullElse(maxStartsPerMinute, 60);
     cooldown = Objects.requireNonNullElse(cooldown, "5m");
   }
 }

@@ -4,19 +4,15 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /** How a healing ended. */
 public enum HealingOutcome {
-  /** The member came back, and what was done is undone. */
+  /** The node came back, and the steps are undone. */
   @JsonProperty("Recovered")
   RECOVERED,
 
-  /** The node is no longer there. */
+  /** The Node was deleted, or replaced by another Node of the same name. */
   @JsonProperty("NodeGone")
   NODE_GONE,
 
-  /** Only the agent was dead. Its pod was deleted, so that a new one starts. */
-  @JsonProperty("AgentRestarted")
-  AGENT_RESTARTED,
-
-  /** The policy no longer covers the node, and all steps are undone. */
+  /** The policy no longer covers the node, and the steps are undone. */
   @JsonProperty("Released")
   RELEASED
 }

@@ -13,8 +13,7 @@ import java.util.Objects;
 @RecordBuilder
 public record HealingRecovery(
     @JsonPropertyDescription(
-            "How long the member must be alive again before the steps are undone."
-                + " Default: 1m.")
+            "How long the node must be back before the steps are undone." + " Default: 1m.")
         @Default("1m")
         @Size(max = 18)
         @ValidationRule(

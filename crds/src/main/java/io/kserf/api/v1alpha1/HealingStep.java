@@ -8,24 +8,32 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One action on a node: {@code timeout} and exactly one other field are set. */
+/** One action on a node: exactly one field beside {@code after} and {@code timeout} is set. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
     value =
         "[has(self.taint), has(self.cordon), has(self.event),"
             + " has(self.outOfService), has(self.evict), has(self.job),"
-            + " has(self.webhook), has(self.machine)]"
+            + " has(self.webhook), has(self.fence), has(self.machine)]"
             + ".filter(given, given).size() == 1",
     message =
         "a step does exactly one thing, such as cordon or taint: make a step of each thing to be"
             + " done")
 @RecordBuilder
 public record HealingStep(
+    @JsonPropertyDescription(
+            "How long the node must have shown no sign of life, counted from the failure of its member, before this step and all later steps run. Required for the first step that cannot be undone.")
+        @Size(max = 18)
+        @ValidationRule(
+            value = MessageSpec.IS_DURATION + " && duration(self) <= duration('24h')",
+            message = "after takes a duration such as 30s or 5m, at most 24h")
+        @Nullable String after,
     @JsonPropertyDescription("Adds a taint to the node.") @Nullable NodeTaint taint,
     @JsonPropertyDescription(
             "Makes the node unschedulable, as kubectl cordon does. Before that, the"
@@ -36,8 +44,7 @@ public record HealingStep(
     @JsonPropertyDescription(
             "Releases the node's pods and volumes: adds the taint"
                 + " node.kubernetes.io/out-of-service, and deletes the pods that do not tolerate"
-                + " it without waiting for their kubelet. Skipped if a job or webhook before it"
-                + " has not succeeded.")
+                + " it without waiting for their kubelet. Skipped if a fence before it has failed. Without a fence, it waits until the node's Lease is overdue.")
         @Nullable OutOfService outOfService,
     @JsonPropertyDescription(
             "Evicts the node's pods, as kubectl drain does: within their"
@@ -53,12 +60,14 @@ public record HealingStep(
                 + " back, another request reports that.")
         @Nullable HealingWebhook webhook,
     @JsonPropertyDescription(
+            "Turns the machine off. Only this step counts as proof that the machine is off.")
+        @Nullable Fence fence,
+    @JsonPropertyDescription(
             "Deletes the node's Machine of Cluster API, if a MachineSet makes a new one."
-                + " Skipped if a job or webhook before it has not succeeded. It cannot be"
-                + " undone.")
+                + " Skipped if a fence before it has failed. Without a fence, it waits until the node's Lease is overdue.")
         @Nullable Machine machine,
     @JsonPropertyDescription(
-            "How long the operator tries the step. After that the step has failed, and"
+            "How long the operator tries the step, or each method of a fence. After that the step has failed, and"
                 + " the next one begins. Default: 2m.")
         @Size(max = 18)
         @ValidationRule(
@@ -84,6 +93,7 @@ public record HealingStep(
       case Eviction eviction -> step.evict(eviction).build();
       case HealingJob job -> step.job(job).build();
       case HealingWebhook webhook -> step.webhook(webhook).build();
+      case Fence fence -> step.fence(fence).build();
       case Machine machine -> step.machine(machine).build();
     };
   }
@@ -92,7 +102,7 @@ public record HealingStep(
   @JsonIgnore
   public Action action() {
     return Stream.<@Nullable Action>of(
-            taint, cordon, event, outOfService, evict, job, webhook, machine)
+            taint, cordon, event, outOfService, evict, job, webhook, fence, machine)
         .flatMap(Stream::ofNullable)
         .findFirst()
         .orElseThrow(
@@ -105,6 +115,16 @@ public record HealingStep(
     return action().title();
   }
 
+  /** Whether the step would hurt a healthy node in a way that undoing it cannot repair. */
+  @JsonIgnore
+  public boolean isIrreversible() {
+    return switch (action()) {
+      case NodeTaint added -> added.effect() == Toleration.Effect.NO_EXECUTE;
+      case Eviction _, Fence _, OutOfService _, Machine _ -> true;
+      case Cordon _, UserEventStep _, HealingJob _, HealingWebhook _ -> false;
+    };
+  }
+
   /** What can be done. */
   public sealed interface Action
       permits NodeTaint,
@@ -114,6 +134,7 @@ public record HealingStep(
           Eviction,
           HealingJob,
           HealingWebhook,
+          Fence,
           Machine {
     /** As {@link HealingStep#title()}. */
     String title();
@@ -191,15 +212,9 @@ public record HealingStep(
 
   /** Declares a node's machine off, so that its pods and volumes are released. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  @ValidationRule(
-      value = "has(self.acceptDataLoss) && self.acceptDataLoss",
-      message =
-          "outOfService harms data if the machine still runs, as two machines then write to its"
-              + " volumes. If steps before it turn the machine off, or you accept that, set"
-              + " outOfService.acceptDataLoss: true")
   public record OutOfService(
       @JsonPropertyDescription(
-              "Must be true, to accept this risk: if the machine still runs, two machines"
+              "Must be true if no fence comes before this step, to accept this risk: if the machine still runs, two machines"
                   + " may write to the same volume.")
           @Nullable Boolean acceptDataLoss)
       implements Action {
@@ -216,6 +231,45 @@ public record HealingStep(
     @Override
     public String title() {
       return "evict";
+    }
+  }
+
+  /** Turns a machine off. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Fence(
+      @JsonPropertyDescription(
+              "The methods, which are tried in this order until one succeeds. A method must succeed only if the machine is off.")
+          @Required
+          @Size(min = 1, max = 4)
+          List<FenceMethod> methods)
+      implements Action {
+    public Fence {
+      methods = ImmutableCopies.of(methods);
+    }
+
+    @Override
+    public String title() {
+      return "fence";
+    }
+  }
+
+  /** One way to turn a machine off: exactly one field is set. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @ValidationRule(
+      value = "has(self.job) != has(self.webhook)",
+      message = "a method of a fence is either a job or a webhook: make a method of each")
+  public record FenceMethod(
+      @JsonPropertyDescription("A Job that succeeds when the machine is off.")
+          @Nullable HealingJob job,
+      @JsonPropertyDescription("A webhook that responds with a success when the machine is off.")
+          @Nullable HealingWebhook webhook) {
+
+    @JsonIgnore
+    public Action action() {
+      return job != null
+          ? job
+          : Objects.requireNonNull(webhook, "admission accepted an empty method");
     }
   }
 

@@ -61,6 +61,13 @@ public final class KserfClient {
     return client.resources(SerfHealingPolicy.class);
   }
 
+  /** Created by the operator only. Deleting a healing undoes it. */
+  public NonNamespaceOperation<
+          SerfHealing, KubernetesResourceList<SerfHealing>, Resource<SerfHealing>>
+      healings() {
+    return client.resources(SerfHealing.class);
+  }
+
   /** Written by the operator only. */
   public NonNamespaceOperation<
           SerfMemberSlice, KubernetesResourceList<SerfMemberSlice>, Resource<SerfMemberSlice>>

@@ -13,9 +13,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Version("v1alpha1")
 @ShortNames("shp")
 @JsonClassDescription(
-    "Defines what the operator does to a node whose member has failed, on which"
-        + " evidence, and within which limits. The operator undoes it when the member is"
-        + " back. It needs extra rights for this: kubectl apply -k deploy/healing.")
+    "Defines what the operator does to a node that is down, on which evidence, and within which limits. The operator creates a SerfHealing for each such node, and undoes its steps when the node is back. Mode Enforce needs extra permissions: kubectl apply -k deploy/healing.")
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.clusterRef.name")
 @AdditionalPrinterColumn(name = "Mode", jsonPath = ".spec.mode")
 @AdditionalPrinterColumn(

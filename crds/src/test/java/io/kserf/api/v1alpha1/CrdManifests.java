@@ -34,6 +34,7 @@ final class CrdManifests {
           SerfCluster.class,
           SerfEvent.class,
           SerfHandler.class,
+          SerfHealing.class,
           SerfHealingPolicy.class,
           SerfQuery.class,
           SerfService.class,
@@ -44,6 +45,7 @@ final class CrdManifests {
       Set.of(
           SerfEvent.class,
           SerfHandler.class,
+          SerfHealing.class,
           SerfHealingPolicy.class,
           SerfQuery.class,
           SerfService.class);
@@ -124,7 +126,9 @@ final class CrdManifests {
         properties.keySet().retainAll(Set.of("members"));
       }
       withoutRules(properties.get("status"));
-      withoutPodTemplates(properties.get("status"));
+      if (kind == SerfHealing.class) {
+        withoutRules(properties.get("spec")); // It is a copy of a policy.
+      }
       describe(properties.get("spec"), "The desired state.");
       describe(properties.get("status"), "The current state, written by the operator.");
       if (kind == SerfCluster.class) {
@@ -158,20 +162,6 @@ final class CrdManifests {
     }
     if (schema.getProperties() != null) {
       schema.getProperties().values().forEach(CrdManifests::withoutRules);
-    }
-  }
-
-  /** Removes pod templates from a status, as the operator does not write them there. */
-  private static void withoutPodTemplates(@Nullable JSONSchemaProps schema) {
-    if (schema == null) {
-      return;
-    }
-    if (schema.getItems() != null) {
-      withoutPodTemplates(schema.getItems().getSchema());
-    }
-    if (schema.getProperties() != null) {
-      schema.getProperties().remove("template");
-      schema.getProperties().values().forEach(CrdManifests::withoutPodTemplates);
     }
   }
 

@@ -8,7 +8,9 @@ import io.kserf.operator.agentclient.AgentTimeouts;
 import io.kserf.operator.cluster.SerfClusterReconciler;
 import io.kserf.operator.handler.HandlerRegistry;
 import io.kserf.operator.handler.SerfHandlerReconciler;
-import io.kserf.operator.healing.kubernetes.SerfHealingPolicyReconciler;
+import io.kserf.operator.healing.SerfHealingPolicyReconciler;
+import io.kserf.operator.healing.SerfHealingReconciler;
+import io.kserf.operator.healing.Verdicts;
 import io.kserf.operator.messages.SerfEventReconciler;
 import io.kserf.operator.messages.SerfQueryReconciler;
 import io.kserf.operator.runtime.FailureLog;
@@ -114,7 +116,9 @@ final class RunningOperator implements AutoCloseable {
             new SerfServiceReconciler(Clock.systemUTC()))) {
       operator.register(reconciler, controller -> controller.settingNamespaces(namespaces));
     }
-    operator.register(new SerfHealingPolicyReconciler(settings, agents, Clock.systemUTC()));
+    var verdicts = new Verdicts(Clock.systemUTC());
+    operator.register(new SerfHealingPolicyReconciler(settings, agents, verdicts));
+    operator.register(new SerfHealingReconciler(settings, verdicts));
     SchedulerWorkaround.limitThreads(operator);
     return operator;
   }

@@ -348,6 +348,13 @@ final class AgentConnection implements AutoCloseable {
   private boolean ask(RpcCalls calls, boolean observing, Consumer<RpcException> giveUp) {
     try {
       var stats = calls.stats();
+      // All agents of a cluster have the same credentials, and a new node may get the address of a
+      // dead one.
+      var name = stats.getOrDefault("agent", Map.of()).getOrDefault("name", "");
+      if (!name.equals(agent.name())) {
+        throw new RpcException(
+            "the agent at %s is that of node %s".formatted(agent.rpcAddress(), name));
+      }
       if (observing) {
         var suspects = stats.getOrDefault("suspects", Map.of()).keySet();
         var view = memberListFetcher.fetch(calls, report.viewIfAsked()).withSuspects(suspects);

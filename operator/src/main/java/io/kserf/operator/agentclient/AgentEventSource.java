@@ -28,7 +28,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
   private static final Duration DEBOUNCE = Duration.ofMillis(50);
 
   private final AgentTimeouts timeouts;
-  private final List<Consumer<ResourceID>> suspicionListeners = new CopyOnWriteArrayList<>();
+  private final List<Consumer<ResourceID>> listeners = new CopyOnWriteArrayList<>();
   private final Set<ResourceID> pending = ConcurrentHashMap.newKeySet();
   private final ScheduledExecutorService scheduler =
       Executors.newSingleThreadScheduledExecutor(
@@ -68,11 +68,11 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
   }
 
   /**
-   * Calls {@code listener} with the name of a SerfCluster at each change of its agents' reports
-   * while one of its agents suspects a member.
+   * Calls {@code listener} with the name of a SerfCluster at each change of its agents' reports. It
+   * must not block.
    */
-  public void onSuspicion(Consumer<ResourceID> listener) {
-    suspicionListeners.add(listener);
+  public void onChange(Consumer<ResourceID> listener) {
+    listeners.add(listener);
   }
 
   /** The agents of a cluster if it is known. */
@@ -109,9 +109,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
     pending.remove(id);
     try {
       getEventHandler().handleEvent(new Event(id));
-      if (find(id).filter(agents -> !agents.suspects().isEmpty()).isPresent()) {
-        suspicionListeners.forEach(listener -> listener.accept(id));
-      }
+      listeners.forEach(listener -> listener.accept(id));
     } catch (RuntimeException e) {
       // The next resync makes up for it.
       LOG.warn("SerfCluster {}: a change of its agents was not processed", id, e);

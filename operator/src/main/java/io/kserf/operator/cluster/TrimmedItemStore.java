@@ -111,7 +111,8 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
   }
 
   /**
-   * Keeps labels, taints, Kserf's annotations, and whether a node is ready and schedulable.
+   * Keeps labels, taints, IP addresses, Kserf's annotations, and whether a node is ready and
+   * schedulable.
    *
    * @param annotations further annotations to keep
    * @param conditions types of further conditions to keep
@@ -128,6 +129,10 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
           spec.setUnschedulable(node.getSpec().getUnschedulable());
           node.setSpec(spec);
           var status = new NodeStatus();
+          status.setAddresses(
+              node.getStatus().getAddresses().stream()
+                  .filter(address -> address.getType().endsWith("IP"))
+                  .toList());
           status.setConditions(
               node.getStatus().getConditions().stream()
                   .filter(it -> "Ready".equals(it.getType()) || conditions.contains(it.getType()))

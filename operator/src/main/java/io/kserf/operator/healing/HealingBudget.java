@@ -1,187 +1,184 @@
 package io.kserf.operator.healing;
 
-import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.operator.healing.Healing.CompletedHealing;
-import io.kserf.operator.healing.HealingDecision.BlockedHealing;
-import io.kserf.operator.healing.HealingDecision.BlockedHealing.Rule;
-import io.kserf.operator.healing.NodeHealthEvaluator.NodeHealth;
+import io.kserf.api.v1alpha1.BlockedBy;
+import io.kserf.api.v1alpha1.HealingLimits;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.operator.Durations;
+import io.kserf.operator.ResourceNames;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The limits of a policy: which healings may begin. A node counts as unhealthy from the failure of
- * its member until its healing is over. Otherwise a node that is back, but not yet stable, would
- * let the next healing begin.
+ * The limits of a policy: which healings may start and continue. Pure. A node counts as unhealthy
+ * from the moment that it is unreachable until its healing is over. So a zone that fails one node
+ * after another is seen as a storm before the first step, and a node that is back but not yet
+ * stable does not let the next healing start.
  */
 final class HealingBudget {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private final ClusterSnapshot snapshot;
-  private final PolicySettings settings;
-  private final List<Healing> healings;
-  private final Collection<CompletedHealing> past;
-  private final Set<String> unhealthy = new HashSet<>();
+  private final SerfHealingPolicy policy;
+  private final HealingLimits limits;
+  private final int selected;
+  private final Instant now;
+  private final List<SerfHealing> healings;
+  private final Map<String, Integer> unhealthyByZone = new HashMap<>();
+  private final int unhealthy;
 
+  /**
+   * Why the healing of a node does not start or continue.
+   *
+   * @param message with the numbers, in one line
+   */
+  record Blocker(BlockedBy rule, String message) {}
+
+  /**
+   * @param healings of all policies, also those that are over
+   */
   HealingBudget(
-      ClusterSnapshot snapshot,
-      PolicySettings settings,
-      Collection<NodeHealth> findings,
-      Collection<Healing> healings,
-      Collection<CompletedHealing> past) {
-    this.snapshot = snapshot;
-    this.settings = settings;
+      SerfHealingPolicy policy, List<NodeHealth> nodes, List<SerfHealing> healings, Instant now) {
+    this.policy = policy;
+    this.limits = policy.getSpec().limits();
+    this.selected = nodes.size();
+    this.now = now;
     this.healings = new ArrayList<>(healings);
-    this.past = past;
-    findings.stream()
-        .filter(HealingBudget::isUnhealthy)
-        .map(NodeHealth::name)
-        .forEach(unhealthy::add);
-    healings.forEach(healing -> unhealthy.add(healing.node()));
+    var beingHealed =
+        own()
+            .filter(HealingPlanner::isActive)
+            .map(healing -> healing.getSpec().node().uid())
+            .collect(Collectors.toSet());
+    nodes.stream()
+        .filter(node -> node.isUnhealthy() || beingHealed.contains(node.uid()))
+        .forEach(node -> unhealthyByZone.merge(node.zone(), 1, Integer::sum));
+    unhealthy = unhealthyByZone.values().stream().mapToInt(Integer::intValue).sum();
   }
 
-  /** A node whose agent alone crashed is healthy, and does not count. */
-  private static boolean isUnhealthy(NodeHealth health) {
-    return health.node().hasFailed() && !health.is(Diagnosis.Kind.AGENT_DOWN);
+  private Stream<SerfHealing> own() {
+    return healings.stream()
+        .filter(healing -> healing.getSpec().policy().uid().equals(policy.getMetadata().getUid()));
   }
 
-  int unhealthyCount() {
-    return unhealthy.size();
+  int unhealthy() {
+    return unhealthy;
+  }
+
+  /** A percentage is rounded up, so that one node of a small cluster may be healed. */
+  int maxUnhealthy() {
+    var text = limits.maxUnhealthy().getStrVal();
+    return text == null
+        ? limits.maxUnhealthy().getIntVal()
+        : Math.max(1, Math.ceilDiv(selected * Integer.parseInt(text.replace("%", "")), 100));
   }
 
   /** Whether more nodes are unhealthy than the limit allows. A user must decide then. */
   boolean isStorm() {
-    return unhealthy.size() > settings.maxUnhealthy();
+    return unhealthy > maxUnhealthy();
   }
 
-  void add(Healing healing) {
+  String summary() {
+    return "%d of %d nodes are unhealthy, and at most %d may be"
+        .formatted(unhealthy, selected, maxUnhealthy());
+  }
+
+  /** Counts a healing that starts now. */
+  void add(SerfHealing healing) {
     healings.add(healing);
   }
 
-  /** Whether the node's agent may be restarted. Fewer limits apply than to a healing. */
-  boolean allowsRestart(NodeSnapshot node) {
-    return !settings.observeOnly()
-        && !settings.paused()
-        && !node.paused()
-        && node.exemption().isEmpty()
-        && !isStorm()
-        && startRate().isEmpty();
+  /** What prevents the next step of a node's healing. */
+  Optional<Blocker> continuationBlocker(NodeHealth node) {
+    if (NodeExemption.isPaused(policy) || NodeExemption.isPaused(node.node())) {
+      return blocker(
+          BlockedBy.PAUSED, "paused by the annotation " + NodeExemption.PAUSED_ANNOTATION);
+    }
+    var exemption =
+        NodeExemption.of(node.node(), Duration.between(node.awaySince().orElse(now), now));
+    if (exemption.isPresent()) {
+      return blocker(BlockedBy.EXEMPT, exemption.get());
+    }
+    if (isStorm()) {
+      return blocker(BlockedBy.STORM, summary());
+    }
+    int inZone = unhealthyByZone.getOrDefault(node.zone(), 0);
+    return limits.maxUnhealthyPerZone() != null && inZone > limits.maxUnhealthyPerZone()
+        ? blocker(
+            BlockedBy.ZONE_LIMIT,
+            "%d nodes of zone '%s' are unhealthy, and at most %d may be"
+                .formatted(inZone, node.zone(), limits.maxUnhealthyPerZone()))
+        : Optional.empty();
   }
 
-  /** What prevents the start of a healing. */
-  Optional<BlockedHealing> startBlocker(NodeSnapshot node) {
+  /**
+   * What prevents the start of a healing.
+   *
+   * @param lastHealed when the node's last healing ended
+   */
+  Optional<Blocker> startBlocker(NodeHealth node, Optional<Instant> lastHealed) {
     return continuationBlocker(node)
         .or(
             () ->
-                controlPlaneByThisPolicy(node)
-                    .or(this::startRate)
-                    .or(() -> cooldown(node))
-                    .map(reason -> reason.toBlockedHealing(node)));
+                node.isControlPlane()
+                    ? controlPlaneBlocker(node.name(), policy.getSpec().mode(), healings.stream())
+                    : Optional.empty())
+        .or(this::startRate)
+        .or(() -> lastHealed.flatMap(this::cooldown));
   }
 
-  /** What prevents the next step of a healing. */
-  Optional<BlockedHealing> continuationBlocker(NodeSnapshot node) {
-    return pause(node)
-        .or(() -> node.exemption().map(sign -> new Reason(Rule.EXEMPT, sign)))
-        .or(this::storm)
-        .or(() -> zoneLimit(node))
-        .or(() -> controlPlaneByOtherPolicy(node))
-        .map(reason -> reason.toBlockedHealing(node));
-  }
-
-  private record Reason(Rule rule, String message) {
-    BlockedHealing toBlockedHealing(NodeSnapshot node) {
-      return new BlockedHealing(node.name(), rule, message);
-    }
-  }
-
-  private Optional<Reason> pause(NodeSnapshot node) {
-    return settings.paused() || node.paused()
-        ? Optional.of(new Reason(Rule.PAUSED, "paused by annotation kserf.io/paused"))
-        : Optional.empty();
-  }
-
-  private Optional<Reason> storm() {
-    return isStorm()
-        ? Optional.of(
-            new Reason(
-                Rule.STORM,
-                "%d of %d nodes are unhealthy, and at most %d may be"
-                    .formatted(unhealthyCount(), snapshot.nodes().size(), settings.maxUnhealthy())))
-        : Optional.empty();
-  }
-
-  private Optional<Reason> zoneLimit(NodeSnapshot node) {
-    long inZone =
-        snapshot.nodes().stream()
-            .filter(other -> other.zone().equals(node.zone()))
-            .filter(other -> unhealthy.contains(other.name()))
-            .count();
-    return inZone <= settings.maxUnhealthyPerZone()
-        ? Optional.empty()
-        : Optional.of(
-            new Reason(
-                Rule.ZONE_LIMIT,
-                "%d nodes of zone '%s' are unhealthy, and at most %d may be"
-                    .formatted(inZone, node.zone(), settings.maxUnhealthyPerZone())));
-  }
-
-  /** Another policy, maybe of another operator, heals a node of the control plane. */
-  private Optional<Reason> controlPlaneByOtherPolicy(NodeSnapshot node) {
-    return snapshot
-        .controlPlaneBlocker()
-        .filter(_ -> node.controlPlane())
-        .map(why -> new Reason(Rule.CONTROL_PLANE, why));
-  }
-
-  /** This policy heals another node of the control plane. */
-  private Optional<Reason> controlPlaneByThisPolicy(NodeSnapshot node) {
-    return healings.stream()
-        .filter(healing -> healing.controlPlane() && node.controlPlane())
-        .map(Healing::node)
-        .filter(other -> !other.equals(node.name()))
-        .findFirst()
-        .map(
+  /**
+   * Control plane nodes are healed one at a time, across all policies. Two policies may heal the
+   * same node.
+   */
+  static Optional<Blocker> controlPlaneBlocker(
+      String node, SerfHealingPolicySpec.Mode mode, Stream<SerfHealing> healings) {
+    return healings
+        .filter(HealingPlanner::isActive)
+        .filter(
             other ->
-                new Reason(
-                    Rule.CONTROL_PLANE,
-                    "node %s of the control plane is being healed, and they are healed one at a time"
-                        .formatted(other)));
-  }
-
-  private Optional<Reason> startRate() {
-    long started = countStartedSince(snapshot.now().minus(MINUTE));
-    return started < settings.maxStartsPerMinute()
-        ? Optional.empty()
-        : Optional.of(
-            new Reason(
-                Rule.START_RATE,
-                "%d healings began within a minute, and at most %d may"
-                    .formatted(started, settings.maxStartsPerMinute())));
-  }
-
-  private long countStartedSince(Instant since) {
-    return healings.stream().filter(healing -> healing.startTime().isAfter(since)).count()
-        + past.stream().filter(completed -> completed.healing().startTime().isAfter(since)).count();
-  }
-
-  private Optional<Reason> cooldown(NodeSnapshot node) {
-    return past.stream()
-        .filter(completed -> completed.healing().node().equals(node.name()))
-        .filter(completed -> completed.outcome() != HealingOutcome.AGENT_RESTARTED)
-        .map(completed -> completed.completionTime().plus(settings.cooldown()))
-        .filter(until -> until.isAfter(snapshot.now()))
+                other.getSpec().controlPlane()
+                    && other.getSpec().mode() == mode
+                    && !other.getSpec().node().name().equals(node))
         .findFirst()
-        .map(
-            until ->
-                new Reason(
-                    Rule.COOLDOWN,
-                    "it was healed a short while ago, and is left alone for %d s more"
-                        .formatted(Duration.between(snapshot.now(), until).toSeconds())));
+        .flatMap(
+            other ->
+                blocker(
+                    BlockedBy.CONTROL_PLANE,
+                    "control plane nodes are healed one at a time, and SerfHealing %s is not over"
+                        .formatted(ResourceNames.nameOf(other))));
+  }
+
+  private Optional<Blocker> startRate() {
+    long started =
+        own().filter(healing -> healing.getSpec().startTime().isAfter(now.minus(MINUTE))).count();
+    return started < limits.maxStartsPerMinute()
+        ? Optional.empty()
+        : blocker(
+            BlockedBy.START_RATE,
+            "%d healings started within a minute, and at most %d may"
+                .formatted(started, limits.maxStartsPerMinute()));
+  }
+
+  private Optional<Blocker> cooldown(Instant lastHealed) {
+    var left = Duration.between(now, lastHealed.plus(Durations.parse(limits.cooldown())));
+    return left.isPositive()
+        ? blocker(
+            BlockedBy.COOLDOWN,
+            "it was healed a short while ago, and is left alone for %d s more"
+                .formatted(left.toSeconds()))
+        : Optional.empty();
+  }
+
+  private static Optional<Blocker> blocker(BlockedBy rule, String message) {
+    return Optional.of(new Blocker(rule, message));
   }
 }

@@ -1,228 +1,452 @@
 package io.kserf.operator.healing;
 
+import io.kserf.api.v1alpha1.BlockedBy;
+import io.kserf.api.v1alpha1.Diagnosis;
 import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.api.v1alpha1.ObservedMemberStatus;
-import io.kserf.operator.healing.Diagnosis.Kind;
-import io.kserf.operator.healing.Healing.CompletedHealing;
-import io.kserf.operator.healing.HealingDecision.BlockedHealing;
-import io.kserf.operator.healing.HealingDecision.StepAction;
-import io.kserf.operator.healing.NodeHealthEvaluator.NodeHealth;
+import io.kserf.api.v1alpha1.HealingStep;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec.Mode;
+import io.kserf.api.v1alpha1.SerfHealingStatus;
+import io.kserf.api.v1alpha1.SerfHealingStatus.StepStatus;
+import io.kserf.api.v1alpha1.SerfHealingStatusBuilder;
+import io.kserf.api.v1alpha1.StepState;
+import io.kserf.operator.Conditions;
+import io.kserf.operator.Durations;
+import io.kserf.operator.Json;
+import io.kserf.operator.Problem;
+import io.kserf.operator.healing.HealingBudget.Blocker;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.steps.StepOutcome;
+import io.kserf.operator.healing.steps.StepRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what is to be done. Pure: the same snapshot, settings and healings give the same
- * decision.
+ * Decides the next step of one SerfHealing. Pure; an instance makes one decision.
  *
  * <ul>
- *   <li>A healing begins only if all required evidence says that the node is down ({@link
- *       NodeHealthEvaluator}), and only within the limits ({@link HealingBudget}).
- *   <li>Before each further step the evidence is checked again. If it no longer holds, or a limit
- *       forbids the step, the healing waits. A cordon also waits for {@code drain.delay}, see
- *       {@code CordonExecutor}.
- *   <li>Executed steps are undone, the last first, once the member has been alive for long enough.
+ *   <li>A step runs only while recent evidence says that the node is down, no limit forbids it, and
+ *       the node has been away for the step's {@code after}.
+ *   <li>A step that releases the node's volumes or its Machine needs a fence that has succeeded
+ *       during the current absence. Without a fence in the policy, it needs an overdue Lease.
+ *   <li>Steps are undone, the last first, once the node has been back for {@code
+ *       recovery.stableFor}. If the node is lost again before that is finished, the undone steps
+ *       are due again.
  * </ul>
  */
-public final class HealingPlanner {
-  private final ClusterSnapshot snapshot;
-  private final PolicySettings settings;
-  private final NodeHealthEvaluator evaluator;
-  private final List<NodeHealth> findings;
-  private final List<Healing> underWay = new ArrayList<>();
-  private final List<CompletedHealing> completed = new ArrayList<>();
-  private final List<StepAction> actions = new ArrayList<>();
-  private final List<String> agentRestarts = new ArrayList<>();
-  private final List<BlockedHealing> blocked = new ArrayList<>();
+final class HealingPlanner {
+  /** Between two checks of something that triggers no reconciliation. */
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  private HealingPlanner(ClusterSnapshot snapshot, PolicySettings settings) {
-    this.snapshot = snapshot;
-    this.settings = settings;
-    this.evaluator = new NodeHealthEvaluator(snapshot, settings);
-    findings =
-        snapshot.nodes().stream()
-            .map(node -> new NodeHealth(node, evaluator.diagnose(node)))
-            .toList();
-  }
+  private static final Duration RESYNC = Duration.ofSeconds(30);
+  private static final Duration AT_ONCE = Duration.ofMillis(1);
 
-  /**
-   * @param healings under way, with the progress of their steps
-   * @param past healings that are over, at least those of the last minute and cooldown
-   */
-  public static HealingDecision decide(
-      ClusterSnapshot snapshot,
-      PolicySettings settings,
-      Collection<Healing> healings,
-      Collection<CompletedHealing> past) {
-    return new HealingPlanner(snapshot, settings).decide(healings, past);
-  }
+  private final SerfHealing healing;
+  private final List<HealingStep> steps;
+  private final List<StepStatus> progress;
+  private final SerfHealingStatusBuilder status;
+  private final Instant now;
 
-  private HealingDecision decide(Collection<Healing> healings, Collection<CompletedHealing> past) {
-    var budget = new HealingBudget(snapshot, settings, findings, healings, past);
-    healings.forEach(healing -> continueHealing(healing, budget));
-    findings.stream()
-        .filter(health -> health.is(Kind.NODE_DOWN) && !settings.steps().isEmpty())
-        .filter(
-            health -> healings.stream().noneMatch(healing -> healing.node().equals(health.name())))
-        .sorted(
-            Comparator.comparing((NodeHealth health) -> health.node().statusSince())
-                .thenComparing(NodeHealth::name))
-        .forEach(health -> begin(health, budget));
-    findings.stream()
-        .filter(health -> health.is(Kind.AGENT_DOWN))
-        .filter(health -> isAgentRestartDue(health.node(), past))
-        .filter(health -> budget.allowsRestart(health.node()))
-        .forEach(health -> restartAgent(health, budget));
-    return new HealingDecision(
-        List.copyOf(underWay),
-        List.copyOf(completed),
-        List.copyOf(actions),
-        List.copyOf(agentRestarts),
-        findings,
-        List.copyOf(blocked),
-        budget.unhealthyCount(),
-        budget.isStorm(),
-        decideAgainAt(past));
-  }
+  /** What the policy says about the node of a healing. */
+  sealed interface Verdict {}
 
-  private void begin(NodeHealth health, HealingBudget budget) {
-    var node = health.node();
-    var blocker = budget.startBlocker(node);
-    if (blocker.isPresent()) {
-      blocked.add(blocker.get());
-      return;
-    }
-    var healing = Healing.begin(node, health.diagnosis(), settings.steps(), snapshot.now());
-    budget.add(healing);
-    underWay.add(startNextStep(healing, health));
-  }
+  /** The policy has no recent diagnosis. */
+  record Unknown() implements Verdict {}
 
-  /** Whether the agent has been down for long enough, also since its last restart. */
-  private boolean isAgentRestartDue(NodeSnapshot node, Collection<CompletedHealing> past) {
-    if (settings.agentRestartDelay().isEmpty()) {
-      return false;
-    }
-    var limit = snapshot.now().minus(settings.agentRestartDelay().get());
-    boolean wasRestartedLately =
-        past.stream()
-            .filter(restart -> restart.outcome() == HealingOutcome.AGENT_RESTARTED)
-            .filter(restart -> restart.healing().node().equals(node.name()))
-            .anyMatch(restart -> restart.completionTime().isAfter(limit));
-    return !node.statusSince().isAfter(limit) && !wasRestartedLately;
-  }
-
-  private void restartAgent(NodeHealth health, HealingBudget budget) {
-    var healing = Healing.begin(health.node(), health.diagnosis(), List.of(), snapshot.now());
-    budget.add(healing);
-    completed.add(new CompletedHealing(healing, snapshot.now(), HealingOutcome.AGENT_RESTARTED));
-    agentRestarts.add(health.name());
-  }
-
-  private void continueHealing(Healing healing, HealingBudget budget) {
-    var found =
-        findings.stream().filter(health -> health.name().equals(healing.node())).findFirst();
-    if (found.isEmpty()) {
-      continueUnselected(healing);
-      return;
-    }
-    var health = found.get();
-    boolean isPaused = settings.paused() || health.node().paused();
-    if (hasRecovered(health) && !isPaused) {
-      undoOrComplete(healing, HealingOutcome.RECOVERED);
-    } else if (livesWithoutMember(health) && !isPaused) {
-      undoOrComplete(healing, HealingOutcome.RELEASED);
-    } else if (health.is(Kind.NODE_DOWN) && healing.isUnfinished()) {
-      underWay.add(advance(healing, health, budget));
-    } else {
-      underWay.add(healing);
-    }
-  }
-
-  /** The node no longer exists, or the policy no longer selects it. */
-  private void continueUnselected(Healing healing) {
-    if (!snapshot.unselected().contains(healing.node())) {
-      completed.add(new CompletedHealing(healing, snapshot.now(), HealingOutcome.NODE_GONE));
-    } else if (settings.paused()) {
-      underWay.add(healing);
-    } else {
-      undoOrComplete(healing, HealingOutcome.RELEASED);
-    }
-  }
-
-  private Healing advance(Healing healing, NodeHealth health, HealingBudget budget) {
-    var blocker = budget.continuationBlocker(health.node());
-    blocker.ifPresent(blocked::add);
-    return blocker.isPresent() ? healing : startNextStep(healing, health);
-  }
+  /** The healing has to end, whatever the state of the node. */
+  record Ended(HealingOutcome outcome) implements Verdict {}
 
   /**
-   * Begins the next step. If the policy only observes, marks all steps as observed and executes
-   * none.
+   * @param policy as it is now
+   * @param observedAt when the evidence was collected
    */
-  private Healing startNextStep(Healing healing, NodeHealth health) {
-    var current = healing;
-    for (var step = current.nextStep(); step.isPresent(); step = current.nextStep()) {
-      int index = step.getAsInt();
-      var progress = current.steps().get(index);
-      var reasonToSkip = current.reasonToSkip(index, health);
-      if (settings.observeOnly()) {
-        current = current.withStep(index, progress.observe());
-      } else if (reasonToSkip.isPresent()) {
-        current = current.withStep(index, progress.skip(reasonToSkip.get()));
-      } else {
-        actions.add(StepAction.toExecute(healing.node(), index));
-        return current.withStep(index, progress.begin(snapshot.now()));
+  record Diagnosed(
+      SerfHealingPolicySpec policy, NodeHealth node, Optional<Blocker> blocker, Instant observedAt)
+      implements Verdict {}
+
+  /** What is done with a step. */
+  enum Operation {
+    EXECUTE,
+    UNDO,
+    /** Stops a step whose Node is gone. */
+    CANCEL
+  }
+
+  /** An attempt at a step. The status of its decision must be written first. */
+  record Action(Operation operation, int step) {}
+
+  /**
+   * @param nextIn when to decide again if nothing changes; without meaning if there is an action
+   */
+  record Decision(SerfHealingStatus status, Optional<Action> action, Duration nextIn) {}
+
+  HealingPlanner(SerfHealing healing, Instant now) {
+    this.healing = healing;
+    this.now = now;
+    steps = healing.getSpec().steps();
+    var previous = statusOf(healing);
+    progress =
+        new ArrayList<>(
+            previous.steps().isEmpty()
+                ? steps.stream().map(HealingPlanner::pending).toList()
+                : previous.steps());
+    status =
+        SerfHealingStatusBuilder.builder(previous)
+            .observedGeneration(healing.getMetadata().getGeneration())
+            .blockedBy(null);
+  }
+
+  static SerfHealingStatus statusOf(SerfHealing healing) {
+    return Objects.requireNonNullElse(healing.getStatus(), SerfHealingStatus.empty());
+  }
+
+  static boolean isActive(SerfHealing healing) {
+    return statusOf(healing).outcome() == null;
+  }
+
+  /** Whether any step has left its initial state. */
+  static boolean hasStarted(SerfHealing healing) {
+    return statusOf(healing).steps().stream().anyMatch(step -> step.state() != StepState.PENDING);
+  }
+
+  /** Whether a fence has succeeded since the node last showed a sign of life. */
+  static boolean isFenced(SerfHealing healing, NodeHealth node) {
+    var progress = statusOf(healing).steps();
+    return IntStream.range(0, progress.size())
+        .anyMatch(
+            i ->
+                healing.getSpec().steps().get(i).fence() != null && isProof(progress.get(i), node));
+  }
+
+  private static boolean isProof(StepStatus fence, NodeHealth node) {
+    return fence.state() == StepState.DONE && startedDuringAbsence(fence, node);
+  }
+
+  private static boolean startedDuringAbsence(StepStatus step, NodeHealth node) {
+    return node.awaySince()
+        .filter(since -> step.startTime() != null && !step.startTime().isBefore(since))
+        .isPresent();
+  }
+
+  Decision decide(Verdict verdict) {
+    return switch (verdict) {
+      case Unknown _ -> {
+        status.diagnosis(Diagnosis.INSUFFICIENT_DATA);
+        yield waitFor(
+            "InsufficientData",
+            "the policy has no recent diagnosis: see its conditions",
+            POLL_INTERVAL);
+      }
+      case Ended(var outcome) ->
+          outcome == HealingOutcome.NODE_GONE ? cancelOrFinish() : undoOrFinish(outcome);
+      case Diagnosed diagnosed -> decide(diagnosed);
+    };
+  }
+
+  private Decision decide(Diagnosed verdict) {
+    var node = verdict.node();
+    status.diagnosis(node.diagnosis());
+    if (verdict.blocker().filter(blocker -> blocker.rule() == BlockedBy.PAUSED).isPresent()) {
+      return blocked(verdict.blocker().get());
+    }
+    if (healing.getSpec().mode() == Mode.OBSERVE && verdict.policy().mode() == Mode.ENFORCE) {
+      return finish(HealingOutcome.RELEASED); // The policy starts a real healing instead.
+    }
+    if (node.upSince().isPresent()) {
+      return recover(node.upSince().get(), verdict.policy().recovery().stableFor());
+    }
+    var next = first(HealingPlanner::isToBeDone);
+    if (next.isEmpty()) {
+      boolean hasFailures = first(step -> step.state() == StepState.FAILED).isPresent();
+      var conditions =
+          conditions()
+              .setReady(
+                  hasFailures
+                      ? "StepsFailed"
+                      : healing.getSpec().mode() == Mode.OBSERVE ? "Observed" : "Healed",
+                  "no step is left; the steps are undone when the node is back");
+      return new Decision(build(null, conditions), Optional.empty(), RESYNC);
+    }
+    if (node.diagnosis() != Diagnosis.NODE_DOWN) {
+      return waitFor("NotDown", node.finding().evidence(), RESYNC);
+    }
+    if (healing.getSpec().mode() == Mode.ENFORCE && verdict.policy().mode() == Mode.OBSERVE) {
+      return blocked(new Blocker(BlockedBy.OBSERVING, "the policy only observes now"));
+    }
+    return verdict.blocker().map(this::blocked).orElseGet(() -> advance(next.getAsInt(), verdict));
+  }
+
+  private Decision advance(int index, Diagnosed verdict) {
+    var node = verdict.node();
+    var step = steps.get(index);
+    var after =
+        steps.stream()
+            .limit(index + 1L)
+            .map(HealingStep::after)
+            .filter(Objects::nonNull)
+            .map(Durations::parse)
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
+    // The evidence itself must be that late: the node may have come back since it was collected.
+    if (!node.isAwayFor(after, verdict.observedAt())) {
+      var left = Duration.between(now, node.awaySince().orElse(now).plus(after));
+      return waitFor(
+          "Waiting",
+          "step %s waits until the node has been down for %d s"
+              .formatted(step.title(), after.toSeconds()),
+          left.isPositive() ? left : POLL_INTERVAL.dividedBy(10));
+    }
+    if (step.isIrreversible() && !node.finding().isCertain()) {
+      return waitFor(
+          "Waiting",
+          "step %s cannot be undone, and waits in case answers are only late"
+              .formatted(step.title()),
+          POLL_INTERVAL);
+    }
+    if (healing.getSpec().mode() == Mode.OBSERVE) {
+      return skip(index, StepState.DRY_RUN, null);
+    }
+    if (step.outOfService() != null || step.machine() != null) {
+      var fences =
+          IntStream.range(0, index).filter(i -> steps.get(i).fence() != null).boxed().toList();
+      if (fences.isEmpty() && !node.finding().isLeaseOverdue()) {
+        return waitFor(
+            "Waiting",
+            "step %s has no fence before it, and waits until the node's Lease is overdue"
+                .formatted(step.title()),
+            POLL_INTERVAL);
+      }
+      if (!fences.isEmpty() && fences.stream().noneMatch(i -> isProof(progress.get(i), node))) {
+        return fences.stream()
+            .filter(i -> progress.get(i).state() == StepState.DONE)
+            .findFirst()
+            .map(
+                i ->
+                    skip(
+                        i,
+                        StepState.PENDING,
+                        "it is repeated, because the machine may have been turned on since"))
+            .orElseGet(
+                () ->
+                    skip(
+                        index,
+                        StepState.FAILED,
+                        "skipped, because no fence has turned the machine off"));
       }
     }
-    return current;
-  }
-
-  /** Undoes the next step. If none is left, the healing is over. */
-  private void undoOrComplete(Healing healing, HealingOutcome outcome) {
-    var step = healing.nextStepToUndo();
-    if (step.isEmpty()) {
-      completed.add(new CompletedHealing(healing, snapshot.now(), outcome));
-    } else {
-      var undone = healing.steps().get(step.getAsInt()).beginUndo(snapshot.now());
-      underWay.add(healing.withStep(step.getAsInt(), undone));
-      actions.add(StepAction.toUndo(healing.node(), step.getAsInt()));
+    if (verdict.observedAt().plus(StepRequest.OUTDATED_AFTER).isBefore(now)) {
+      return waitFor(
+          "InsufficientData", "the evidence is old, and is being collected again", POLL_INTERVAL);
     }
-  }
-
-  /** The node has no member that could come back, so its kubelet's Lease decides. */
-  private boolean livesWithoutMember(NodeHealth health) {
-    var node = health.node();
-    var settled = node.statusSince().plus(settings.stableFor());
-    return health.is(Kind.HEALTHY)
-        && node.status() == ObservedMemberStatus.LEFT
-        && node.lease().filter(lease -> lease.renewedAfter(settled)).isPresent();
-  }
-
-  /** Alive, and for long enough. */
-  private boolean hasRecovered(NodeHealth health) {
-    var node = health.node();
-    return health.is(Kind.HEALTHY)
-        && node.status() == ObservedMemberStatus.ALIVE
-        && !node.statusSince().plus(settings.stableFor()).isAfter(snapshot.now());
-  }
-
-  private Optional<Instant> decideAgainAt(Collection<CompletedHealing> past) {
-    var times = new ArrayList<Instant>();
-    for (var node : snapshot.nodes()) {
-      evaluator.nextChangeAt(node).ifPresent(times::add);
+    if (progress.get(index).state() != StepState.RUNNING) {
+      progress.set(
+          index,
+          new StepStatus(
+              step.title(), StepState.RUNNING, null, now, step.fence() == null ? null : 0));
     }
-    underWay.stream()
-        .flatMap(healing -> snapshot.node(healing.node()).stream())
-        .filter(node -> !node.hasFailed())
-        .forEach(node -> times.add(node.statusSince().plus(settings.stableFor())));
-    if (!blocked.isEmpty()) {
-      past.forEach(completed -> times.add(completed.completionTime().plus(settings.cooldown())));
-      times.add(snapshot.now().plus(Duration.ofSeconds(10)));
+    return act(Operation.EXECUTE, index);
+  }
+
+  private Decision recover(Instant upSince, String stableFor) {
+    var left = Duration.between(now, upSince.plus(Durations.parse(stableFor)));
+    if (!left.isPositive()) {
+      return undoOrFinish(HealingOutcome.RECOVERED);
     }
-    return times.stream().filter(at -> at.isAfter(snapshot.now())).min(Comparator.naturalOrder());
+    // A fence that is still running must not turn off a machine that is back.
+    var fence =
+        IntStream.range(0, steps.size())
+            .filter(
+                i ->
+                    steps.get(i).fence() != null
+                        && (progress.get(i).state() == StepState.RUNNING
+                            || progress.get(i).state() == StepState.REVERTING))
+            .findFirst();
+    return fence.isPresent()
+        ? undo(Operation.UNDO, fence.getAsInt())
+        : waitFor(
+            "Recovering",
+            "the node is back; the steps are undone when it has been stable for " + stableFor,
+            left);
+  }
+
+  private Decision undoOrFinish(HealingOutcome outcome) {
+    var last = IntStream.range(0, steps.size()).filter(i -> isToBeUndone(progress.get(i))).max();
+    return last.isPresent() ? undo(Operation.UNDO, last.getAsInt()) : finish(outcome);
+  }
+
+  private Decision cancelOrFinish() {
+    var running =
+        first(step -> step.state() == StepState.RUNNING || step.state() == StepState.REVERTING);
+    return running.isPresent()
+        ? undo(Operation.CANCEL, running.getAsInt())
+        : finish(HealingOutcome.NODE_GONE);
+  }
+
+  private Decision undo(Operation operation, int index) {
+    var step = progress.get(index);
+    if (step.state() != StepState.REVERTING) {
+      progress.set(
+          index, new StepStatus(step.name(), StepState.REVERTING, null, now, step.method()));
+    }
+    return act(operation, index);
+  }
+
+  /**
+   * The decision after an attempt at a step. The healing must have the status with which the
+   * attempt started.
+   */
+  Decision after(Action action, StepOutcome outcome) {
+    int index = action.step();
+    var step = progress.get(index);
+    var elapsed = Duration.between(Objects.requireNonNull(step.startTime()), now);
+    var timeout = Durations.parse(steps.get(index).timeout());
+    var detail =
+        switch (outcome) {
+          case StepOutcome.Completed completed -> completed.detail();
+          case StepOutcome.Retry retry -> retry.why();
+          case StepOutcome.Running running -> running.what();
+          case StepOutcome.Postponed postponed -> postponed.what();
+        };
+    var state =
+        outcome instanceof StepOutcome.Completed completed ? completed.state() : step.state();
+    if (state == step.state()
+        && !(outcome instanceof StepOutcome.Postponed)
+        && elapsed.compareTo(timeout) >= 0) {
+      state = state == StepState.REVERTING ? StepState.REVERTED : StepState.FAILED;
+      detail = "given up after %d s: %s".formatted(timeout.toSeconds(), detail);
+    }
+    if (state == StepState.FAILED
+        && steps.get(index).fence() instanceof HealingStep.Fence fence
+        && step.method() instanceof Integer method
+        && method + 1 < fence.methods().size()) {
+      progress.set(
+          index,
+          new StepStatus(
+              step.name(),
+              StepState.RUNNING,
+              "method %d failed: %s".formatted(method + 1, detail),
+              now,
+              method + 1));
+      return new Decision(act(action.operation(), index).status(), Optional.empty(), AT_ONCE);
+    }
+    progress.set(
+        index,
+        new StepStatus(
+            step.name(), state, detail.isEmpty() ? null : detail, step.startTime(), step.method()));
+    // The pause grows with the duration of the step, and is longer after a refusal.
+    long pause =
+        outcome instanceof StepOutcome.Retry
+            ? Math.clamp(elapsed.toMillis() / 2, 1000, 30_000)
+            : Math.clamp(elapsed.toMillis() / 10, 100, 5000);
+    var untilTimeout = timeout.minus(elapsed);
+    return new Decision(
+        act(action.operation(), index).status(),
+        Optional.empty(),
+        state != step.state()
+            ? AT_ONCE
+            : Duration.ofMillis(
+                untilTimeout.isPositive() ? Math.min(pause, untilTimeout.toMillis() + 1) : pause));
+  }
+
+  /** Takes back the start of the first step, because another control plane node is being healed. */
+  Decision yieldTo(Blocker blocker, Duration pause) {
+    progress.replaceAll(step -> new StepStatus(step.name(), StepState.PENDING, null, null, null));
+    return new Decision(blocked(blocker).status(), Optional.empty(), pause);
+  }
+
+  private Decision act(Operation operation, int index) {
+    var step = progress.get(index);
+    var problem =
+        Problem.temporary(
+            operation == Operation.EXECUTE ? "Running" : "Undoing",
+            "step " + step.name() + (step.detail() == null ? "" : ": " + step.detail()));
+    return new Decision(
+        build(step.name(), conditions().setNotReady(problem)),
+        Optional.of(new Action(operation, index)),
+        AT_ONCE);
+  }
+
+  private Decision skip(int index, StepState state, @Nullable String why) {
+    progress.set(
+        index,
+        new StepStatus(
+            progress.get(index).name(), state, why, state == StepState.PENDING ? null : now, null));
+    return new Decision(act(Operation.EXECUTE, index).status(), Optional.empty(), AT_ONCE);
+  }
+
+  private Decision blocked(Blocker blocker) {
+    status.blockedBy(blocker.rule());
+    return waitFor(Json.nameOf(blocker.rule()), blocker.message(), RESYNC);
+  }
+
+  private Decision waitFor(String reason, String message, Duration pause) {
+    var next = first(HealingPlanner::isToBeDone);
+    var stepName = next.isPresent() ? progress.get(next.getAsInt()).name() : null;
+    return new Decision(
+        build(stepName, conditions().setNotReady(Problem.temporary(reason, message))),
+        Optional.empty(),
+        pause);
+  }
+
+  private Decision finish(HealingOutcome outcome) {
+    var message =
+        switch (outcome) {
+          case RECOVERED -> "the node is back, and the steps are undone";
+          case RELEASED ->
+              "the policy no longer covers the node in this way, and the steps are undone";
+          case NODE_GONE -> "the Node was deleted";
+        };
+    status.outcome(outcome).completionTime(now);
+    return new Decision(
+        build(null, conditions().setReady(Json.nameOf(outcome), message)),
+        Optional.empty(),
+        AT_ONCE);
+  }
+
+  private SerfHealingStatus build(@Nullable String currentStep, Conditions conditions) {
+    return status.currentStep(currentStep).steps(progress).conditions(conditions.list()).build();
+  }
+
+  private Conditions conditions() {
+    return new Conditions(
+        statusOf(healing).conditions(),
+        healing.getMetadata().getGeneration(),
+        now.truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  private OptionalInt first(Predicate<StepStatus> wanted) {
+    return IntStream.range(0, progress.size())
+        .filter(i -> wanted.test(progress.get(i)))
+        .findFirst();
+  }
+
+  private static StepStatus pending(HealingStep step) {
+    return new StepStatus(step.title(), StepState.PENDING, null, null, null);
+  }
+
+  static boolean isToBeDone(StepStatus step) {
+    return switch (step.state()) {
+      case PENDING, RUNNING, REVERTING, REVERTED -> true;
+      case DONE, ALREADY_PRESENT, FAILED, DRY_RUN -> false;
+    };
+  }
+
+  /** Includes steps that have started or failed, because they may be done in part. */
+  private static boolean isToBeUndone(StepStatus step) {
+    return switch (step.state()) {
+      case RUNNING, DONE, FAILED, REVERTING -> true;
+      case PENDING, ALREADY_PRESENT, REVERTED, DRY_RUN -> false;
+    };
   }
 }

@@ -3,10 +3,10 @@ package io.kserf.operator.permissions;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.HealingStep;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
 import io.kserf.operator.ResourceNames;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,16 +39,19 @@ public final class PermissionCheck {
   }
 
   /**
-   * The rights that SerfHealingPolicies with such steps need and the operator lacks, one line each.
-   *
-   * @param marksPods whether they mark pods not ready
+   * The permissions that a policy needs and the operator lacks, one line each. Mode Observe only
+   * reads.
    */
-  public List<String> missingForHealing(Collection<HealingStep.Action> actions, boolean marksPods) {
-    var missing = new ArrayList<String>(findMissing(RbacRules.healing(), null));
-    if (marksPods) {
-      missing.addAll(findMissing(RbacRules.podReadiness(), null));
+  public List<String> missingForHealing(SerfHealingPolicySpec policy) {
+    var rules = new LinkedHashSet<RbacRule>();
+    if (policy.mode() == SerfHealingPolicySpec.Mode.ENFORCE) {
+      rules.addAll(RbacRules.healing());
+      if (policy.traffic().markPodsNotReady().enabled()) {
+        rules.addAll(RbacRules.podReadiness());
+      }
+      policy.steps().forEach(step -> rules.addAll(RbacRules.healing(step.action())));
     }
-    actions.forEach(action -> missing.addAll(findMissing(RbacRules.healing(action), null)));
+    var missing = new ArrayList<>(findMissing(List.copyOf(rules), null));
     missing.addAll(findMissing(RbacRules.kubeletLeases(), ResourceNames.NODE_LEASES));
     return missing;
   }

@@ -142,7 +142,8 @@ final class RbacRules {
                 "serfhandlers",
                 "serfservices",
                 "serfmemberslices",
-                "serfhealingpolicies"),
+                "serfhealingpolicies",
+                "serfhealings"),
             "get",
             "list",
             "watch"));
@@ -178,15 +179,27 @@ final class RbacRules {
             List.of("namespaces"),
             "get"),
         RbacRule.to(
-            "Read the healing policies, and set their finalizer: before a policy is"
-                + " deleted, its steps are undone.",
+            "Read the healing policies.",
             KSERF,
             List.of("serfhealingpolicies"),
             "get",
             "list",
+            "watch"),
+        RbacRule.to(
+            "Manage a SerfHealing for each node that is down, also in mode Observe.",
+            KSERF,
+            List.of("serfhealings"),
+            "get",
+            "list",
             "watch",
+            "create",
+            "patch",
+            "delete"),
+        RbacRule.to(
+            "Write the status of both.",
+            KSERF,
+            List.of("serfhealingpolicies/status", "serfhealings/status"),
             "patch"),
-        RbacRule.to("Write their status.", KSERF, List.of("serfhealingpolicies/status"), "patch"),
         RbacRule.to(
             "Record Kubernetes Events of nodes and policies, which are in namespace default.",
             "events.k8s.io",
@@ -217,6 +230,11 @@ final class RbacRules {
       case HealingStep.OutOfService _ -> healingByOutOfService();
       case HealingJob _ -> healingByJobs();
       case HealingStep.Machine _ -> healingByMachines();
+      case HealingStep.Fence fence ->
+          fence.methods().stream()
+              .flatMap(method -> healing(method.action()).stream())
+              .distinct()
+              .toList();
       case HealingStep.NodeTaint _,
           HealingStep.Cordon _,
           HealingStep.UserEventStep _,
@@ -305,21 +323,6 @@ final class RbacRules {
             "get",
             "list",
             "watch"));
-  }
-
-  /**
-   * In {@link ResourceNames#NODE_LEASES}: without these rights only the control plane is not
-   * healed.
-   */
-  static List<RbacRule> controlPlaneLease() {
-    return List.of(
-        RbacRule.to(
-            "Create the Lease that allows healing of one control plane node at a time.",
-            "coordination.k8s.io",
-            List.of("leases"),
-            "create"),
-        RbacRule.to("Update only this Lease.", "coordination.k8s.io", List.of("leases"), "update")
-            .named(ResourceNames.CONTROL_PLANE_HEALING));
   }
 
   /** Where the operator itself runs. */

@@ -5,14 +5,13 @@ import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
-import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.kserf.operator.OperatorSettings;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.agentclient.AgentTimeouts;
 import io.kserf.operator.handler.HandlerRegistry;
+import io.kserf.operator.healing.Verdicts;
 import io.quarkiverse.operatorsdk.runtime.QuarkusConfigurationService;
-import io.quarkiverse.operatorsdk.runtime.QuarkusControllerConfiguration;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Instance;
@@ -52,14 +51,19 @@ final class OperatorProducers {
 
   @Produces
   @Singleton
+  Verdicts verdicts(Clock clock) {
+    return new Verdicts(clock);
+  }
+
+  @Produces
+  @Singleton
   Clock clock() {
     return Clock.systemUTC();
   }
 
   /**
-   * As the extension makes it, except for two things: reconcilers may request to be called for
-   * deletions, which the extension ignores, and there is no shutdown hook, as {@link Startup} stops
-   * the operator in order.
+   * As the extension makes it, but without a shutdown hook: {@link Startup} stops the operator in
+   * order.
    */
   @Produces
   @ApplicationScoped
@@ -67,45 +71,8 @@ final class OperatorProducers {
       QuarkusConfigurationService configuration,
       Instance<Reconciler<? extends HasMetadata>> reconcilers) {
     var operator = new Operator(configuration);
-    reconcilers.forEach(reconciler -> register(reconciler, configuration, operator));
+    reconcilers.forEach(operator::register);
     return operator;
-  }
-
-  private static <P extends HasMetadata> void register(
-      Reconciler<P> reconciler, QuarkusConfigurationService configuration, Operator operator) {
-    var annotation = reconciler.getClass().getAnnotation(ControllerConfiguration.class);
-    if (annotation.triggerReconcilerOnAllEvents()) {
-      var controller = new OnAllEvents<>(configuration.getConfigurationFor(reconciler));
-      controller.setParent(configuration);
-      operator.register(reconciler, controller);
-    } else {
-      operator.register(reconciler);
-    }
-  }
-
-  /** A controller whose reconciler is called for deleted objects, too. */
-  private static final class OnAllEvents<P extends HasMetadata>
-      extends QuarkusControllerConfiguration<P> {
-    OnAllEvents(QuarkusControllerConfiguration<P> original) {
-      super(
-          original.getInformerConfig(),
-          original.getName(),
-          original.isGenerationAware(),
-          original.getAssociatedReconcilerClassName(),
-          original.getRetry(),
-          original.getRateLimiter(),
-          original.maxReconciliationInterval().orElseThrow(),
-          original.getFinalizerName(),
-          original.fieldManager(),
-          original.getWorkflow(),
-          original.getResourceTypeName(),
-          original.getResourceClass());
-    }
-
-    @Override
-    public boolean triggerReconcilerOnAllEvents() {
-      return true;
-    }
   }
 
   /** Called by the extension for each reconciliation. */

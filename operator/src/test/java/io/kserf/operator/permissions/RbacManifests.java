@@ -115,6 +115,8 @@ final class RbacManifests {
         binding("ClusterRole", "kserf-operator-nodes", null),
         role("Role", "kserf-operator", HOME, RbacRules.inOperatorNamespace()),
         binding("Role", "kserf-operator", HOME),
+        role("Role", "kserf-node-leases", ResourceNames.NODE_LEASES, RbacRules.kubeletLeases()),
+        binding("Role", "kserf-node-leases", ResourceNames.NODE_LEASES),
         aggregated(role("ClusterRole", "kserf-view", null, RbacRules.ofViewers()), "view"),
         aggregated(role("ClusterRole", "kserf-edit", null, RbacRules.ofEditors()), "edit"),
         WRITE_POLICY);
@@ -157,14 +159,7 @@ final class RbacManifests {
                 RbacRules.healingByOutOfService(),
                 RbacRules.healingByJobs(),
                 RbacRules.healingByMachines()),
-        binding("ClusterRole", "kserf-healing", null),
-        role(
-            "Role",
-            "kserf-healing",
-            ResourceNames.NODE_LEASES,
-            RbacRules.kubeletLeases(),
-            RbacRules.controlPlaneLease()),
-        binding("Role", "kserf-healing", ResourceNames.NODE_LEASES));
+        binding("ClusterRole", "kserf-healing", null));
   }
 
   @SafeVarargs

@@ -6,11 +6,11 @@ import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
+import io.kserf.operator.healing.Healings;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -47,27 +47,27 @@ class RbacManifestsTest {
             rule -> assertThat(rule.verbs()).doesNotContain("list", "watch", "*", "delete"));
   }
 
-  /**
-   * After an update of the operator without its roles, nodes that are back must still be restored.
-   */
   @Test
-  void withoutTheLeaseOfTheControlPlaneEverythingElseIsHealed() {
-    var client =
-        answering(
-            SelfSubjectAccessReview.class,
-            review -> {
-              var attributes = review.getSpec().getResourceAttributes();
-              boolean old =
-                  !attributes.getResource().equals("leases") || isRead(attributes.getVerb());
-              review.setStatus(new SubjectAccessReviewStatusBuilder().withAllowed(old).build());
-              return review;
-            });
+  void aPolicyNeedsPermissionsToWriteOnlyInModeEnforce() {
+    var readOnly =
+        new PermissionCheck(
+            answering(
+                SelfSubjectAccessReview.class,
+                review -> {
+                  boolean isRead =
+                      Set.of("get", "list", "watch")
+                          .contains(review.getSpec().getResourceAttributes().getVerb());
+                  review.setStatus(
+                      new SubjectAccessReviewStatusBuilder().withAllowed(isRead).build());
+                  return review;
+                }));
 
-    assertThat(new PermissionCheck(client).missingForHealing(List.of(), true)).isEmpty();
-  }
-
-  private static boolean isRead(String verb) {
-    return Set.of("get", "list", "watch").contains(verb);
+    assertThat(
+            readOnly.missingForHealing(
+                Healings.policy("{mode: Observe, steps: [{evict: {}}]}").getSpec()))
+        .isEmpty();
+    assertThat(readOnly.missingForHealing(Healings.policy("steps: [{evict: {}}]").getSpec()))
+        .contains("create pods/eviction");
   }
 
   /** A client that can only create objects of one type. */

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,11 +28,14 @@ import java.util.stream.Stream;
  * silent. Thread-safe.
  */
 final class PortProber {
+  /** How long a request waits. Most answers take less time, even from far away. */
+  private static final Duration WAIT = Duration.ofMillis(800);
+
   /**
-   * Answers take less time, even from far away. The kernel repeats its packet after one second, so
-   * a longer timeout would only help if it were longer than that.
+   * How long a connection keeps trying in the background, and how long a late answer counts as an
+   * answer to the following requests. So a machine behind a slow link is not reported as silent.
    */
-  private static final Duration TIMEOUT = Duration.ofMillis(800);
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** If a machine is silent for longer while its member is alive, a firewall drops the packets. */
   private static final long MEMORY_NANOS = Duration.ofMinutes(2).toNanos();
@@ -41,6 +44,9 @@ final class PortProber {
 
   /** When each address last answered, or was last silent while its member was not alive. */
   private final Map<InetSocketAddress, Long> lastAnswers = new ConcurrentHashMap<>();
+
+  /** When each address last answered after its request had ended. */
+  private final Map<InetSocketAddress, Long> lateAnswers = new ConcurrentHashMap<>();
 
   /**
    * @param nanoTime {@link System#nanoTime}
@@ -100,26 +106,35 @@ final class PortProber {
     }
   }
 
-  private static Set<InetSocketAddress> answering(List<InetSocketAddress> addresses)
+  private Set<InetSocketAddress> answering(List<InetSocketAddress> addresses)
       throws InterruptedException {
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      var probes =
-          addresses.stream()
-              .map(
-                  address ->
-                      (Callable<List<InetSocketAddress>>)
-                          () -> answers(address) ? List.of(address) : List.of())
-              .toList();
-      return threads.invokeAll(probes).stream()
-          .map(Future::resultNow)
-          .flatMap(List::stream)
-          .collect(Collectors.toSet());
+    var answering = ConcurrentHashMap.<InetSocketAddress>newKeySet();
+    var unfinished = new CountDownLatch(addresses.size());
+    var isOver = new AtomicBoolean();
+    for (InetSocketAddress address : addresses) {
+      Thread.startVirtualThread(
+          () -> {
+            if (answers(address)) {
+              answering.add(address);
+              if (isOver.get()) {
+                lateAnswers.put(address, nanoTime.getAsLong());
+              }
+            }
+            unfinished.countDown();
+          });
     }
+    var _ = unfinished.await(WAIT.toMillis(), TimeUnit.MILLISECONDS);
+    isOver.set(true);
+    long now = nanoTime.getAsLong();
+    lateAnswers.values().removeIf(at -> now - at > PATIENCE.toNanos());
+    return addresses.stream()
+        .filter(address -> answering.contains(address) || lateAnswers.containsKey(address))
+        .collect(Collectors.toSet());
   }
 
   private static boolean answers(InetSocketAddress address) {
     try (var socket = new Socket()) {
-      socket.connect(address, (int) TIMEOUT.toMillis());
+      socket.connect(address, (int) PATIENCE.toMillis());
       return true;
     } catch (ConnectException refused) {
       return true;

@@ -322,6 +322,7 @@ public final class ApiServer implements AutoCloseable {
         "serfclusters.kserf.io",
         "serfevents.kserf.io",
         "serfhandlers.kserf.io",
+        "serfhealings.kserf.io",
         "serfhealingpolicies.kserf.io",
         "serfmemberslices.kserf.io",
         "serfqueries.kserf.io",

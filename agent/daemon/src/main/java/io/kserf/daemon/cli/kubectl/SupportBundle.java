@@ -43,7 +43,7 @@ public final class SupportBundle implements AutoCloseable {
         "members.yaml",
         kubectl,
         "get",
-        "serfmemberslices,serfhandlers,serfservices,serfhealingpolicies",
+        "serfmemberslices,serfhandlers,serfservices,serfhealingpolicies,serfhealings",
         "--output=yaml");
     // As a table: payloads of events and queries may be anything.
     add("messages.txt", kubectl, "get", "serfevents,serfqueries", "--output=wide");

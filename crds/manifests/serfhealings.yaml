@@ -1,0 +1,586 @@
+# Generated from the Java types in crds: see CrdManifestsTest.
+apiVersion: "apiextensions.k8s.io/v1"
+kind: "CustomResourceDefinition"
+metadata:
+  labels:
+    app.kubernetes.io/part-of: "kserf"
+  name: "serfhealings.kserf.io"
+spec:
+  conversion:
+    strategy: "None"
+  group: "kserf.io"
+  names:
+    kind: "SerfHealing"
+    listKind: "SerfHealingList"
+    plural: "serfhealings"
+    shortNames:
+    - "sh"
+    singular: "serfhealing"
+  scope: "Cluster"
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: ".spec.node.name"
+      name: "Node"
+      type: "string"
+    - jsonPath: ".status.diagnosis"
+      name: "Diagnosis"
+      type: "string"
+    - jsonPath: ".status.currentStep"
+      name: "Step"
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+      name: "Ready"
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+      name: "Reason"
+      type: "string"
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "Age"
+      type: "date"
+    - jsonPath: ".spec.policy.name"
+      name: "Policy"
+      priority: 1
+      type: "string"
+    - jsonPath: ".spec.mode"
+      name: "Mode"
+      priority: 1
+      type: "string"
+    name: "v1alpha1"
+    schema:
+      openAPIV3Schema:
+        description: "The healing of one node. The operator creates it for a SerfHealingPolicy\
+          \ when the node is down, runs its steps, and undoes them when the node is\
+          \ back. If you delete it, its steps are undone. Finished SerfHealings are\
+          \ the history of the policy."
+        properties:
+          spec:
+            description: "The desired state."
+            properties:
+              address:
+                description: "The IP address of the node."
+                maxLength: 64
+                type: "string"
+              clusterRef:
+                description: "The SerfCluster of the policy. Jobs, Secrets and SerfEvents\
+                  \ of the steps are in its namespace."
+                properties:
+                  name:
+                    description: "Name of the SerfCluster."
+                    maxLength: 63
+                    minLength: 1
+                    type: "string"
+                  namespace:
+                    description: "The SerfCluster's namespace."
+                    maxLength: 63
+                    minLength: 1
+                    type: "string"
+                required:
+                - "name"
+                - "namespace"
+                type: "object"
+              controlPlane:
+                description: "Whether the node is part of the control plane."
+                type: "boolean"
+              drain:
+                description: "As in the policy."
+                properties:
+                  delay:
+                    default: "1s"
+                    description: "How long the operator waits between the user event\
+                      \ drain and the step cordon, so that handlers can react. Default:\
+                      \ 1s."
+                    maxLength: 18
+                    type: "string"
+                type: "object"
+              evidence:
+                description: "The evidence that the node is down."
+                maxLength: 4096
+                type: "string"
+              failureTime:
+                description: "Since when the node had shown no sign of life."
+                format: "date-time"
+                maxLength: 64
+                type: "string"
+              mode:
+                description: "The mode of the policy. In mode Observe, the steps are\
+                  \ only recorded."
+                enum:
+                - "Enforce"
+                - "Observe"
+                type: "string"
+              node:
+                description: "The Node. A later Node of the same name is never touched."
+                properties:
+                  name:
+                    description: "The name of the object."
+                    maxLength: 253
+                    type: "string"
+                  uid:
+                    description: "The UID of the object."
+                    maxLength: 128
+                    type: "string"
+                required:
+                - "name"
+                - "uid"
+                type: "object"
+              policy:
+                description: "The SerfHealingPolicy that has started the healing."
+                properties:
+                  name:
+                    description: "The name of the object."
+                    maxLength: 253
+                    type: "string"
+                  uid:
+                    description: "The UID of the object."
+                    maxLength: 128
+                    type: "string"
+                required:
+                - "name"
+                - "uid"
+                type: "object"
+              startTime:
+                description: "When the operator decided to heal the node, by the same\
+                  \ clock."
+                format: "date-time"
+                maxLength: 64
+                type: "string"
+              steps:
+                description: "The steps, as in the policy."
+                items:
+                  properties:
+                    after:
+                      description: "How long the node must have shown no sign of life,\
+                        \ counted from the failure of its member, before this step\
+                        \ and all later steps run. Required for the first step that\
+                        \ cannot be undone."
+                      maxLength: 18
+                      type: "string"
+                    cordon:
+                      description: "Makes the node unschedulable, as kubectl cordon\
+                        \ does. Before that, the cluster gets the user event drain,\
+                        \ see spec.drain."
+                      type: "object"
+                    event:
+                      description: "Sends a user event to the cluster, with a SerfEvent."
+                      properties:
+                        name:
+                          description: "The user event's name, such as node-lost."
+                          maxLength: 128
+                          minLength: 1
+                          type: "string"
+                        payload:
+                          description: "The event's payload. $(KSERF_NODE), $(KSERF_MEMBER)\
+                            \ and $(KSERF_ADDRESS) are replaced by the node's name,\
+                            \ the member's name and its IP address. The node's name\
+                            \ if not set."
+                          maxLength: 256
+                          type: "string"
+                        undoName:
+                          description: "Name of a user event with the same payload\
+                            \ that is sent when the member is back. None if not set."
+                          maxLength: 128
+                          minLength: 1
+                          type: "string"
+                      required:
+                      - "name"
+                      type: "object"
+                    evict:
+                      description: "Evicts the node's pods, as kubectl drain does:\
+                        \ within their PodDisruptionBudgets, and without pods of DaemonSets.\
+                        \ If a budget forbids an eviction, the operator tries again\
+                        \ until the timeout."
+                      type: "object"
+                    fence:
+                      description: "Turns the machine off. Only this step counts as\
+                        \ proof that the machine is off."
+                      properties:
+                        methods:
+                          description: "The methods, which are tried in this order\
+                            \ until one succeeds. A method must succeed only if the\
+                            \ machine is off."
+                          items:
+                            properties:
+                              job:
+                                description: "A Job that succeeds when the machine\
+                                  \ is off."
+                                properties:
+                                  template:
+                                    description: "The Job's pod template, as in spec.template\
+                                      \ of a Job. Its containers get the environment\
+                                      \ variables KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS,\
+                                      \ and run on another node."
+                                    properties:
+                                      spec:
+                                        description: "The pod's spec."
+                                        properties:
+                                          containers:
+                                            description: "The pod's containers."
+                                            items:
+                                              properties:
+                                                image:
+                                                  description: "The container's image."
+                                                  maxLength: 1024
+                                                  type: "string"
+                                                name:
+                                                  description: "The container's name."
+                                                  maxLength: 63
+                                                  type: "string"
+                                              required:
+                                              - "image"
+                                              - "name"
+                                              type: "object"
+                                              x-kubernetes-preserve-unknown-fields: true
+                                            maxItems: 16
+                                            minItems: 1
+                                            type: "array"
+                                            x-kubernetes-list-type: "atomic"
+                                          restartPolicy:
+                                            description: "Never or OnFailure."
+                                            maxLength: 16
+                                            type: "string"
+                                        required:
+                                        - "containers"
+                                        type: "object"
+                                        x-kubernetes-preserve-unknown-fields: true
+                                    required:
+                                    - "spec"
+                                    type: "object"
+                                    x-kubernetes-preserve-unknown-fields: true
+                                required:
+                                - "template"
+                                type: "object"
+                              webhook:
+                                description: "A webhook that responds with a success\
+                                  \ when the machine is off."
+                                properties:
+                                  secretRef:
+                                    description: "A Secret whose key hmac, of at least\
+                                      \ 32 bytes, signs every request. If the server's\
+                                      \ certificate comes from your own CA, add that\
+                                      \ as ca.crt: it replaces the public CAs."
+                                    properties:
+                                      name:
+                                        description: "The name of the Secret. A SerfHandler\
+                                          \ reads it from its own namespace, and other\
+                                          \ kinds from the namespace of the SerfCluster."
+                                        maxLength: 253
+                                        minLength: 1
+                                        type: "string"
+                                    required:
+                                    - "name"
+                                    type: "object"
+                                  url:
+                                    description: "The URL to which the operator POSTs\
+                                      \ a CloudEvent. A 2xx answer means done, except\
+                                      \ 202, which means still in progress. After\
+                                      \ 202 or a non-2xx answer the operator sends\
+                                      \ the request again, with the same webhook-id."
+                                    maxLength: 1024
+                                    type: "string"
+                                required:
+                                - "secretRef"
+                                - "url"
+                                type: "object"
+                            type: "object"
+                          maxItems: 4
+                          minItems: 1
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                      required:
+                      - "methods"
+                      type: "object"
+                    job:
+                      description: "Runs a Job and waits until it has succeeded. The\
+                        \ Job is stopped after the timeout."
+                      properties:
+                        template:
+                          description: "The Job's pod template, as in spec.template\
+                            \ of a Job. Its containers get the environment variables\
+                            \ KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS, and run\
+                            \ on another node."
+                          properties:
+                            spec:
+                              description: "The pod's spec."
+                              properties:
+                                containers:
+                                  description: "The pod's containers."
+                                  items:
+                                    properties:
+                                      image:
+                                        description: "The container's image."
+                                        maxLength: 1024
+                                        type: "string"
+                                      name:
+                                        description: "The container's name."
+                                        maxLength: 63
+                                        type: "string"
+                                    required:
+                                    - "image"
+                                    - "name"
+                                    type: "object"
+                                    x-kubernetes-preserve-unknown-fields: true
+                                  maxItems: 16
+                                  minItems: 1
+                                  type: "array"
+                                  x-kubernetes-list-type: "atomic"
+                                restartPolicy:
+                                  description: "Never or OnFailure."
+                                  maxLength: 16
+                                  type: "string"
+                              required:
+                              - "containers"
+                              type: "object"
+                              x-kubernetes-preserve-unknown-fields: true
+                          required:
+                          - "spec"
+                          type: "object"
+                          x-kubernetes-preserve-unknown-fields: true
+                      required:
+                      - "template"
+                      type: "object"
+                    machine:
+                      description: "Deletes the node's Machine of Cluster API, if\
+                        \ a MachineSet makes a new one. Skipped if a fence before\
+                        \ it has failed. Without a fence, it waits until the node's\
+                        \ Lease is overdue."
+                      type: "object"
+                    outOfService:
+                      description: "Releases the node's pods and volumes: adds the\
+                        \ taint node.kubernetes.io/out-of-service, and deletes the\
+                        \ pods that do not tolerate it without waiting for their kubelet.\
+                        \ Skipped if a fence before it has failed. Without a fence,\
+                        \ it waits until the node's Lease is overdue."
+                      properties:
+                        acceptDataLoss:
+                          description: "Must be true if no fence comes before this\
+                            \ step, to accept this risk: if the machine still runs,\
+                            \ two machines may write to the same volume."
+                          type: "boolean"
+                      type: "object"
+                    taint:
+                      description: "Adds a taint to the node."
+                      properties:
+                        effect:
+                          description: "NoSchedule: no new pods. PreferNoSchedule:\
+                            \ new pods only if no other node fits. NoExecute: pods\
+                            \ that do not tolerate the taint are evicted."
+                          enum:
+                          - "NoExecute"
+                          - "NoSchedule"
+                          - "PreferNoSchedule"
+                          type: "string"
+                        key:
+                          description: "The taint's key, such as kserf.io/unreachable."
+                          maxLength: 253
+                          type: "string"
+                        value:
+                          description: "The taint's value. None if not set."
+                          maxLength: 63
+                          type: "string"
+                      required:
+                      - "effect"
+                      - "key"
+                      type: "object"
+                    timeout:
+                      description: "How long the operator tries the step, or each\
+                        \ method of a fence. After that the step has failed, and the\
+                        \ next one begins. Default: 2m."
+                      maxLength: 18
+                      type: "string"
+                    webhook:
+                      description: "Sends a signed request until the answer is a success.\
+                        \ When the member is back, another request reports that."
+                      properties:
+                        secretRef:
+                          description: "A Secret whose key hmac, of at least 32 bytes,\
+                            \ signs every request. If the server's certificate comes\
+                            \ from your own CA, add that as ca.crt: it replaces the\
+                            \ public CAs."
+                          properties:
+                            name:
+                              description: "The name of the Secret. A SerfHandler\
+                                \ reads it from its own namespace, and other kinds\
+                                \ from the namespace of the SerfCluster."
+                              maxLength: 253
+                              minLength: 1
+                              type: "string"
+                          required:
+                          - "name"
+                          type: "object"
+                        url:
+                          description: "The URL to which the operator POSTs a CloudEvent.\
+                            \ A 2xx answer means done, except 202, which means still\
+                            \ in progress. After 202 or a non-2xx answer the operator\
+                            \ sends the request again, with the same webhook-id."
+                          maxLength: 1024
+                          type: "string"
+                      required:
+                      - "secretRef"
+                      - "url"
+                      type: "object"
+                  type: "object"
+                maxItems: 8
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+            required:
+            - "address"
+            - "clusterRef"
+            - "drain"
+            - "evidence"
+            - "failureTime"
+            - "mode"
+            - "node"
+            - "policy"
+            - "startTime"
+            - "steps"
+            type: "object"
+          status:
+            default:
+              observedGeneration: -1
+            description: "The current state, written by the operator."
+            properties:
+              blockedBy:
+                description: "What prevents the next step although the node is down."
+                enum:
+                - "ControlPlane"
+                - "Cooldown"
+                - "Exempt"
+                - "Observing"
+                - "Paused"
+                - "StartRate"
+                - "Storm"
+                - "ZoneLimit"
+                type: "string"
+              completionTime:
+                description: "When the healing ended."
+                format: "date-time"
+                type: "string"
+              conditions:
+                description: "Ready: all steps have run, or the healing has ended.\
+                  \ Otherwise the message says what the healing waits for. Reconciling:\
+                  \ the operator is not finished, or waits for something. Stalled:\
+                  \ it cannot finish until you change something."
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: "When status last changed."
+                      format: "date-time"
+                      type: "string"
+                    message:
+                      description: "The reason as a sentence: what is wrong, where,\
+                        \ and what to do."
+                      maxLength: 32768
+                      type: "string"
+                    observedGeneration:
+                      description: "The generation of the spec that this is about."
+                      format: "int64"
+                      type: "integer"
+                    reason:
+                      description: "The reason for the status, as one word for programs."
+                      maxLength: 1024
+                      type: "string"
+                    status:
+                      description: "True, False or Unknown."
+                      enum:
+                      - "False"
+                      - "True"
+                      - "Unknown"
+                      type: "string"
+                    type:
+                      description: "Type of the condition, such as Ready."
+                      maxLength: 316
+                      type: "string"
+                  required:
+                  - "lastTransitionTime"
+                  - "message"
+                  - "reason"
+                  - "status"
+                  - "type"
+                  type: "object"
+                maxItems: 16
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "type"
+                x-kubernetes-list-type: "map"
+              currentStep:
+                description: "The step that is running or being undone, or that comes\
+                  \ next."
+                type: "string"
+              diagnosis:
+                description: "The current diagnosis of the node, or the last one before\
+                  \ the healing finished."
+                enum:
+                - "AgentDown"
+                - "Healthy"
+                - "InsufficientData"
+                - "NodeDown"
+                - "Partitioned"
+                - "Rebooting"
+                - "Unconfirmed"
+                - "Unreachable"
+                type: "string"
+              observedGeneration:
+                description: "The generation of the spec that this status is about."
+                format: "int64"
+                type: "integer"
+              outcome:
+                description: "How the healing ended. Recovered: the node came back,\
+                  \ and all steps are undone. NodeGone: the Node was deleted or replaced.\
+                  \ Released: the policy no longer covers the node, and all steps\
+                  \ are undone."
+                enum:
+                - "NodeGone"
+                - "Recovered"
+                - "Released"
+                type: "string"
+              steps:
+                description: "The progress of each step of the spec."
+                items:
+                  properties:
+                    detail:
+                      description: "The result of the step, or what it waits for."
+                      type: "string"
+                    method:
+                      description: "For a fence, the index of the method that is used,\
+                        \ from 0."
+                      format: "int32"
+                      type: "integer"
+                    name:
+                      description: "The step in a few words."
+                      type: "string"
+                    startTime:
+                      description: "When the step, its current method, or undoing\
+                        \ it started."
+                      format: "date-time"
+                      type: "string"
+                    state:
+                      description: "Pending: not started yet. Running: in progress\
+                        \ until it succeeds or its timeout is over. Done: succeeded.\
+                        \ AlreadyPresent: its effect existed before, and stays. Failed:\
+                        \ not done in time, or skipped. Reverting: being undone. Reverted:\
+                        \ undone. DryRun: not done, because the policy only observes."
+                      enum:
+                      - "AlreadyPresent"
+                      - "Done"
+                      - "DryRun"
+                      - "Failed"
+                      - "Pending"
+                      - "Reverted"
+                      - "Reverting"
+                      - "Running"
+                      type: "string"
+                  type: "object"
+                maxItems: 8
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+            type: "object"
+        required:
+        - "spec"
+        type: "object"
+    selectableFields:
+    - jsonPath: ".spec.node.name"
+    - jsonPath: ".spec.policy.name"
+    served: true
+    storage: true
+    subresources:
+      status: {}

@@ -1,0 +1,130 @@
+package io.kserf.operator.healing;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.BlockedBy;
+import io.kserf.api.v1alpha1.Condition;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingSpec;
+import io.kserf.api.v1alpha1.SerfHealingStatus;
+import io.kserf.api.v1alpha1.SerfHealingStatus.StepStatus;
+import io.kserf.api.v1alpha1.StepState;
+import io.kserf.operator.Conditions;
+import io.kserf.operator.EventRecorder;
+import io.kserf.operator.Json;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Records what healing does as Kubernetes Events, each also on the node, and as metrics.
+ * Thread-safe.
+ */
+final class HealingEventRecorder {
+  private final EventRecorder eventRecorder;
+  private final HealingMetrics metrics = new HealingMetrics();
+
+  HealingEventRecorder(String instance) {
+    eventRecorder = new EventRecorder(instance);
+  }
+
+  HealingMetrics metrics() {
+    return metrics;
+  }
+
+  /** Records how {@code after} differs from the status that the healing has. */
+  void recordChanges(
+      SerfHealing healing, SerfHealingStatus after, Instant now, KubernetesClient client) {
+    var before = HealingPlanner.statusOf(healing);
+    var spec = healing.getSpec();
+    if (before.steps().isEmpty()) {
+      metrics.count("began", "node_down");
+      metrics.recordConfirmation(Duration.between(spec.failureTime(), spec.startTime()));
+      record(healing, spec.node(), "HealingStarted", true, spec.evidence(), client);
+    }
+    for (int i = 0; i < after.steps().size(); i++) {
+      if (before.steps().isEmpty()
+          || before.steps().get(i).state() != after.steps().get(i).state()) {
+        recordStep(healing, after.steps().get(i), client);
+      }
+    }
+    if (after.steps().stream().noneMatch(HealingPlanner::isToBeDone)
+        && (before.steps().isEmpty()
+            || before.steps().stream().anyMatch(HealingPlanner::isToBeDone))) {
+      metrics.recordDuration(Duration.between(spec.failureTime(), now));
+    }
+    var message = after.condition(Conditions.READY).map(Condition::message).orElse("");
+    if (after.blockedBy() != null
+        && after.blockedBy() != before.blockedBy()
+        && after.blockedBy() != BlockedBy.CONTROL_PLANE) {
+      recordBlocked(healing, spec.node(), after.blockedBy(), message, client);
+    }
+    if (after.outcome() != null && before.outcome() == null) {
+      metrics.count("ended", Json.nameOf(after.outcome()));
+      record(healing, spec.node(), Json.nameOf(after.outcome()), false, message, client);
+    }
+  }
+
+  private void recordStep(SerfHealing healing, StepStatus step, KubernetesClient client) {
+    var reason =
+        switch (step.state()) {
+          case PENDING, RUNNING, REVERTING -> "";
+          case DONE, ALREADY_PRESENT, DRY_RUN -> "StepCompleted";
+          case FAILED -> "StepFailed";
+          case REVERTED -> "StepReverted";
+        };
+    if (!reason.isEmpty()) {
+      var state = Json.nameOf(step.state());
+      metrics.count(state, step.name());
+      var text =
+          step.name() + ": " + state + (step.detail() == null ? "" : " (" + step.detail() + ")");
+      record(
+          healing,
+          healing.getSpec().node(),
+          reason,
+          step.state() == StepState.FAILED,
+          text,
+          client);
+    }
+  }
+
+  /** Counts an attempt at a step that has failed and is repeated. */
+  void recordRetry(String step) {
+    metrics.count("refused", step);
+  }
+
+  void recordBlocked(
+      HasMetadata about,
+      SerfHealingSpec.ObjectRef node,
+      BlockedBy rule,
+      String message,
+      KubernetesClient client) {
+    metrics.count("held", Json.nameOf(rule));
+    record(about, node, "HealingBlocked", true, message, client);
+  }
+
+  /**
+   * @param about a policy or a healing
+   */
+  void record(
+      HasMetadata about,
+      SerfHealingSpec.ObjectRef node,
+      String reason,
+      boolean isWarning,
+      String text,
+      KubernetesClient client) {
+    eventRecorder.record(
+        about, reason, isWarning, "node %s: %s".formatted(node.name(), text), client);
+    eventRecorder.record(
+        new NodeBuilder()
+            .withNewMetadata()
+            .withName(node.name())
+            .withUid(node.uid())
+            .endMetadata()
+            .build(),
+        reason,
+        isWarning,
+        text,
+        client);
+  }
+}

@@ -1,0 +1,84 @@
+package io.kserf.operator.healing;
+
+import io.kserf.api.v1alpha1.BlockedBy;
+import io.kserf.api.v1alpha1.HealingOutcome;
+import io.kserf.api.v1alpha1.HealingStep;
+import io.kserf.api.v1alpha1.StepState;
+import io.kserf.operator.Json;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Healings as metrics, which docs/metrics.md describes. All counters exist before they count:
+ * Prometheus sees no increase if the first value is 1.
+ */
+final class HealingMetrics {
+
+  private static final Set<StepState> COUNTED =
+      EnumSet.complementOf(EnumSet.of(StepState.PENDING, StepState.RUNNING, StepState.REVERTING));
+
+  private static final Duration[] BUCKETS =
+      IntStream.of(1, 2, 3, 5, 8, 12, 20, 30, 60, 120, 300, 600)
+          .mapToObj(Duration::ofSeconds)
+          .toArray(Duration[]::new);
+
+  private final Timer confirmation =
+      timer(
+          "serf.operator.confirmation",
+          "Time from a member's failure until its node's healing was decided");
+  private final Timer duration =
+      timer(
+          "serf.operator.healing.duration",
+          "Time from a member's failure until the last step was done");
+
+  HealingMetrics() {
+    counter("began", "node_down");
+    counter("reported", "pods_not_ready");
+    for (var rule : BlockedBy.values()) {
+      counter("held", Json.nameOf(rule));
+    }
+    for (var outcome : HealingOutcome.values()) {
+      counter("ended", Json.nameOf(outcome));
+    }
+  }
+
+  /** Makes the counters of a policy's steps. */
+  void register(List<HealingStep> steps) {
+    for (var step : steps) {
+      counter("refused", step.title());
+      COUNTED.forEach(state -> counter(Json.nameOf(state), step.title()));
+    }
+  }
+
+  void count(String result, String reason) {
+    counter(result, reason).increment();
+  }
+
+  void recordConfirmation(Duration sinceFailure) {
+    confirmation.record(sinceFailure);
+  }
+
+  void recordDuration(Duration sinceFailure) {
+    duration.record(sinceFailure);
+  }
+
+  private static Counter counter(String result, String reason) {
+    return Counter.builder("serf.operator.healing")
+        .description("Healings by result and reason, and their steps by result")
+        .tags("result", result, "reason", reason)
+        .register(Metrics.globalRegistry);
+  }
+
+  private static Timer timer(String name, String description) {
+    return Timer.builder(name)
+        .description(description)
+        .serviceLevelObjectives(BUCKETS)
+        .register(Metrics.globalRegistry);
+  }
+}

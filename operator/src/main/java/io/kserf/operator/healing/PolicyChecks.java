@@ -1,0 +1,128 @@
+package io.kserf.operator.healing;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.SerfCluster;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.SerfHealingSpec;
+import io.kserf.operator.Problem;
+import io.kserf.operator.RequestTimeout;
+import io.kserf.operator.ResourceNames;
+import io.kserf.operator.cluster.SerfClusterLookup;
+import io.kserf.operator.cluster.TolerationMatcher;
+import io.kserf.operator.healing.steps.NodeMarkExecutor;
+import io.kserf.operator.healing.steps.PreflightCheck;
+import io.kserf.operator.permissions.PermissionCheck;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks in the background what one policy needs beside the nodes: its SerfCluster, the operator's
+ * permissions, and what its steps use. So a slow API server does not delay a diagnosis.
+ */
+final class PolicyChecks {
+  private final KubernetesClient client;
+  private final Clock clock;
+  private final BackgroundValue<Optional<Problem>> cluster;
+  private final BackgroundValue<List<String>> missingPermissions;
+  private final BackgroundValue<List<String>> stepProblems;
+
+  /**
+   * @param changed is called, on any thread, when a check has another result
+   */
+  PolicyChecks(KubernetesClient client, Clock clock, Runnable changed) {
+    this.client = client;
+    this.clock = clock;
+    cluster = new BackgroundValue<>(clock, changed);
+    missingPermissions = new BackgroundValue<>(clock, changed);
+    stepProblems = new BackgroundValue<>(clock, changed);
+  }
+
+  /**
+   * Why the policy cannot be applied; empty if it can. A step that is refused before the
+   * permissions are known reports that itself.
+   */
+  Optional<Problem> problem(SerfHealingPolicy policy) {
+    var spec = policy.getSpec();
+    var missing =
+        missingPermissions
+            .get(
+                spec,
+                () -> new PermissionCheck(client).missingForHealing(spec),
+                result -> Duration.ofSeconds(result.isEmpty() ? 30 : 2))
+            .orElse(List.of());
+    return cluster
+        .get(spec, () -> clusterProblem(spec), _ -> Duration.ofSeconds(2))
+        .orElse(
+            Optional.of(Problem.temporary("Checking", "the operator is reading the SerfCluster")))
+        .or(
+            () ->
+                missing.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                        Problem.permanent(
+                            "Forbidden",
+                            "the operator may not %s: helm upgrade --set healing.enabled=true, or kubectl apply -k deploy/healing, gives it these permissions"
+                                .formatted(String.join(", ", missing)))));
+  }
+
+  /** One line for each step that would fail; empty until that is known. */
+  Optional<List<String>> stepProblems(SerfHealingPolicy policy) {
+    return stepProblems.get(
+        policy.getSpec().steps(),
+        () -> {
+          var example =
+              PolicyController.healingOf(
+                  policy, "preflight", new SerfHealingSpec.ObjectRef("node", ""), clock.instant());
+          example.getMetadata().setUid(policy.getMetadata().getUid());
+          return PreflightCheck.problems(
+              example, RequestTimeout.withTimeout(client, RequestTimeout.LONGEST));
+        },
+        _ -> Duration.ofMinutes(1));
+  }
+
+  private Optional<Problem> clusterProblem(SerfHealingPolicySpec spec) {
+    var ref = spec.clusterRef();
+    var found = SerfClusterLookup.find(ref.namespace(), ref.name(), client);
+    return found.isEmpty()
+        ? Optional.of(SerfClusterLookup.notFound(ref.namespace(), ref.name()))
+        : SerfClusterLookup.withoutAgents(
+                found.get(), "observe nodes: set spec.clusterRef to another SerfCluster")
+            .or(() -> missingToleration(spec, found.get()))
+            .or(() -> missingTag(spec, found.get()));
+  }
+
+  /** An agent that is evicted by the healing could never report that its node is back. */
+  private static Optional<Problem> missingToleration(
+      SerfHealingPolicySpec spec, SerfCluster cluster) {
+    var tolerations = cluster.getSpec().nodes().tolerations();
+    return spec.steps().stream()
+        .flatMap(step -> NodeMarkExecutor.taintOf(step).stream())
+        .filter(
+            taint ->
+                !TolerationMatcher.tolerates(
+                    tolerations, taint.key(), taint.value(), taint.effect().text()))
+        .findFirst()
+        .map(
+            taint ->
+                Problem.permanent(
+                    "AgentsLackToleration",
+                    "the agents of SerfCluster %s do not tolerate taint %s:%s, so a node that is back would not be detected: add it to the cluster's spec.nodes.tolerations"
+                        .formatted(
+                            ResourceNames.nameOf(cluster), taint.key(), taint.effect().text())));
+  }
+
+  private static Optional<Problem> missingTag(SerfHealingPolicySpec spec, SerfCluster cluster) {
+    return spec.evidence().addressTags().stream()
+        .filter(tag -> !cluster.getSpec().nodeLabelsAsTags().contains(tag))
+        .findFirst()
+        .map(
+            tag ->
+                Problem.permanent(
+                    "AddressTagMissing",
+                    "no member has its own address in the tag %s, so no node could be healed: add this label to spec.nodeLabelsAsTags of SerfCluster %s"
+                        .formatted(tag, ResourceNames.nameOf(cluster))));
+  }
+}

@@ -1,0 +1,293 @@
+package io.kserf.operator.healing;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.kserf.api.v1alpha1.Diagnosis;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.SerfHealingSpec;
+import io.kserf.api.v1alpha1.SerfHealingSpec.ObjectRef;
+import io.kserf.api.v1alpha1.SerfHealingSpecBuilder;
+import io.kserf.operator.Digest;
+import io.kserf.operator.Durations;
+import io.kserf.operator.ResourceNames;
+import io.kserf.operator.healing.HealingBudget.Blocker;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeMonitor;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import io.kserf.operator.healing.traffic.PodReadiness;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies one SerfHealingPolicy: has its nodes diagnosed, has their pods marked, and decides which
+ * nodes get a SerfHealing. The caller creates and deletes these objects. For one thread at a time.
+ */
+final class PolicyController {
+  /** The SDK's name for the finalizer of SerfHealings. Setting it at once saves a write. */
+  static final String FINALIZER = "serfhealings.kserf.io/finalizer";
+
+  /** How many finished healings are kept, beside those that still count for the limits. */
+  private static final int HISTORY_SIZE = 20;
+
+  /** How long the watch may take to show a healing that was created. */
+  private static final Duration WATCH_DELAY = Duration.ofSeconds(30);
+
+  /**
+   * Leases and passing time trigger nothing, so nodes are polled: most often while a step may soon
+   * be due.
+   */
+  private static final Duration URGENT_POLL = Duration.ofMillis(500);
+
+  private static final Duration POLL = Duration.ofSeconds(2);
+  private static final Duration IDLE_POLL = Duration.ofSeconds(10);
+  private static final Duration URGENT_FOR = Duration.ofMinutes(1);
+
+  private final NodeMonitor monitor;
+  private final PodReadiness podReadiness;
+
+  /** Healings that were created and are not in the watch yet, by name. */
+  private final Map<String, SerfHealing> created = new HashMap<>();
+
+  /**
+   * When each node's healing was last seen to be active. A healing that a user deletes starts the
+   * cooldown, too.
+   */
+  private final Map<String, Instant> lastActive = new HashMap<>();
+
+  private SerfHealingPolicySpec.@Nullable Mode lastMode;
+
+  /**
+   * The result of one pass.
+   *
+   * @param verdicts for the healings, by the UID of their nodes
+   * @param waiting the nodes that may be down and get no healing now, with what blocks those that
+   *     are down
+   * @param active how many healings are not over, including those to create
+   */
+  record Result(
+      NodeMonitor.Findings findings,
+      HealingBudget budget,
+      Map<String, HealingPlanner.Diagnosed> verdicts,
+      SequencedMap<NodeHealth, Optional<Blocker>> waiting,
+      List<SerfHealing> toCreate,
+      List<SerfHealing> toDelete,
+      int active,
+      Duration nextIn) {}
+
+  PolicyController(NodeMonitor monitor, PodReadiness podReadiness) {
+    this.monitor = monitor;
+    this.podReadiness = podReadiness;
+  }
+
+  PodReadiness podReadiness() {
+    return podReadiness;
+  }
+
+  /** Reports that a healing of {@link Result#toCreate} exists now. */
+  void onCreated(SerfHealing healing) {
+    created.put(ResourceNames.nameOf(healing), healing);
+  }
+
+  /**
+   * @param nodes all Nodes
+   * @param watched the healings of all policies
+   */
+  Result run(SerfHealingPolicy policy, List<Node> nodes, List<SerfHealing> watched) {
+    var spec = policy.getSpec();
+    var findings = monitor.observe(spec, nodes);
+    var now = findings.observedAt();
+    watched.forEach(healing -> created.remove(ResourceNames.nameOf(healing)));
+    created
+        .values()
+        .removeIf(healing -> healing.getSpec().startTime().plus(WATCH_DELAY).isBefore(now));
+    var all = Stream.concat(watched.stream(), created.values().stream()).toList();
+    var own =
+        all.stream()
+            .filter(
+                healing -> healing.getSpec().policy().uid().equals(policy.getMetadata().getUid()))
+            .toList();
+    var active =
+        own.stream()
+            .filter(HealingPlanner::isActive)
+            .collect(
+                Collectors.toMap(
+                    healing -> healing.getSpec().node().uid(),
+                    healing -> healing,
+                    (first, _) -> first));
+    trackCooldowns(spec, own, now);
+
+    var fenced =
+        findings.nodes().stream()
+            .filter(
+                node ->
+                    active.get(node.uid()) instanceof SerfHealing healing
+                        && HealingPlanner.isFenced(healing, node))
+            .map(NodeHealth::uid)
+            .collect(Collectors.toSet());
+    podReadiness.update(policy, findings.nodes(), fenced);
+
+    var budget = new HealingBudget(policy, findings.nodes(), all, now);
+    var verdicts = new HashMap<String, HealingPlanner.Diagnosed>();
+    var waiting = new LinkedHashMap<NodeHealth, Optional<Blocker>>();
+    var toCreate = new ArrayList<SerfHealing>();
+    var withHealings =
+        own.stream().map(healing -> healing.getSpec().node().uid()).collect(Collectors.toSet());
+    var relevant =
+        findings.nodes().stream()
+            .filter(node -> isSuspect(node) || withHealings.contains(node.uid()))
+            .sorted(Comparator.comparing(node -> node.awaySince().orElse(now)))
+            .toList();
+    for (var node : relevant) {
+      verdicts.put(
+          node.uid(),
+          new HealingPlanner.Diagnosed(spec, node, budget.continuationBlocker(node), now));
+      if (active.containsKey(node.uid()) || !isSuspect(node)) {
+        continue;
+      }
+      boolean isDue = node.diagnosis() == Diagnosis.NODE_DOWN && !spec.steps().isEmpty();
+      var lastHealed = Optional.ofNullable(lastActive.get(node.uid()));
+      var blocker = isDue ? budget.startBlocker(node, lastHealed) : Optional.<Blocker>empty();
+      if (isDue && blocker.isEmpty()) {
+        toCreate.add(newHealing(policy, node, lastHealed, now));
+        budget.add(toCreate.getLast());
+      } else {
+        waiting.put(node, blocker);
+      }
+    }
+    return new Result(
+        findings,
+        budget,
+        verdicts,
+        waiting,
+        toCreate,
+        expired(spec, own, now),
+        active.size() + toCreate.size(),
+        nextPoll(relevant, active, now));
+  }
+
+  private static boolean isSuspect(NodeHealth node) {
+    return node.member() == MemberState.FAILED
+        || (node.isUnhealthy() && node.member() != MemberState.UNREACHABLE);
+  }
+
+  /** What was only observed does not delay a real healing. */
+  private void trackCooldowns(SerfHealingPolicySpec spec, List<SerfHealing> own, Instant now) {
+    if (spec.mode() != lastMode) {
+      lastActive.clear();
+      lastMode = spec.mode();
+    }
+    own.stream()
+        .filter(healing -> healing.getSpec().mode() == spec.mode())
+        .forEach(
+            healing ->
+                lastActive.merge(
+                    healing.getSpec().node().uid(),
+                    Objects.requireNonNullElse(
+                        HealingPlanner.statusOf(healing).completionTime(), now),
+                    (one, other) -> one.isAfter(other) ? one : other));
+    lastActive.values().removeIf(at -> at.plus(Duration.ofDays(1)).isBefore(now));
+  }
+
+  /**
+   * The name is the same for each attempt to create the healing, so a request that timed out makes
+   * no second one.
+   */
+  private static SerfHealing newHealing(
+      SerfHealingPolicy policy, NodeHealth node, Optional<Instant> lastHealed, Instant now) {
+    var awaySince = node.awaySince().orElse(now);
+    var suffix =
+        Digest.of(
+                policy.getMetadata().getUid(),
+                node.uid(),
+                policy.getSpec().mode() + " " + awaySince + " " + lastHealed)
+            .substring(0, 6);
+    var prefix =
+        node.name().substring(0, Math.min(node.name().length(), 200)).replaceFirst("[-.]+$", "");
+    var healing = healingOf(policy, prefix + "-" + suffix, ObjectRef.to(node.node()), now);
+    healing.setSpec(
+        SerfHealingSpecBuilder.builder(healing.getSpec())
+            .address(node.address())
+            .controlPlane(node.isControlPlane())
+            .failureTime(awaySince)
+            .evidence(node.finding().evidence())
+            .build());
+    return healing;
+  }
+
+  /** A healing of this policy, without evidence. */
+  static SerfHealing healingOf(SerfHealingPolicy policy, String name, ObjectRef node, Instant now) {
+    var spec = policy.getSpec();
+    var healing = new SerfHealing();
+    healing.setMetadata(
+        new ObjectMetaBuilder()
+            .withName(name)
+            .withOwnerReferences(ResourceNames.ownerReferenceTo(policy))
+            .withFinalizers(FINALIZER)
+            .build());
+    healing.setSpec(
+        new SerfHealingSpec(
+            ObjectRef.to(policy),
+            spec.clusterRef(),
+            node,
+            "",
+            false,
+            now,
+            now,
+            "",
+            spec.mode(),
+            spec.drain(),
+            spec.steps()));
+    return healing;
+  }
+
+  /** The next operator needs the healings that still count for the cooldown and the start rate. */
+  private static List<SerfHealing> expired(
+      SerfHealingPolicySpec spec, List<SerfHealing> own, Instant now) {
+    var countsFor = Durations.parse(spec.limits().cooldown()).plusMinutes(1);
+    Function<SerfHealing, Instant> endOf =
+        healing ->
+            Objects.requireNonNullElse(HealingPlanner.statusOf(healing).completionTime(), now);
+    return own.stream()
+        .filter(healing -> !HealingPlanner.isActive(healing))
+        .sorted(Comparator.comparing(endOf).reversed())
+        .skip(HISTORY_SIZE)
+        .filter(healing -> endOf.apply(healing).plus(countsFor).isBefore(now))
+        .toList();
+  }
+
+  private Duration nextPoll(
+      List<NodeHealth> relevant, Map<String, SerfHealing> active, Instant now) {
+    boolean isUrgent =
+        relevant.stream()
+            .anyMatch(
+                node ->
+                    node.awaySince().isPresent()
+                        ? !node.isAwayFor(URGENT_FOR, now)
+                            || (active.get(node.uid()) instanceof SerfHealing healing
+                                && HealingPlanner.statusOf(healing).currentStep() != null)
+                        : node.isFlapping() && podReadiness.markedNodes().contains(node.name()));
+    if (isUrgent) {
+      return URGENT_POLL;
+    }
+    return active.isEmpty()
+            && relevant.stream().noneMatch(PolicyController::isSuspect)
+            && podReadiness.markedNodes().isEmpty()
+        ? IDLE_POLL
+        : POLL;
+  }
+}

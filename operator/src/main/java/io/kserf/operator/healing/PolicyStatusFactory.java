@@ -1,0 +1,188 @@
+package io.kserf.operator.healing;
+
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
+import io.kserf.api.v1alpha1.SerfHealingPolicyStatus.NodeCounts;
+import io.kserf.api.v1alpha1.SerfHealingPolicyStatus.PendingNode;
+import io.kserf.api.v1alpha1.SerfHealingPolicyStatusBuilder;
+import io.kserf.operator.Conditions;
+import io.kserf.operator.Problem;
+import io.kserf.operator.healing.HealingBudget.Blocker;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeMonitor;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Makes the status of a SerfHealingPolicy. Pure. */
+final class PolicyStatusFactory {
+  private static final String HEALING_ALLOWED = "HealingAllowed";
+  private static final String STORM_ACTIVE = "StormActive";
+  private static final String STEPS_USABLE = "StepsUsable";
+  private static final String NODES_REPORTED = "NodesReported";
+
+  private final SerfHealingPolicy policy;
+  private final SerfHealingPolicyStatus previous;
+  private final Instant now;
+  private final Conditions conditions;
+
+  PolicyStatusFactory(SerfHealingPolicy policy, Instant now) {
+    this.policy = policy;
+    this.previous = statusOf(policy);
+    this.now = now.truncatedTo(ChronoUnit.SECONDS);
+    conditions =
+        new Conditions(previous.conditions(), policy.getMetadata().getGeneration(), this.now);
+  }
+
+  static SerfHealingPolicyStatus statusOf(SerfHealingPolicy policy) {
+    return Objects.requireNonNullElse(policy.getStatus(), SerfHealingPolicyStatus.empty());
+  }
+
+  /** Nothing can be decided. */
+  SerfHealingPolicyStatus notReady(Problem problem) {
+    conditions
+        .setNotReady(problem)
+        .setFalse(HEALING_ALLOWED, problem.reason(), problem.message())
+        .setUnknown(STORM_ACTIVE, problem.reason(), problem.message())
+        .keepPrevious(STEPS_USABLE)
+        .keepPrevious(NODES_REPORTED);
+    return SerfHealingPolicyStatusBuilder.builder(previous)
+        .observedGeneration(policy.getMetadata().getGeneration())
+        .conditions(conditions.list())
+        .build();
+  }
+
+  /**
+   * The status after a pass.
+   *
+   * @param stepProblems the result of the preflight check; empty until there is one
+   * @param writeProblems why pods or conditions of nodes could not be written, a line each
+   */
+  SerfHealingPolicyStatus of(
+      PolicyController.Result result,
+      Optional<List<String>> stepProblems,
+      List<String> writeProblems,
+      List<String> drainedNodes,
+      List<String> notReadyNodes) {
+    var budget = result.budget();
+    var nodes = result.findings().nodes();
+    var neverHeals = whyItNeverHeals(result.findings());
+    neverHeals.ifPresentOrElse(
+        conditions::setNotReady,
+        () -> conditions.setReady("Active", "%d nodes are watched".formatted(nodes.size())));
+    neverHeals
+        .or(() -> whyItDoesNotHealNow(result))
+        .ifPresentOrElse(
+            problem -> conditions.setFalse(HEALING_ALLOWED, problem.reason(), problem.message()),
+            () -> conditions.setTrue(HEALING_ALLOWED, "WithinLimits", budget.summary()));
+    conditions.set(
+        STORM_ACTIVE,
+        budget.isStorm(),
+        budget.isStorm() ? "TooManyUnhealthy" : "WithinLimits",
+        budget.summary());
+    stepProblems.ifPresentOrElse(
+        problems ->
+            report(
+                STEPS_USABLE,
+                problems,
+                "PreflightPassed",
+                "the preflight check of the steps found no problem",
+                "PreflightFailed"),
+        () -> conditions.keepPrevious(STEPS_USABLE));
+    report(
+        NODES_REPORTED,
+        writeProblems,
+        "AsExpected",
+        "pods and conditions of nodes could be written",
+        "WriteFailed");
+    int failed =
+        (int)
+            nodes.stream().filter(node -> node.member() == NodeSnapshot.MemberState.FAILED).count();
+    var pending =
+        result.waiting().entrySet().stream()
+            .limit(SerfHealingPolicyStatus.MAX_PENDING_NODES)
+            .map(node -> pendingNode(node.getKey(), node.getValue()))
+            .sorted(Comparator.comparing(PendingNode::node))
+            .toList();
+    return new SerfHealingPolicyStatus(
+        policy.getMetadata().getGeneration(),
+        new NodeCounts(
+            nodes.size(), failed, budget.unhealthy(), budget.maxUnhealthy(), result.active()),
+        pending,
+        drainedNodes,
+        notReadyNodes,
+        conditions.list());
+  }
+
+  private void report(
+      String type, List<String> problems, String goodReason, String goodMessage, String badReason) {
+    conditions.set(
+        type,
+        problems.isEmpty(),
+        problems.isEmpty() ? goodReason : badReason,
+        problems.isEmpty() ? goodMessage : String.join("; ", problems));
+  }
+
+  /** The agents that are left after a failure must be a majority, and enough observers. */
+  private Optional<Problem> whyItNeverHeals(NodeMonitor.Findings findings) {
+    if (findings.nodes().isEmpty()) {
+      return Optional.of(
+          Problem.temporary(
+              "NoNodesSelected",
+              "no node matches spec.nodeSelector: compare it with kubectl get nodes --show-labels"));
+    }
+    int needed = Math.max(3, policy.getSpec().evidence().minObservers() + 1);
+    return findings.agents() >= needed
+        ? Optional.empty()
+        : Optional.of(
+            Problem.temporary(
+                "TooFewAgents",
+                "the SerfCluster has %d agents, and healing needs at least %d: the others must be a majority, and at least evidence.minObservers"
+                    .formatted(findings.agents(), needed)));
+  }
+
+  private Optional<Problem> whyItDoesNotHealNow(PolicyController.Result result) {
+    if (result.budget().isStorm()) {
+      return Optional.of(
+          Problem.temporary(
+              "Storm", result.budget().summary() + ": nothing is done until fewer are"));
+    }
+    if (NodeExemption.isPaused(policy)) {
+      return Optional.of(
+          Problem.temporary(
+              "Paused",
+              "annotation %s of this policy is true".formatted(NodeExemption.PAUSED_ANNOTATION)));
+    }
+    return result
+        .findings()
+        .insufficientData()
+        .map(why -> Problem.temporary("InsufficientData", why));
+  }
+
+  /**
+   * A node that is listed already keeps its entry: a changed number alone is no reason to write.
+   */
+  private PendingNode pendingNode(NodeHealth node, Optional<Blocker> blocker) {
+    var blockedBy = blocker.map(Blocker::rule).orElse(null);
+    return previous.pendingNodes().stream()
+        .filter(
+            pending ->
+                pending.node().equals(node.name())
+                    && pending.diagnosis() == node.diagnosis()
+                    && pending.blockedBy() == blockedBy)
+        .findFirst()
+        .orElseGet(
+            () ->
+                new PendingNode(
+                    node.name(),
+                    node.diagnosis(),
+                    blockedBy,
+                    blocker.map(Blocker::message).orElse(node.finding().evidence()),
+                    now));
+  }
+}

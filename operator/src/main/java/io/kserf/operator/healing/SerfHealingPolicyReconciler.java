@@ -1,0 +1,460 @@
+package io.kserf.operator.healing;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.config.informer.Informer;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Constants;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.ResourceCache;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.Event;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.EventSourceStartPriority;
+import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
+import io.kserf.api.v1alpha1.NamespacedClusterRef;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
+import io.kserf.api.v1alpha1.SerfHealingSpec.ObjectRef;
+import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.OperatorSettings;
+import io.kserf.operator.Problem;
+import io.kserf.operator.RequestTimeout;
+import io.kserf.operator.ResourceNames;
+import io.kserf.operator.StatusPatcher;
+import io.kserf.operator.agentclient.AgentEventSource;
+import io.kserf.operator.cluster.EventSources;
+import io.kserf.operator.cluster.SerfClusterLookup;
+import io.kserf.operator.cluster.TrimmedItemStore;
+import io.kserf.operator.healing.diagnosis.AgentProbes;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
+import io.kserf.operator.healing.diagnosis.NodeMonitor;
+import io.kserf.operator.healing.steps.DrainNotifier;
+import io.kserf.operator.healing.traffic.NodeConditionReporter;
+import io.kserf.operator.healing.traffic.PodReadiness;
+import io.kserf.operator.healing.traffic.PodReadinessMarker;
+import jakarta.inject.Singleton;
+import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a {@link PolicyController} for each SerfHealingPolicy to the agents and the API server,
+ * creates the SerfHealings that it asks for, and writes the policy's status. It never waits for a
+ * write to a node or a pod.
+ */
+@Singleton
+@GradualRetry(maxAttempts = -1, initialInterval = 1_000, maxInterval = 5_000)
+@ControllerConfiguration(
+    name = "serfhealingpolicy",
+    informer = @Informer(namespaces = Constants.WATCH_ALL_NAMESPACES),
+    fieldManager = ResourceNames.MANAGER,
+    // An annotation pauses a policy. The operator's own status writes trigger no reconcile.
+    generationAwareEventProcessing = false)
+public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealingPolicy> {
+  private static final Duration RETRY_WHEN_NOT_READY = Duration.ofSeconds(2);
+  private static final int CONCURRENT_LEASE_READS = 16;
+
+  private final Set<String> namespaces;
+  private final AgentEventSource agents;
+  private final Verdicts verdicts;
+  private final Clock clock;
+  private final StatusPatcher<SerfHealingPolicy, SerfHealingPolicyStatus> statusPatcher;
+  private final HealingEventRecorder eventRecorder;
+  private @Nullable Policies policies;
+
+  /**
+   * What the operator remembers of one policy.
+   *
+   * @param writeProblems that were reported by an Event, as lines of the status
+   */
+  private record State(
+      NamespacedClusterRef cluster,
+      PolicyController controller,
+      AgentProbes probes,
+      PolicyChecks checks,
+      BackgroundValue<List<String>> drainedNodes,
+      Set<String> writeProblems) {}
+
+  public SerfHealingPolicyReconciler(
+      OperatorSettings settings, AgentEventSource agents, Verdicts verdicts) {
+    this.namespaces = settings.namespaces();
+    this.agents = agents;
+    this.verdicts = verdicts;
+    clock = verdicts.clock();
+    statusPatcher = new StatusPatcher<>(SerfHealingPolicy::new, clock);
+    eventRecorder = new HealingEventRecorder(settings.instance());
+  }
+
+  @Override
+  public UpdateControl<SerfHealingPolicy> reconcile(
+      SerfHealingPolicy policy, Context<SerfHealingPolicy> context) {
+    var cluster = policy.getSpec().clusterRef();
+    if (!namespaces.isEmpty() && !namespaces.contains(cluster.namespace())) {
+      return UpdateControl.noUpdate(); // Another operator manages that SerfCluster.
+    }
+    var state = policies().stateOf(policy);
+    var healings = policies().healings.list().toList();
+    var problem =
+        state
+            .checks()
+            .problem(policy)
+            .or(
+                () ->
+                    agents.find(cluster.namespace(), cluster.name()).isPresent()
+                        ? Optional.empty()
+                        : Optional.of(
+                            Problem.temporary(
+                                "Connecting", "the operator is connecting to the agents")));
+    if (problem.isPresent()) {
+      // Without its SerfCluster, a policy covers no node, so its healings are undone.
+      boolean isClusterGone = problem.get().reason().equals(SerfClusterLookup.NOT_FOUND);
+      verdicts.publish(policy, isClusterGone ? Optional.of(Map.of()) : Optional.empty(), healings);
+      if (isClusterGone) {
+        policies().removeConditionsWithout(policy);
+      }
+      return statusPatcher.write(
+          policy,
+          new PolicyStatusFactory(policy, clock.instant()).notReady(problem.get()),
+          RETRY_WHEN_NOT_READY,
+          context);
+    }
+    policies().leases.startWatch();
+    eventRecorder.metrics().register(policy.getSpec().steps());
+    state.probes().use(policy.getSpec().evidence());
+
+    var nodes = policies().nodes.list().toList();
+    var result = state.controller().run(policy, nodes, healings);
+    verdicts.publish(policy, Optional.of(result.verdicts()), healings);
+    boolean isWriting = policies().conditions.report(policy, result.findings().nodes());
+    policies().conditions.removeOthers(policies().all.list().toList(), nodes);
+    for (var healing : result.toCreate()) {
+      create(healing, context.getClient());
+      state.controller().onCreated(healing);
+    }
+    result.toDelete().forEach(healing -> context.getClient().resource(healing).delete());
+    if (EventSources.isDeleted(policy, context)) {
+      policies().onResourceDeleted(policy);
+      return UpdateControl.noUpdate();
+    }
+
+    var status =
+        new PolicyStatusFactory(policy, clock.instant())
+            .of(
+                result,
+                state.checks().stepProblems(policy),
+                writeProblems(policy, state, result, context.getClient()),
+                drainedNodes(policy, state, result, context.getClient()),
+                state.controller().podReadiness().markedNodes());
+    var control =
+        statusPatcher.write(
+            policy, status, isWriting ? Duration.ofMillis(500) : result.nextIn(), context);
+    recordChanges(policy, status, result, context.getClient());
+    return control;
+  }
+
+  private static void create(SerfHealing healing, KubernetesClient client) {
+    try {
+      client.resource(healing).create();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) { // An earlier request has succeeded.
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * Tells the cluster of nodes that were cordoned or uncordoned, and returns those that it knows to
+   * be drained.
+   */
+  private static List<String> drainedNodes(
+      SerfHealingPolicy policy,
+      State state,
+      PolicyController.Result result,
+      KubernetesClient client) {
+    var known = PolicyStatusFactory.statusOf(policy).drainedNodes();
+    var nodes = result.findings().nodes().stream().map(NodeHealth::node).toList();
+    var drained =
+        nodes.stream().filter(DrainNotifier::isDrained).map(ResourceNames::nameOf).toList();
+    if (drained.equals(known)
+        || policy.getSpec().mode() == SerfHealingPolicySpec.Mode.OBSERVE
+        || NodeExemption.isPaused(policy)) {
+      return known;
+    }
+    var notifier =
+        new DrainNotifier(
+            state.cluster(), RequestTimeout.withTimeout(client, RequestTimeout.LONGEST));
+    return state
+        .drainedNodes()
+        .get(
+            List.of(known, drained, policy.getMetadata().getResourceVersion()),
+            () -> notifier.sendChanges(known, nodes),
+            _ -> Duration.ofSeconds(1))
+        .orElse(known);
+  }
+
+  /**
+   * Why pods or conditions could not be written, a line each. Records an Event for each new line.
+   */
+  private List<String> writeProblems(
+      SerfHealingPolicy policy,
+      State state,
+      PolicyController.Result result,
+      KubernetesClient client) {
+    var lines = new ArrayList<String>();
+    var podProblems = state.controller().podReadiness().problems();
+    for (var node : result.findings().nodes()) {
+      BiConsumer<String, String> report =
+          (reason, why) -> {
+            lines.add("node %s: %s".formatted(node.name(), why));
+            if (state.writeProblems().add(lines.getLast())) {
+              eventRecorder.record(policy, ObjectRef.to(node.node()), reason, true, why, client);
+            }
+          };
+      Optional.ofNullable(podProblems.get(node.name()))
+          .ifPresent(why -> report.accept("PodsNotMarked", why));
+      policies()
+          .conditions
+          .problem(node.name())
+          .ifPresent(why -> report.accept("ConditionNotWritten", why));
+    }
+    state.writeProblems().retainAll(Set.copyOf(lines));
+    return lines;
+  }
+
+  private void recordChanges(
+      SerfHealingPolicy policy,
+      SerfHealingPolicyStatus after,
+      PolicyController.Result result,
+      KubernetesClient client) {
+    var before = PolicyStatusFactory.statusOf(policy);
+    if (before.equals(after)) {
+      return;
+    }
+    var wasMarked = Set.copyOf(before.notReadyNodes());
+    var isMarked = Set.copyOf(after.notReadyNodes());
+    for (var health : result.findings().nodes()) {
+      var node = ObjectRef.to(health.node());
+      if (isMarked.contains(node.name()) && !wasMarked.contains(node.name())) {
+        var verb =
+            policy.getSpec().mode() == SerfHealingPolicySpec.Mode.OBSERVE ? "would be" : "are";
+        eventRecorder.metrics().count("reported", "pods_not_ready");
+        eventRecorder.record(
+            policy,
+            node,
+            "PodsNotReady",
+            true,
+            "its pods %s marked not ready: Services send them no requests".formatted(verb),
+            client);
+      } else if (wasMarked.contains(node.name()) && !isMarked.contains(node.name())) {
+        eventRecorder.record(
+            policy,
+            node,
+            "PodsReleased",
+            false,
+            "its kubelet decides again whether its pods are ready",
+            client);
+      }
+      for (var pending : after.pendingNodes()) {
+        if (pending.node().equals(node.name())
+            && pending.blockedBy() != null
+            && !before.pendingNodes().contains(pending)) {
+          eventRecorder.recordBlocked(policy, node, pending.blockedBy(), pending.reason(), client);
+        }
+      }
+    }
+  }
+
+  @Override
+  public ErrorStatusUpdateControl<SerfHealingPolicy> updateErrorStatus(
+      SerfHealingPolicy policy, Context<SerfHealingPolicy> context, Exception failure) {
+    if (ApiServerErrors.isUnreachable(failure)) {
+      policies().leases.resetObservation();
+    }
+    return ErrorStatusUpdateControl.defaultErrorProcessing();
+  }
+
+  @Override
+  public List<EventSource<?, SerfHealingPolicy>> prepareEventSources(
+      EventSourceContext<SerfHealingPolicy> context) {
+    policies = new Policies(context);
+    // These watches start before the policies do, which read them.
+    policies.nodes.setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
+    policies.healings.setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
+    return List.of(policies.nodes, policies.healings, policies.leases, policies);
+  }
+
+  private Policies policies() {
+    return Objects.requireNonNull(policies, "event sources are prepared before anything else");
+  }
+
+  /** A user may have changed the node, or its readiness has changed. Heartbeats trigger nothing. */
+  private static boolean isRelevant(Node node, Node previous) {
+    return !node.getMetadata().getLabels().equals(previous.getMetadata().getLabels())
+        || !node.getMetadata().getAnnotations().equals(previous.getMetadata().getAnnotations())
+        || !node.getSpec().equals(previous.getSpec())
+        || !NodeExemption.of(node, Duration.ZERO).equals(NodeExemption.of(previous, Duration.ZERO))
+        || NodeHealth.isReady(node) != NodeHealth.isReady(previous);
+  }
+
+  /** The watches that all policies share, and the state of each policy until it is deleted. */
+  private final class Policies extends AbstractEventSource<State, SerfHealingPolicy>
+      implements ResourceEventAware<SerfHealingPolicy>, NodeMonitor.Leases {
+    final ResourceCache<SerfHealingPolicy> all;
+    final InformerEventSource<Node, SerfHealingPolicy> nodes;
+    final InformerEventSource<SerfHealing, SerfHealingPolicy> healings;
+    final NodeLeaseTracker leases;
+    final NodeConditionReporter conditions;
+    private final KubernetesClient client;
+    private final PodReadinessMarker marker;
+    private final Map<String, State> byUid = new ConcurrentHashMap<>();
+
+    Policies(EventSourceContext<SerfHealingPolicy> context) {
+      super(State.class, "policies");
+      all = context.getPrimaryCache();
+      client = context.getClient();
+      var keptConditions =
+          Stream.concat(NodeExemption.conditions().stream(), Stream.of(NodeConditionReporter.TYPE))
+              .collect(Collectors.toSet());
+      nodes =
+          EventSources.nodeSource(
+              SerfHealingPolicy.class,
+              SerfHealingPolicyReconciler::isRelevant,
+              TrimmedItemStore.ofNodes(NodeExemption.annotations(), keptConditions),
+              context);
+      healings =
+          new InformerEventSource<>(
+              InformerEventSourceConfiguration.from(SerfHealing.class, SerfHealingPolicy.class)
+                  .withName("healings")
+                  .withWatchAllNamespaces()
+                  .withSecondaryToPrimaryMapper(
+                      healing -> Set.of(new ResourceID(healing.getSpec().policy().name())))
+                  .withItemStore(TrimmedItemStore.withoutManagedFields())
+                  .build(),
+              context);
+      leases = new NodeLeaseTracker(client, clock);
+      var patientClient = RequestTimeout.withTimeout(client, RequestTimeout.LONGEST);
+      conditions = new NodeConditionReporter(patientClient, clock);
+      marker = new PodReadinessMarker(patientClient, clock);
+    }
+
+    State stateOf(SerfHealingPolicy policy) {
+      var cluster = policy.getSpec().clusterRef();
+      return byUid.compute(
+          policy.getMetadata().getUid(),
+          (uid, known) -> {
+            if (known != null && known.cluster().equals(cluster)) {
+              return known;
+            }
+            if (known != null) {
+              known.probes().close();
+            }
+            Runnable changed = () -> trigger(policy);
+            var probes =
+                new AgentProbes(uid, () -> agents.find(cluster.namespace(), cluster.name()));
+            var podReadiness =
+                new PodReadiness(
+                    marker, PolicyStatusFactory.statusOf(policy).notReadyNodes(), clock, changed);
+            var controller =
+                new PolicyController(
+                    new NodeMonitor(probes, this, leases, clock, changed), podReadiness);
+            return new State(
+                cluster,
+                controller,
+                probes,
+                new PolicyChecks(client, clock, changed),
+                new BackgroundValue<>(clock, changed),
+                new HashSet<>());
+          });
+    }
+
+    private void trigger(SerfHealingPolicy policy) {
+      if (isRunning()) {
+        getEventHandler().handleEvent(new Event(ResourceID.fromResource(policy)));
+      }
+    }
+
+    @Override
+    public void start() {
+      super.start();
+      verdicts.start(all::list);
+      agents.onChange(
+          cluster -> {
+            var ref =
+                new NamespacedClusterRef(cluster.getNamespace().orElseThrow(), cluster.getName());
+            if (isRunning()) {
+              all.list(policy -> policy.getSpec().clusterRef().equals(ref)).forEach(this::trigger);
+            }
+          });
+      // A policy may have been deleted while no operator was running.
+      conditions.removeOthers(all.list().toList(), nodes.list().toList());
+    }
+
+    void removeConditionsWithout(SerfHealingPolicy policy) {
+      conditions.removeOthers(
+          all.list(other -> !other.getMetadata().getUid().equals(policy.getMetadata().getUid()))
+              .toList(),
+          nodes.list().toList());
+    }
+
+    @Override
+    public void onResourceDeleted(SerfHealingPolicy policy) {
+      Optional.ofNullable(byUid.remove(policy.getMetadata().getUid()))
+          .ifPresent(state -> state.probes().close());
+      if (isRunning()) {
+        verdicts.publish(policy, Optional.empty(), healings.list().toList());
+        removeConditionsWithout(policy);
+      }
+    }
+
+    @Override
+    public Collection<Lease> read(List<String> names) {
+      var resources = client.leases().inNamespace(ResourceNames.NODE_LEASES);
+      return names.stream()
+          .gather(
+              Gatherers.mapConcurrent(
+                  CONCURRENT_LEASE_READS,
+                  name -> Optional.ofNullable(resources.withName(name).get())))
+          .flatMap(Optional::stream)
+          .toList();
+    }
+
+    @Override
+    public Collection<Lease> readAll() {
+      return client.leases().inNamespace(ResourceNames.NODE_LEASES).list().getItems();
+    }
+
+    @Override
+    public Set<State> getSecondaryResources(SerfHealingPolicy policy) {
+      return Set.of();
+    }
+  }
+}

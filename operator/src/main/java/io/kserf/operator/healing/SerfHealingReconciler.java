@@ -1,0 +1,266 @@
+package io.kserf.operator.healing;
+
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.api.config.informer.Informer;
+import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
+import io.javaoperatorsdk.operator.api.reconciler.Constants;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
+import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
+import io.kserf.api.v1alpha1.HealingOutcome;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.SerfHealingStatus;
+import io.kserf.api.v1alpha1.StepState;
+import io.kserf.operator.Json;
+import io.kserf.operator.OperatorSettings;
+import io.kserf.operator.RequestTimeout;
+import io.kserf.operator.ResourceNames;
+import io.kserf.operator.StatusPatcher;
+import io.kserf.operator.healing.HealingPlanner.Decision;
+import io.kserf.operator.healing.HealingPlanner.Diagnosed;
+import io.kserf.operator.healing.HealingPlanner.Ended;
+import io.kserf.operator.healing.HealingPlanner.Verdict;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.steps.NodeMarkExecutor;
+import io.kserf.operator.healing.steps.StepExecutors;
+import io.kserf.operator.healing.steps.StepOutcome;
+import io.kserf.operator.healing.steps.StepRequest;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Runs the steps of a SerfHealing, one attempt in each reconciliation. The start of a step is
+ * written to the status before the step is executed, so the next operator continues from there. If
+ * the healing is deleted, its steps are undone.
+ */
+@Singleton
+@GradualRetry(maxAttempts = -1, initialInterval = 500, maxInterval = 5_000)
+@ControllerConfiguration(
+    name = "serfhealing",
+    informer =
+        @Informer(
+            namespaces = Constants.WATCH_ALL_NAMESPACES,
+            labelSelector = "!" + SerfHealing.FINISHED_LABEL),
+    finalizerName = PolicyController.FINALIZER,
+    fieldManager = ResourceNames.MANAGER)
+public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cleaner<SerfHealing> {
+  /** How long a finished healing still corrects taints that another client brings back. */
+  private static final Duration ARCHIVE_AFTER = Duration.ofSeconds(6);
+
+  /** Attempts may hang in a webhook, and must leave threads for the other reconcilers. */
+  private final Semaphore attempts = new Semaphore(32);
+
+  private final Set<String> namespaces;
+  private final Verdicts verdicts;
+  private final Clock clock;
+  private final StatusPatcher<SerfHealing, SerfHealingStatus> statusPatcher;
+  private final StepExecutors executors = new StepExecutors();
+  private final HealingEventRecorder eventRecorder;
+
+  public SerfHealingReconciler(OperatorSettings settings, Verdicts verdicts) {
+    this.namespaces = settings.namespaces();
+    this.verdicts = verdicts;
+    clock = verdicts.clock();
+    statusPatcher = new StatusPatcher<>(SerfHealing::new, clock);
+    eventRecorder = new HealingEventRecorder(settings.instance());
+  }
+
+  @Override
+  public UpdateControl<SerfHealing> reconcile(SerfHealing healing, Context<SerfHealing> context) {
+    if (isOfAnotherOperator(healing)) {
+      return UpdateControl.noUpdate();
+    }
+    var verdict = verdicts.of(healing);
+    if (verdict instanceof Diagnosed diagnosed
+        && HealingPlanner.hasStarted(healing)
+        && healing.getSpec().mode() == SerfHealingPolicySpec.Mode.ENFORCE) {
+      new NodeMarkExecutor(context.getClient())
+          .followChanges(healing, diagnosed.node().node(), clock.instant());
+    }
+    var completionTime = HealingPlanner.statusOf(healing).completionTime();
+    if (completionTime != null) {
+      return archive(healing, completionTime, context);
+    }
+    return UpdateControl.<SerfHealing>noUpdate()
+        .rescheduleAfter(
+            advance(
+                    healing,
+                    verdict instanceof Ended ? howItEnds(healing, context) : verdict,
+                    context)
+                .nextIn());
+  }
+
+  @Override
+  public DeleteControl cleanup(SerfHealing healing, Context<SerfHealing> context) {
+    if (isOfAnotherOperator(healing)) {
+      return DeleteControl.noFinalizerRemoval();
+    }
+    return HealingPlanner.isActive(healing)
+        ? DeleteControl.noFinalizerRemoval()
+            .rescheduleAfter(advance(healing, howItEnds(healing, context), context).nextIn())
+        : DeleteControl.defaultDelete();
+  }
+
+  private boolean isOfAnotherOperator(SerfHealing healing) {
+    return !namespaces.isEmpty()
+        && !namespaces.contains(healing.getSpec().clusterRef().namespace());
+  }
+
+  /**
+   * Only the API server can confirm that a Node is gone: a watch that is late must not end a
+   * healing.
+   */
+  private static Verdict howItEnds(SerfHealing healing, Context<SerfHealing> context) {
+    var node = context.getClient().nodes().withName(healing.getSpec().node().name()).get();
+    if (node == null || !node.getMetadata().getUid().equals(healing.getSpec().node().uid())) {
+      return new Ended(HealingOutcome.NODE_GONE);
+    }
+    return NodeExemption.isPaused(node) && !healing.isMarkedForDeletion()
+        ? new HealingPlanner.Unknown()
+        : new Ended(HealingOutcome.RELEASED);
+  }
+
+  private Decision advance(SerfHealing healing, Verdict verdict, Context<SerfHealing> context) {
+    var decision = new HealingPlanner(healing, clock.instant()).decide(verdict);
+    if (decision.action().isEmpty()) {
+      return write(healing, decision, context);
+    }
+    if (!attempts.tryAcquire()) {
+      return new Decision(
+          HealingPlanner.statusOf(healing), Optional.empty(), Duration.ofMillis(200));
+    }
+    try {
+      // If another operator has written the status meanwhile, this fails, and nothing is done.
+      var started =
+          decision.status().equals(healing.getStatus())
+              ? healing
+              : statusPatcher.patchIfUnchanged(healing, decision.status(), context);
+      eventRecorder.recordChanges(healing, decision.status(), clock.instant(), context.getClient());
+      var outcome =
+          yieldToControlPlane(healing, started, context)
+              .orElseGet(() -> attempt(started, decision.action().orElseThrow(), verdict, context));
+      return write(started, outcome, context);
+    } finally {
+      attempts.release();
+    }
+  }
+
+  /**
+   * Two policies or operators may each create a healing of a control plane node at the same time.
+   * Each writes that it starts and then lists the others, so at least one sees the other and
+   * yields. The random pause lets one of them go first if both have yielded.
+   */
+  private Optional<Decision> yieldToControlPlane(
+      SerfHealing before, SerfHealing started, Context<SerfHealing> context) {
+    var spec = started.getSpec();
+    boolean isFirstStep =
+        HealingPlanner.statusOf(started).steps().getFirst().state() == StepState.RUNNING
+            && HealingPlanner.statusOf(started).steps().getFirst().detail() == null;
+    if (!spec.controlPlane() || (HealingPlanner.hasStarted(before) && !isFirstStep)) {
+      return Optional.empty();
+    }
+    var others =
+        context
+            .getClient()
+            .resources(SerfHealing.class)
+            .withoutLabel(SerfHealing.FINISHED_LABEL)
+            .list()
+            .getItems();
+    return HealingBudget.controlPlaneBlocker(
+            spec.node().name(), spec.mode(), others.stream().filter(HealingPlanner::hasStarted))
+        .map(
+            blocker ->
+                new HealingPlanner(started, clock.instant())
+                    .yieldTo(
+                        blocker,
+                        Duration.ofMillis(ThreadLocalRandom.current().nextLong(2_000, 10_000))));
+  }
+
+  private Decision attempt(
+      SerfHealing healing,
+      HealingPlanner.Action action,
+      Verdict verdict,
+      Context<SerfHealing> context) {
+    var step = healing.getStatus().steps().get(action.step());
+    var observedAt =
+        verdict instanceof Diagnosed diagnosed ? diagnosed.observedAt() : Instant.EPOCH;
+    var request =
+        new StepRequest(
+            healing,
+            action.step(),
+            Objects.requireNonNullElse(step.method(), 0),
+            Objects.requireNonNull(step.startTime()),
+            observedAt,
+            clock);
+    // Longer than the API server waits for an admission webhook whose failure is to be ignored.
+    var client = RequestTimeout.withTimeout(context.getClient(), RequestTimeout.LONGEST);
+    var outcome =
+        switch (action.operation()) {
+          case EXECUTE -> executors.execute(request, client);
+          case UNDO -> executors.undo(request, client);
+          case CANCEL -> executors.cancel(request, client);
+        };
+    if (outcome instanceof StepOutcome.Retry) {
+      eventRecorder.recordRetry(step.name());
+    }
+    return new HealingPlanner(healing, clock.instant()).after(action, outcome);
+  }
+
+  private Decision write(SerfHealing healing, Decision decision, Context<SerfHealing> context) {
+    if (!decision.status().equals(healing.getStatus())) {
+      statusPatcher.patchIfUnchanged(healing, decision.status(), context);
+      eventRecorder.recordChanges(healing, decision.status(), clock.instant(), context.getClient());
+    }
+    return decision;
+  }
+
+  /**
+   * A healing that is over leaves this reconciler and loses its finalizer, so that it can be
+   * deleted without an operator.
+   */
+  private UpdateControl<SerfHealing> archive(
+      SerfHealing healing, Instant completionTime, Context<SerfHealing> context) {
+    var left = Duration.between(clock.instant(), completionTime.plus(ARCHIVE_AFTER));
+    if (left.isPositive() && left.compareTo(ARCHIVE_AFTER) <= 0) {
+      return UpdateControl.<SerfHealing>noUpdate().rescheduleAfter(left);
+    }
+    var finalizers =
+        healing.getFinalizers().stream()
+            .filter(name -> !name.equals(PolicyController.FINALIZER))
+            .toList();
+    var patch =
+        Map.of(
+            "metadata",
+            Map.of("labels", Map.of(SerfHealing.FINISHED_LABEL, "true"), "finalizers", finalizers));
+    context
+        .getClient()
+        .resource(healing)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), Json.write(patch));
+    return UpdateControl.noUpdate();
+  }
+
+  @Override
+  public List<EventSource<?, SerfHealing>> prepareEventSources(
+      EventSourceContext<SerfHealing> context) {
+    var changes = new SimpleInboundEventSource<SerfHealing>("verdicts");
+    verdicts.onChange(changes::propagateEvent);
+    return List.of(changes);
+  }
+}

@@ -1,0 +1,129 @@
+package io.kserf.operator.healing;
+
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.api.v1alpha1.HealingOutcome;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.operator.healing.HealingPlanner.Diagnosed;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Passes the latest diagnoses from the reconciler of policies to the reconciler of healings, in
+ * memory. They change too often and become old too fast to be written to the API server.
+ * Thread-safe.
+ */
+public final class Verdicts {
+  private final Clock clock;
+
+  /** By the UID of the policy. */
+  private final Map<String, Map<String, Diagnosed>> byPolicy = new ConcurrentHashMap<>();
+
+  private volatile Optional<Supplier<Stream<SerfHealingPolicy>>> policies = Optional.empty();
+  private volatile Consumer<ResourceID> listener = _ -> {};
+
+  public Verdicts(Clock systemClock) {
+    clock = new MonotonicClock(systemClock, System::nanoTime);
+  }
+
+  /** The clock of all times in healing. */
+  Clock clock() {
+    return clock;
+  }
+
+  /** Called when the watch of policies is complete. */
+  void start(Supplier<Stream<SerfHealingPolicy>> watched) {
+    policies = Optional.of(watched);
+  }
+
+  /** Sets the only listener. It gets each healing whose verdict has changed, and must not block. */
+  void onChange(Consumer<ResourceID> changed) {
+    listener = changed;
+  }
+
+  /**
+   * Sets the verdicts of a policy.
+   *
+   * @param verdicts by the UID of the node; they must include all selected nodes that have a
+   *     healing. Empty if the policy cannot diagnose
+   * @param healings of all policies
+   */
+  void publish(
+      SerfHealingPolicy policy,
+      Optional<Map<String, Diagnosed>> verdicts,
+      List<SerfHealing> healings) {
+    var uid = policy.getMetadata().getUid();
+    var before =
+        Optional.ofNullable(
+            verdicts.isPresent() ? byPolicy.put(uid, verdicts.get()) : byPolicy.remove(uid));
+    for (var healing : healings) {
+      var node = healing.getSpec().node().uid();
+      boolean isChanged =
+          !essence(before, node).equals(essence(verdicts, node)) || verdicts.isEmpty();
+      if (isChanged
+          && healing.getSpec().policy().uid().equals(uid)
+          && healing.hasFinalizer(PolicyController.FINALIZER)) {
+        listener.accept(ResourceID.fromResource(healing));
+      }
+    }
+  }
+
+  /** What a healing has to react to: everything but the age of the evidence. */
+  private static List<?> essence(Optional<Map<String, Diagnosed>> verdicts, String node) {
+    return verdicts
+        .map(all -> all.get(node))
+        .<List<?>>map(
+            verdict -> {
+              var health = verdict.node();
+              var finding = health.finding();
+              return List.of(
+                  verdict.policy(),
+                  verdict.blocker(),
+                  finding.diagnosis(),
+                  finding.isCertain(),
+                  finding.isLeaseOverdue(),
+                  health.awaySince(),
+                  health.upSince(),
+                  health.node().getSpec());
+            })
+        .orElse(List.of(verdicts.isPresent()));
+  }
+
+  /**
+   * {@link HealingOutcome#RELEASED} also stands for a Node that is gone: the caller has to check
+   * that.
+   */
+  HealingPlanner.Verdict of(SerfHealing healing) {
+    var uid = healing.getSpec().policy().uid();
+    if (policies.isEmpty()) {
+      return new HealingPlanner.Unknown();
+    }
+    var policy =
+        policies
+            .get()
+            .get()
+            .filter(
+                candidate ->
+                    candidate.getMetadata().getUid().equals(uid)
+                        && !candidate.isMarkedForDeletion())
+            .findFirst();
+    if (policy.isEmpty()) {
+      return new HealingPlanner.Ended(HealingOutcome.RELEASED);
+    }
+    var verdicts = byPolicy.get(uid);
+    if (verdicts != null
+        && verdicts.get(healing.getSpec().node().uid()) instanceof Diagnosed diagnosed) {
+      return diagnosed;
+    }
+    return verdicts == null || NodeExemption.isPaused(policy.get())
+        ? new HealingPlanner.Unknown()
+        : new HealingPlanner.Ended(HealingOutcome.RELEASED);
+  }
+}

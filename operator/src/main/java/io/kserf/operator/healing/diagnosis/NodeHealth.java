@@ -1,0 +1,83 @@
+package io.kserf.operator.healing.diagnosis;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.kserf.api.v1alpha1.Diagnosis;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A selected Node with its diagnosis.
+ *
+ * @param node as the operator's watch has it
+ * @param address of its member, or else of the Node
+ * @param awaySince since when it has shown no sign of life; empty if it shows one
+ * @param upSince since when its member, or without a member its kubelet, has been alive; empty if
+ *     neither is
+ * @param isFlapping whether its member has failed more than once lately
+ */
+@RecordBuilder
+public record NodeHealth(
+    Node node,
+    String address,
+    NodeSnapshot.MemberState member,
+    NodeHealthEvaluator.Finding finding,
+    Optional<Instant> awaySince,
+    Optional<Instant> upSince,
+    boolean isFlapping) {
+  private static final Set<String> CONTROL_PLANE_LABELS =
+      Set.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
+
+  public String name() {
+    return node.getMetadata().getName();
+  }
+
+  public String uid() {
+    return node.getMetadata().getUid();
+  }
+
+  /** Empty if the node has none. */
+  public String zone() {
+    return zoneOf(node);
+  }
+
+  static String zoneOf(Node node) {
+    return node.getMetadata().getLabels().getOrDefault("topology.kubernetes.io/zone", "");
+  }
+
+  public boolean isControlPlane() {
+    return CONTROL_PLANE_LABELS.stream().anyMatch(node.getMetadata().getLabels()::containsKey);
+  }
+
+  public Diagnosis diagnosis() {
+    return finding.diagnosis();
+  }
+
+  /** Whether the node counts towards the limits. A node whose agent alone has failed is healthy. */
+  public boolean isUnhealthy() {
+    return switch (diagnosis()) {
+      case HEALTHY, AGENT_DOWN -> false;
+      case INSUFFICIENT_DATA -> member.isLost();
+      case UNREACHABLE, UNCONFIRMED, REBOOTING, PARTITIONED, NODE_DOWN -> true;
+    };
+  }
+
+  /** Whether the node has shown no sign of life for at least this long. */
+  public boolean isAwayFor(Duration duration, Instant now) {
+    return awaySince.filter(since -> !now.isBefore(since.plus(duration))).isPresent();
+  }
+
+  /** Whether the node has been back for at least this long. */
+  public boolean isUpFor(Duration duration, Instant now) {
+    return upSince.filter(since -> !now.isBefore(since.plus(duration))).isPresent();
+  }
+
+  /** The condition Ready; true if the node has none yet. */
+  public static boolean isReady(Node node) {
+    return node.getStatus().getConditions().stream()
+        .filter(condition -> "Ready".equals(condition.getType()))
+        .allMatch(condition -> "True".equals(condition.getStatus()));
+  }
+}

@@ -1,0 +1,277 @@
+package io.kserf.operator.healing.diagnosis;
+
+import io.kserf.api.v1alpha1.Diagnosis;
+import io.kserf.api.v1alpha1.HealingEvidence;
+import io.kserf.operator.Durations;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a node is down. Pure.
+ *
+ * <p>A single source that says that the node is alive outweighs all others: to heal late costs less
+ * than to heal a healthy node. The one exception is a kernel that answers for a node that
+ * Kubernetes itself has given up, because a machine whose disk or memory hangs looks like that.
+ */
+public final class NodeHealthEvaluator {
+  /** A port must be silent for this long, because an answer may only be late. */
+  static final Duration MIN_SILENCE = Duration.ofSeconds(3);
+
+  /**
+   * The same for steps that cannot be undone: more than a round trip with a delay of 3 s each way.
+   */
+  static final Duration CERTAIN_SILENCE = Duration.ofSeconds(7);
+
+  /** A renewal may be this late: the kubelet's jitter, and the latency of the API server. */
+  private static final Duration LEASE_SLACK = Duration.ofSeconds(3);
+
+  /** A renewal that was sent before a failure may be seen this much later. */
+  private static final Duration WATCH_LATENCY = Duration.ofSeconds(1);
+
+  /**
+   * If a kubelet has renewed its Lease after the agent failed, the Lease is overdue only after this
+   * many missed renewals, as for Kubernetes: then the agent's failure is no evidence against the
+   * node.
+   */
+  private static final int RENEWALS_WITHOUT_AGENT = 4;
+
+  private final HealingEvidence required;
+  private final Instant now;
+  private final Optional<Instant> leasesReadAt;
+
+  /**
+   * The diagnosis of a node.
+   *
+   * @param evidence one line, as status and Events show it
+   * @param isSilent whether the evidence suffices to take the node's traffic away, which can be
+   *     undone at once
+   * @param isCertain whether the node is down, and the evidence suffices for steps that cannot be
+   *     undone
+   * @param isLeaseOverdue whether its kubelet has stopped renewing its Lease
+   */
+  public record Finding(
+      Diagnosis diagnosis,
+      String evidence,
+      boolean isSilent,
+      boolean isCertain,
+      boolean isLeaseOverdue) {
+    public static Finding of(Diagnosis diagnosis, String evidence) {
+      return new Finding(diagnosis, evidence, false, false, false);
+    }
+  }
+
+  /**
+   * @param leasesReadAt when the Leases of the suspect nodes were requested from the API server;
+   *     empty if they were not, or if most kubelets do not reach the API server
+   */
+  NodeHealthEvaluator(HealingEvidence required, Instant now, Optional<Instant> leasesReadAt) {
+    this.required = required;
+    this.now = now;
+    this.leasesReadAt = leasesReadAt;
+  }
+
+  Finding diagnose(NodeSnapshot node) {
+    return switch (node.member()) {
+      case ALIVE -> Finding.of(Diagnosis.HEALTHY, "its member is alive");
+      case UNREACHABLE ->
+          new Finding(Diagnosis.UNREACHABLE, observers(node), isSilent(node), false, false);
+      case FAILED -> diagnoseFailed(node);
+      case ABSENT -> diagnoseWithoutMember(node);
+    };
+  }
+
+  private Finding diagnoseFailed(NodeSnapshot node) {
+    if (node.agentAnswers()) {
+      return Finding.of(
+          Diagnosis.PARTITIONED, observers(node) + ", but its agent answers the operator");
+    }
+    if (node.peerReports().stream().anyMatch(report -> report.state() == MemberState.ALIVE)) {
+      return Finding.of(Diagnosis.PARTITIONED, observers(node) + ", and others reach it");
+    }
+    boolean isOverdue = isLeaseOverdue(node);
+    if (hasOutlivedAgent(node) && !isOverdue) {
+      return Finding.of(
+          Diagnosis.AGENT_DOWN, "its kubelet has renewed the node's Lease since its agent failed");
+    }
+    // With addressTags, an answer on the second network is what the user wants to be protected by.
+    boolean isGivenUp = isOverdue && !node.isReady() && required.addressTags().isEmpty();
+    var answering =
+        node.port().map(NodeSnapshot.Port::result).filter(probe -> probe.answered() > 0);
+    if (answering.isPresent() && !isGivenUp) {
+      var probe = answering.get();
+      return Finding.of(
+          probe.isSilentForSome() ? Diagnosis.PARTITIONED : Diagnosis.AGENT_DOWN,
+          "%d of %d agents can reach its port %d"
+              .formatted(probe.answered(), probe.agents(), probe.port()));
+    }
+    var missing =
+        isGivenUp && node.peerReports().isEmpty()
+            ? Optional.<String>empty() // Agents that have restarted since do not know the member.
+            : missingObservers(node, state -> state == MemberState.FAILED)
+                .or(() -> isGivenUp ? Optional.empty() : missingSilence(node, isOverdue));
+    missing = missing.or(() -> missingFromKubernetes(node, isOverdue));
+    if (missing.isPresent()) {
+      return new Finding(Diagnosis.UNCONFIRMED, missing.get(), isSilent(node), false, isOverdue);
+    }
+    var evidence =
+        Stream.of(
+                Optional.of(observers(node)),
+                silence(node),
+                Optional.of("its Lease is overdue").filter(_ -> isOverdue),
+                Optional.of("it is not Ready").filter(_ -> !node.isReady()))
+            .flatMap(Optional::stream)
+            .collect(Collectors.joining("; "));
+    return new Finding(
+        Diagnosis.NODE_DOWN,
+        evidence,
+        true,
+        isOverdue || isPortSilentFor(node, CERTAIN_SILENCE),
+        isOverdue);
+  }
+
+  /** An agent leaves when its machine shuts down, and most such machines boot again. */
+  private Finding diagnoseWithoutMember(NodeSnapshot node) {
+    if (node.agentAnswers() || !isLeaseOverdue(node)) {
+      return Finding.of(Diagnosis.HEALTHY, "it has no member, and its Lease is not overdue");
+    }
+    if (node.isReady()) {
+      return Finding.of(
+          Diagnosis.UNCONFIRMED,
+          "it has no member and its Lease is overdue, but it is still Ready");
+    }
+    if (!required.addressTags().isEmpty() && !isPortSilentFor(node, CERTAIN_SILENCE)) {
+      return Finding.of(
+          Diagnosis.UNCONFIRMED,
+          "it is not known to be silent at all addresses of evidence.addressTags");
+    }
+    var evidence = "it has no member, its Lease is overdue, and it is not Ready";
+    return node.awayFor().compareTo(Durations.parse(required.rebootTimeout())) < 0
+        ? Finding.of(
+            Diagnosis.REBOOTING,
+            evidence + "; it has %s to come back".formatted(required.rebootTimeout()))
+        : new Finding(Diagnosis.NODE_DOWN, evidence, true, true, true);
+  }
+
+  /** The first rung: no other agent and no probe gets an answer, however briefly. */
+  private boolean isSilent(NodeSnapshot node) {
+    return !node.agentAnswers()
+        && missingObservers(node, MemberState::isLost).isEmpty()
+        && isPortSilentFor(node, Duration.ZERO);
+  }
+
+  /** Why the reports of the other agents do not suffice; empty if all agree and are enough. */
+  private Optional<String> missingObservers(NodeSnapshot node, Predicate<MemberState> agrees) {
+    var reports = node.peerReports();
+    if (!reports.stream().map(PeerReport::state).allMatch(agrees)) {
+      return Optional.of(observers(node) + ", and all must agree");
+    }
+    if (reports.size() < required.minObservers()) {
+      return Optional.of(
+          observers(node) + ", and %d are needed".formatted(required.minObservers()));
+    }
+    boolean areAllInItsZone =
+        node.hasOtherZones()
+            && reports.stream().allMatch(report -> report.zone().equals(node.zone()));
+    return areAllInItsZone
+        ? Optional.of(observers(node) + ", and all are in its own zone")
+        : Optional.empty();
+  }
+
+  private static String observers(NodeSnapshot node) {
+    long agreeing =
+        node.peerReports().stream().filter(report -> report.state() == node.member()).count();
+    return "%d of %d agents report its member as %s"
+        .formatted(
+            agreeing, node.peerReports().size(), node.member().name().toLowerCase(Locale.ROOT));
+  }
+
+  /**
+   * An overdue Lease replaces a port that cannot be probed, but says nothing about further
+   * addresses.
+   */
+  private Optional<String> missingSilence(NodeSnapshot node, boolean isLeaseOverdue) {
+    if (isPortSilentFor(node, MIN_SILENCE)) {
+      return Optional.empty();
+    }
+    if (!required.addressTags().isEmpty()) {
+      return Optional.of("it is not known to be silent at all addresses of evidence.addressTags");
+    }
+    return isLeaseOverdue
+        ? Optional.empty()
+        : Optional.of("its port is not known to be silent, and its Lease is not overdue yet");
+  }
+
+  private Optional<String> missingFromKubernetes(NodeSnapshot node, boolean isLeaseOverdue) {
+    if (required.nodeLease() == HealingEvidence.Lease.STALE && !isLeaseOverdue) {
+      return Optional.of(
+          leasesReadAt.isPresent()
+              ? "its Lease is not overdue yet"
+              : "most nodes do not reach the API server");
+    }
+    return required.nodeReady() == HealingEvidence.Ready.NOT_TRUE && node.isReady()
+        ? Optional.of("its condition Ready is still True")
+        : Optional.empty();
+  }
+
+  boolean isPortSilentFor(NodeSnapshot node, Duration duration) {
+    return node.port()
+        .filter(
+            port ->
+                port.result().answered() == 0
+                    && port.result().agents() >= required.minObservers()
+                    && port.silentFor().compareTo(duration) >= 0)
+        .isPresent();
+  }
+
+  private static Optional<String> silence(NodeSnapshot node) {
+    return node.port()
+        .map(NodeSnapshot.Port::result)
+        .filter(probe -> probe.answered() == 0)
+        .map(
+            probe ->
+                "none of %d agents can reach its port %d".formatted(probe.agents(), probe.port()));
+  }
+
+  private static boolean hasOutlivedAgent(NodeSnapshot node) {
+    return node.lease()
+        .filter(lease -> lease.renewedAfter(node.memberSince().plus(WATCH_LATENCY)))
+        .isPresent();
+  }
+
+  /**
+   * Overdue only if the Lease was read after its renewal was due: otherwise it may have been
+   * renewed since.
+   */
+  private boolean isLeaseOverdue(NodeSnapshot node) {
+    int renewals = hasOutlivedAgent(node) ? RENEWALS_WITHOUT_AGENT : 1;
+    return node.lease()
+        .flatMap(lease -> leasesReadAt.filter(at -> at.isAfter(dueAt(lease, renewals))))
+        .isPresent();
+  }
+
+  /**
+   * Whether the node works although its member is not alive: it is Ready, and its kubelet keeps
+   * renewing.
+   */
+  boolean isKubeletAlive(NodeSnapshot node) {
+    return node.isReady()
+        && hasOutlivedAgent(node)
+        && node.lease().filter(lease -> !isLate(lease, now)).isPresent();
+  }
+
+  /** Whether one renewal is missing. */
+  static boolean isLate(NodeSnapshot.Lease lease, Instant now) {
+    return now.isAfter(dueAt(lease, 1));
+  }
+
+  private static Instant dueAt(NodeSnapshot.Lease lease, int renewals) {
+    return lease.lastRenewal().plus(lease.interval().multipliedBy(renewals)).plus(LEASE_SLACK);
+  }
+}

@@ -1,0 +1,441 @@
+package io.kserf.operator.healing.diagnosis;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.kserf.api.v1alpha1.Diagnosis;
+import io.kserf.api.v1alpha1.HealingEvidence;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.operator.ResourceNames;
+import io.kserf.operator.agentclient.AgentReport;
+import io.kserf.operator.agentclient.PortProbeResult;
+import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
+import io.kserf.operator.membership.AgentView;
+import io.kserf.operator.membership.MemberObservation;
+import io.kserf.rpc.RpcRequest;
+import io.netty.util.NetUtil;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Collects the evidence about the Nodes of one policy, has each diagnosed, and remembers for how
+ * long it has been away or back. For one thread at a time.
+ *
+ * <p>A diagnosis is about a Node object with its UID, because names and addresses are reused. So a
+ * member counts only if it has an address of the Node, a member that was already lost when the Node
+ * was created does not count, and neither does a port that another Node now has.
+ *
+ * <p>All durations are what this process has observed without interruption. A new operator starts
+ * again from zero, because the node may have been back while no operator was looking.
+ */
+public final class NodeMonitor {
+  /** If nodes were not observed for longer, what happened meanwhile is unknown. */
+  private static final Duration MAX_GAP = Duration.ofSeconds(15);
+
+  /** A node flaps if its member fails twice within this time. */
+  private static final Duration FLAPPING_WINDOW = Duration.ofMinutes(10);
+
+  /** So many Leases are always read one by one. */
+  private static final int MIN_SINGLE_READS = 20;
+
+  /**
+   * Above this share of the nodes, all Leases are listed. A list of thousands may take too long to
+   * be evidence.
+   */
+  private static final double MAX_SHARE_OF_SINGLE_READS = 0.05;
+
+  private final Agents agents;
+  private final Leases apiServer;
+  private final NodeLeaseTracker leases;
+  private final PortProbes portProbes;
+  private final InstantSource clock;
+  private final Instant startedAt;
+  private final Map<String, History> historyByUid = new HashMap<>();
+  private Instant lastObservedAt;
+  private boolean kubeletsReachApiServer = true;
+  private Instant kubeletsReachableSince = Instant.MIN;
+
+  /** The agents of the policy's cluster. No method blocks. */
+  public interface Agents {
+    List<AgentReport> reports();
+
+    /** Checks now whether the agents of these nodes still answer. */
+    void verifyAlive(Collection<String> nodes);
+
+    /**
+     * Makes agents probe the machines of these nodes.
+     *
+     * @param onResults is called later, exactly once, with the results that count, by node
+     */
+    void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> onResults);
+  }
+
+  /** Reads the Leases of kubelets from the API server. Both methods block, and may throw. */
+  public interface Leases {
+    Collection<Lease> read(List<String> nodes);
+
+    Collection<Lease> readAll();
+  }
+
+  /**
+   * The diagnoses at one moment.
+   *
+   * @param observedAt when the agents' reports were read
+   * @param nodes the selected nodes, sorted by name
+   * @param agents how many agents the cluster has
+   * @param insufficientData why no node can be diagnosed; empty if nodes can be
+   */
+  public record Findings(
+      Instant observedAt, List<NodeHealth> nodes, int agents, Optional<String> insufficientData) {}
+
+  private static final class History {
+    final Instant firstSeen;
+    boolean ignoresMember;
+    MemberState member = MemberState.ABSENT;
+    Instant memberSince;
+    Instant lastFailure = Instant.MIN;
+    Instant previousFailure = Instant.MIN;
+    Optional<Instant> awaySince = Optional.empty();
+    Optional<Instant> upSince = Optional.empty();
+
+    History(Instant now, boolean isNewNode) {
+      firstSeen = now;
+      memberSince = now;
+      ignoresMember = isNewNode;
+    }
+  }
+
+  /**
+   * A Node with what the agents report of its member.
+   *
+   * @param address of its member; empty if no agent lists a member of this Node
+   */
+  private record Observed(Node node, History history, List<PeerReport> reports, String address) {
+    String name() {
+      return node.getMetadata().getName();
+    }
+  }
+
+  /**
+   * @param clock must not jump
+   * @param changed is called, on any thread, when a probe has ended
+   */
+  public NodeMonitor(
+      Agents agents,
+      Leases apiServer,
+      NodeLeaseTracker leases,
+      InstantSource clock,
+      Runnable changed) {
+    this.agents = agents;
+    this.apiServer = apiServer;
+    this.leases = leases;
+    this.clock = clock;
+    portProbes = new PortProbes(agents, clock, changed);
+    startedAt = clock.instant();
+    lastObservedAt = startedAt;
+  }
+
+  /**
+   * Diagnoses the nodes that the policy selects. Blocks while it reads the Leases of suspect nodes.
+   *
+   * @param all every Node, as the watch has them
+   */
+  public Findings observe(SerfHealingPolicySpec policy, List<Node> all) {
+    var selected =
+        all.stream()
+            .filter(node -> policy.nodeSelector().matches(node.getMetadata().getLabels()))
+            .sorted(Comparator.comparing(ResourceNames::nameOf))
+            .toList();
+    historyByUid
+        .keySet()
+        .retainAll(
+            selected.stream().map(node -> node.getMetadata().getUid()).collect(Collectors.toSet()));
+    var zones = all.stream().collect(Collectors.toMap(ResourceNames::nameOf, NodeHealth::zoneOf));
+    var observed = observeMembers(selected, zones, agents.reports());
+    agents.verifyAlive(
+        observed.stream()
+            .filter(node -> node.history.member.isLost())
+            .map(Observed::name)
+            .toList());
+    portProbes.request(nodesToProbe(observed, all, policy.evidence()));
+    var leasesReadAt = readLeases(observed);
+
+    // Reading the Leases may have taken long, and the agents' reports must be recent.
+    var now = clock.instant();
+    var reports = agents.reports();
+    var answering =
+        reports.stream()
+            .filter(AgentReport::answers)
+            .map(report -> report.agent().name())
+            .collect(Collectors.toSet());
+    var insufficientData =
+        Optional.of(
+                "the operator reaches %d of %d agents".formatted(answering.size(), reports.size()))
+            .filter(_ -> answering.size() * 2 <= reports.size());
+    if (now.isAfter(lastObservedAt.plus(MAX_GAP))) {
+      historyByUid.values().forEach(history -> history.awaySince = Optional.empty());
+    }
+    lastObservedAt = now;
+    var evaluator = new NodeHealthEvaluator(policy.evidence(), now, leasesReadAt);
+    boolean hasSeveralZones = selected.stream().map(NodeHealth::zoneOf).distinct().count() > 1;
+    var nodes = new ArrayList<NodeHealth>();
+    for (var node : observeMembers(selected, zones, reports)) {
+      var history = node.history;
+      var snapshot =
+          new NodeSnapshot(
+              NodeHealth.zoneOf(node.node),
+              history.member,
+              history.memberSince,
+              node.reports,
+              hasSeveralZones,
+              answering.contains(node.name()),
+              leaseOf(node),
+              NodeHealth.isReady(node.node),
+              portProbes.of(node.name()),
+              Duration.between(history.awaySince.orElse(now), now));
+      var finding =
+          insufficientData
+              .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
+              .orElseGet(() -> evaluator.diagnose(snapshot));
+      nodes.add(record(node, snapshot, finding, evaluator, now));
+    }
+    return new Findings(now, nodes, reports.size(), insufficientData);
+  }
+
+  private List<Observed> observeMembers(
+      List<Node> selected, Map<String, String> zones, List<AgentReport> reports) {
+    var views = reports.stream().flatMap(report -> report.viewIfAsked().stream()).toList();
+    var now = clock.instant();
+    return selected.stream().map(node -> observeMember(node, views, zones, now)).toList();
+  }
+
+  private Observed observeMember(
+      Node node, List<AgentView> views, Map<String, String> zones, Instant now) {
+    var name = node.getMetadata().getName();
+    var history =
+        historyByUid.computeIfAbsent(
+            node.getMetadata().getUid(),
+            _ ->
+                new History(
+                    now,
+                    Instant.parse(node.getMetadata().getCreationTimestamp()).isAfter(startedAt)));
+    var reports = new ArrayList<PeerReport>();
+    var address = "";
+    for (var view : views) {
+      if (!view.agent().equals(name)
+          && view.members().get(name) instanceof MemberObservation member
+          && hasAddress(node, ipOf(member))) {
+        reports.add(new PeerReport(zones.getOrDefault(view.agent(), ""), stateOf(member)));
+        address = ipOf(member);
+      }
+    }
+    // Agents that have restarted do not list a member that failed before.
+    var state =
+        reports.isEmpty()
+            ? (history.member == MemberState.FAILED || views.isEmpty()
+                ? history.member
+                : MemberState.ABSENT)
+            : majority(reports);
+    history.ignoresMember &= state != MemberState.ALIVE;
+    if (history.ignoresMember) {
+      return new Observed(node, history, List.of(), "");
+    }
+    if (state != history.member) {
+      history.member = state;
+      history.memberSince = now;
+      if (state == MemberState.FAILED) {
+        history.previousFailure = history.lastFailure;
+        history.lastFailure = now;
+      }
+    }
+    return new Observed(node, history, reports, address);
+  }
+
+  private static MemberState stateOf(MemberObservation member) {
+    return switch (member.status()) {
+      case ALIVE -> member.isUnreachable() ? MemberState.UNREACHABLE : MemberState.ALIVE;
+      case FAILED -> MemberState.FAILED;
+      case LEAVING, LEFT -> MemberState.ABSENT;
+    };
+  }
+
+  private static MemberState majority(List<PeerReport> reports) {
+    Predicate<Predicate<MemberState>> most =
+        is -> reports.stream().map(PeerReport::state).filter(is).count() * 2 > reports.size();
+    if (most.test(MemberState::isLost)) {
+      return most.test(MemberState.FAILED::equals) ? MemberState.FAILED : MemberState.UNREACHABLE;
+    }
+    return most.test(MemberState.ABSENT::equals) ? MemberState.ABSENT : MemberState.ALIVE;
+  }
+
+  private static String ipOf(MemberObservation member) {
+    return member
+        .address()
+        .substring(0, member.address().lastIndexOf(':'))
+        .replace("[", "")
+        .replace("]", "");
+  }
+
+  /** A Node may write an IPv6 address in another form than a member. */
+  private static boolean hasAddress(Node node, String ip) {
+    return node.getStatus().getAddresses().stream()
+        .map(NodeAddress::getAddress)
+        .anyMatch(
+            address ->
+                address.equals(ip)
+                    || (ip.contains(":")
+                        && Arrays.equals(
+                            NetUtil.createByteArrayFromIpAddressString(address),
+                            NetUtil.createByteArrayFromIpAddressString(ip))));
+  }
+
+  /** Once Kubernetes has given a node up, only its further addresses still matter. */
+  private List<String> nodesToProbe(
+      List<Observed> observed, List<Node> all, HealingEvidence evidence) {
+    var now = clock.instant();
+    Predicate<Observed> isGivenUp =
+        node ->
+            !NodeHealth.isReady(node.node)
+                && leaseOf(node)
+                    .filter(
+                        lease ->
+                            now.isAfter(lease.lastRenewal().plus(lease.interval().multipliedBy(5))))
+                    .isPresent();
+    return observed.stream()
+        .filter(node -> evidence.probePort() != 0 && !node.address.isEmpty())
+        .filter(
+            node ->
+                evidence.addressTags().isEmpty()
+                    ? node.history.member.isLost() && !isGivenUp.test(node)
+                    : node.history.member.isLost() || isGivenUp.test(node))
+        .filter(node -> all.stream().noneMatch(other -> hasTakenAddress(other, node)))
+        // As many as agents probe at once: those that were lost last. For the others, their Leases
+        // count.
+        .sorted(Comparator.comparing((Observed node) -> node.history.memberSince).reversed())
+        .limit(RpcRequest.ProbePort.MAX_NODES)
+        .map(Observed::name)
+        .toList();
+  }
+
+  private static boolean hasTakenAddress(Node other, Observed lost) {
+    return other
+                .getMetadata()
+                .getCreationTimestamp()
+                .compareTo(lost.node.getMetadata().getCreationTimestamp())
+            > 0
+        && hasAddress(other, lost.address);
+  }
+
+  private Optional<NodeSnapshot.Lease> leaseOf(Observed node) {
+    var firstSeen = node.history.firstSeen;
+    return leases.of(
+        node.name(),
+        firstSeen.isAfter(kubeletsReachableSince) ? firstSeen : kubeletsReachableSince);
+  }
+
+  /**
+   * Reads the Leases of suspect nodes again, because the watch may be late.
+   *
+   * @return when they were requested; empty if no node is suspect, or if kubelets do not reach the
+   *     API server
+   */
+  private Optional<Instant> readLeases(List<Observed> observed) {
+    var requestedAt = clock.instant();
+    var alive =
+        observed.stream()
+            .filter(node -> node.history.member == MemberState.ALIVE)
+            .map(Observed::name)
+            .toList();
+    var suspect =
+        observed.stream()
+            .filter(
+                node ->
+                    node.history.member == MemberState.FAILED
+                        || (node.history.member == MemberState.ABSENT
+                            && leaseOf(node)
+                                .filter(lease -> NodeHealthEvaluator.isLate(lease, requestedAt))
+                                .isPresent()))
+            .map(Observed::name)
+            .toList();
+    if (!suspect.isEmpty()) {
+      boolean areMany =
+          suspect.size() > Math.max(MIN_SINGLE_READS, MAX_SHARE_OF_SINGLE_READS * observed.size());
+      leases.readLeases(() -> areMany ? apiServer.readAll() : apiServer.read(suspect));
+      if (leases.areOverdue(alive)) {
+        leases.readLeases(apiServer::readAll);
+      }
+    }
+    boolean hadReachedApiServer = kubeletsReachApiServer;
+    kubeletsReachApiServer = !leases.areOverdue(alive);
+    if (!kubeletsReachApiServer || !hadReachedApiServer) {
+      kubeletsReachableSince = clock.instant();
+    }
+    return Optional.of(requestedAt).filter(_ -> !suspect.isEmpty() && kubeletsReachApiServer);
+  }
+
+  /**
+   * Any sign of life, and any time without a diagnosis, restarts the time that a node has been
+   * away.
+   */
+  private static NodeHealth record(
+      Observed node,
+      NodeSnapshot snapshot,
+      Finding finding,
+      NodeHealthEvaluator evaluator,
+      Instant now) {
+    var history = node.history;
+    var diagnosis = finding.diagnosis();
+    boolean isAway =
+        diagnosis == Diagnosis.UNCONFIRMED
+            || diagnosis == Diagnosis.REBOOTING
+            || diagnosis == Diagnosis.NODE_DOWN;
+    history.awaySince = isAway ? history.awaySince.or(() -> Optional.of(now)) : Optional.empty();
+    if (diagnosis == Diagnosis.NODE_DOWN
+        && !evaluator.isPortSilentFor(snapshot, Duration.ZERO)
+        && snapshot.lease().isPresent()) {
+      // Without a probe, the machine may have run until just before its next renewal was due.
+      var lease = snapshot.lease().get();
+      var nextRenewal = lease.lastRenewal().plus(lease.interval());
+      history.awaySince =
+          history.awaySince.map(
+              since ->
+                  since.isBefore(nextRenewal) && nextRenewal.isBefore(now) ? nextRenewal : since);
+    }
+    boolean isUp =
+        diagnosis != Diagnosis.INSUFFICIENT_DATA
+            && (history.member == MemberState.ALIVE || evaluator.isKubeletAlive(snapshot));
+    history.upSince = isUp ? history.upSince.or(() -> Optional.of(now)) : Optional.empty();
+    var address =
+        node.address.isEmpty()
+            ? node.node.getStatus().getAddresses().stream()
+                .map(NodeAddress::getAddress)
+                .findFirst()
+                .orElse("")
+            : node.address;
+    boolean isFlapping =
+        history.previousFailure.plus(FLAPPING_WINDOW).isAfter(history.lastFailure)
+            && history.lastFailure.plus(FLAPPING_WINDOW).isAfter(now);
+    return new NodeHealth(
+        node.node,
+        address,
+        history.member,
+        finding,
+        history.awaySince,
+        history.upSince,
+        isFlapping);
+  }
+}

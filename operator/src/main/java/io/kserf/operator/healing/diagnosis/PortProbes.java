@@ -1,0 +1,97 @@
+package io.kserf.operator.healing.diagnosis;
+
+import io.kserf.operator.agentclient.PortProbeResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Has the agents probe the machines of lost members again and again, in the background, and tracks
+ * how long each has been silent. Thread-safe.
+ */
+final class PortProbes {
+  /** Between the starts of two probes. A probe of a silent port takes as long. */
+  private static final Duration INTERVAL = Duration.ofMillis(800);
+
+  private static final Duration VALID_FOR = Duration.ofSeconds(3);
+
+  private final NodeMonitor.Agents agents;
+  private final InstantSource clock;
+  private final Runnable changed;
+
+  // All guarded by this.
+  private final Map<String, Probe> probes = new HashMap<>();
+  private List<String> wanted = List.of();
+  private boolean isRunning;
+  private Instant lastStart = Instant.MIN;
+
+  /**
+   * @param silentSince the start of the first unanswered probe in a row; the end of this probe if
+   *     it was answered
+   */
+  private record Probe(PortProbeResult result, Instant silentSince, Instant endedAt) {}
+
+  /**
+   * @param changed is called after each probe
+   */
+  PortProbes(NodeMonitor.Agents agents, InstantSource clock, Runnable changed) {
+    this.agents = agents;
+    this.clock = clock;
+    this.changed = changed;
+  }
+
+  /** Sets the nodes to probe, forgets all others, and starts a probe if one is due. */
+  synchronized void request(List<String> nodes) {
+    boolean hasNewNodes = !wanted.containsAll(nodes);
+    wanted = nodes;
+    probes.keySet().retainAll(nodes);
+    var now = clock.instant();
+    if (!nodes.isEmpty()
+        && !isRunning
+        && (hasNewNodes || !now.isBefore(lastStart.plus(INTERVAL)))) {
+      isRunning = true;
+      lastStart = now;
+      agents.probe(
+          nodes,
+          results -> {
+            onResults(results, now);
+            changed.run();
+          });
+    }
+  }
+
+  private synchronized void onResults(Map<String, PortProbeResult> results, Instant startedAt) {
+    isRunning = false;
+    var now = clock.instant();
+    probes.keySet().retainAll(results.keySet());
+    results.forEach(
+        (node, result) -> {
+          var silentSince =
+              fresh(node, startedAt)
+                  .filter(last -> last.result().answered() == 0)
+                  .map(Probe::silentSince)
+                  .orElse(startedAt);
+          if (wanted.contains(node)) {
+            probes.put(node, new Probe(result, result.answered() == 0 ? silentSince : now, now));
+          }
+        });
+  }
+
+  /** The latest probe of a node; empty if there is no recent one. */
+  synchronized Optional<NodeSnapshot.Port> of(String node) {
+    return fresh(node, clock.instant())
+        .map(
+            probe ->
+                new NodeSnapshot.Port(
+                    probe.result(), Duration.between(probe.silentSince(), probe.endedAt())));
+  }
+
+  private Optional<Probe> fresh(String node, Instant now) {
+    return Optional.ofNullable(probes.get(node))
+        .filter(probe -> now.isBefore(probe.endedAt().plus(VALID_FOR)));
+  }
+}

@@ -1,0 +1,50 @@
+package io.kserf.operator.healing.steps;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.operator.Durations;
+import java.time.Duration;
+
+/** Cordons a node after the cluster was notified and had time to react. */
+final class CordonExecutor implements StepExecutor {
+  /**
+   * Until this long after the delay, the notification is sent before the node is cordoned. Later
+   * the node is cordoned first: if the notification hung, the evidence would be outdated.
+   */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+
+  private final KubernetesClient client;
+
+  private final NodeMarkExecutor nodes;
+
+  CordonExecutor(KubernetesClient client) {
+    this.client = client;
+
+    this.nodes = new NodeMarkExecutor(client);
+  }
+
+  @Override
+  public StepOutcome execute(StepRequest request) {
+    var notice = Durations.parse(request.healing().getSpec().drain().delay());
+    var cordonAt = request.startTime().plus(notice);
+    if (request.clock().instant().isBefore(cordonAt.plus(LONGEST_WAIT))) {
+      new DrainNotifier(request.healing().getSpec().clusterRef(), client).sendDrain(request.node());
+    }
+    return request.clock().instant().isBefore(cordonAt)
+        ? new StepOutcome.Postponed(
+            "the cluster was notified; the node is cordoned after %d s"
+                .formatted(notice.toSeconds()))
+        : nodes.execute(request);
+  }
+
+  @Override
+  public StepOutcome undo(StepRequest request) {
+    var outcome = nodes.undo(request);
+    if (outcome instanceof StepOutcome.Completed
+        && request.readNode(client).filter(node -> !DrainNotifier.isDrained(node)).isPresent()) {
+      // DrainNotifier.sendChanges misses a node that was announced but never cordoned.
+      new DrainNotifier(request.healing().getSpec().clusterRef(), client)
+          .sendUndrain(request.node());
+    }
+    return outcome;
+  }
+}

@@ -1,0 +1,115 @@
+package io.kserf.operator.healing.steps;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.HealingJob;
+import io.kserf.api.v1alpha1.StepState;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Runs a Job, and waits for its end. The Job's name is derived from the step and its start time, so
+ * that there is never a second one.
+ */
+final class JobExecutor implements StepExecutor {
+  private final KubernetesClient client;
+
+  JobExecutor(KubernetesClient client) {
+    this.client = client;
+  }
+
+  @Override
+  public StepOutcome execute(StepRequest request) {
+    var desired = JobFactory.of((HealingJob) request.action(), request);
+    var existing = Optional.ofNullable(client.resource(desired).get());
+    if (existing.isEmpty()) {
+      if (request.isOutdated()) {
+        return StepRequest.OUTDATED;
+      }
+      client.resource(desired).create();
+      return new StepOutcome.Running(describeRunning(desired));
+    }
+    if (conditionOf(existing.get(), "Complete").isPresent() || hasPodSucceeded(existing.get())) {
+      return StepOutcome.completed(StepState.DONE);
+    }
+    return conditionOf(existing.get(), "Failed")
+        .<StepOutcome>map(
+            failed ->
+                new StepOutcome.Completed(
+                    StepState.FAILED, nameOf(desired) + ": " + describe(failed)))
+        .orElseGet(() -> new StepOutcome.Running(describeRunning(desired)));
+  }
+
+  /** The Job needs one successful pod. Kubernetes sets its conditions some seconds later. */
+  private boolean hasPodSucceeded(Job job) {
+    return client
+        .pods()
+        .inNamespace(job.getMetadata().getNamespace())
+        .withLabel("batch.kubernetes.io/controller-uid", job.getMetadata().getUid())
+        .list()
+        .getItems()
+        .stream()
+        .anyMatch(JobExecutor::hasSucceeded);
+  }
+
+  /**
+   * Kubelets report that the containers have ended one or two seconds before they set the pod's
+   * phase. A container that ended well is not started again, as a Job's pods are never restarted
+   * without a failure.
+   */
+  private static boolean hasSucceeded(Pod pod) {
+    var containers = pod.getStatus().getContainerStatuses();
+    return "Succeeded".equals(pod.getStatus().getPhase())
+        || containers.size() == pod.getSpec().getContainers().size()
+            && containers.stream()
+                .map(container -> container.getState().getTerminated())
+                .allMatch(end -> end != null && end.getExitCode() == 0);
+  }
+
+  private static String describeRunning(Job job) {
+    return nameOf(job) + " has not ended";
+  }
+
+  private static String nameOf(Job job) {
+    return "Job " + job.getMetadata().getName();
+  }
+
+  private static String describe(JobCondition condition) {
+    return Objects.requireNonNullElse(condition.getMessage(), "it has failed");
+  }
+
+  private static Optional<JobCondition> conditionOf(Job job, String type) {
+    return Optional.ofNullable(job.getStatus()).stream()
+        .flatMap(status -> Optional.ofNullable(status.getConditions()).orElse(List.of()).stream())
+        .filter(condition -> type.equals(condition.getType()))
+        .filter(condition -> "True".equals(condition.getStatus()))
+        .findFirst();
+  }
+
+  /** Deletes a Job that still runs: it must not continue on a node that is back. */
+  @Override
+  public StepOutcome undo(StepRequest request) {
+    client
+        .batch()
+        .v1()
+        .jobs()
+        .inNamespace(request.namespace())
+        .withLabel(JobFactory.STEP_LABEL, JobFactory.labelOf(request))
+        .list()
+        .getItems()
+        .stream()
+        .filter(existing -> conditionOf(existing, "Complete").isEmpty())
+        .filter(existing -> conditionOf(existing, "Failed").isEmpty())
+        .forEach(
+            existing ->
+                client
+                    .resource(existing)
+                    .withPropagationPolicy(DeletionPropagation.BACKGROUND)
+                    .delete());
+    return new StepOutcome.Completed(StepState.REVERTED, "what the Job did stays done");
+  }
+}

@@ -1,0 +1,120 @@
+package io.kserf.operator.healing.steps;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirementBuilder;
+import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.kserf.api.v1alpha1.HealingJob;
+import io.kserf.operator.Digest;
+import io.kserf.operator.Durations;
+import io.kserf.operator.ResourceNames;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The Job of a step. Pure. */
+final class JobFactory {
+  /** Has the same value for all Jobs of one step for one node. */
+  static final String STEP_LABEL = "healing.kserf.io/step";
+
+  private static final Duration KEPT_FOR = Duration.ofDays(1);
+
+  private JobFactory() {}
+
+  static String labelOf(StepRequest request) {
+    return Digest.of(request.healing().getMetadata().getUid(), Integer.toString(request.index()));
+  }
+
+  static Job of(HealingJob job, StepRequest request) {
+    var template = job.template();
+    var timeout = Durations.parse(request.step().timeout());
+    return new JobBuilder()
+        .withNewMetadata()
+        .withName("heal-" + request.key())
+        .withNamespace(request.namespace())
+        .withLabels(
+            Map.of(
+                ResourceNames.MANAGED_BY_LABEL,
+                ResourceNames.MANAGER,
+                STEP_LABEL,
+                labelOf(request)))
+        .withAnnotations(Map.of("kserf.io/node", request.node()))
+        .endMetadata()
+        .withNewSpec()
+        .withActiveDeadlineSeconds(timeout.toSeconds())
+        .withTtlSecondsAfterFinished((int) KEPT_FOR.toSeconds())
+        .withNewTemplateLike(template)
+        .withSpec(spec(template.getSpec(), request))
+        .endTemplate()
+        .endSpec()
+        .build();
+  }
+
+  /**
+   * @param pod null if the template cannot be parsed: it is sent unchanged, and the API server
+   *     reports the error
+   */
+  private static @Nullable PodSpec spec(@Nullable PodSpec pod, StepRequest request) {
+    return pod == null ? null : avoidingNode(request.node(), withVariables(pod, request));
+  }
+
+  /**
+   * Adds the variables as the containers' first ones, so that their own variables can refer to
+   * them.
+   */
+  private static PodSpec withVariables(PodSpec pod, StepRequest request) {
+    var variables =
+        request.variables().entrySet().stream()
+            .map(
+                variable ->
+                    new EnvVarBuilder().withName(variable.getKey()).withValue(variable.getValue()))
+            .map(EnvVarBuilder::build)
+            .toList();
+    var changed = new PodSpecBuilder(pod).build();
+    changed.getContainers().forEach(container -> addVariables(container, variables));
+    changed.getInitContainers().forEach(container -> addVariables(container, variables));
+    return changed;
+  }
+
+  private static void addVariables(Container container, List<EnvVar> variables) {
+    var names = variables.stream().map(EnvVar::getName).toList();
+    var all = new ArrayList<>(variables);
+    container.getEnv().stream().filter(own -> !names.contains(own.getName())).forEach(all::add);
+    container.setEnv(all);
+  }
+
+  /** Excludes the failed node: just after the failure, Kubernetes may still schedule pods to it. */
+  private static PodSpec avoidingNode(String node, PodSpec pod) {
+    var notOnNode =
+        new NodeSelectorRequirementBuilder()
+            .withKey("metadata.name")
+            .withOperator("NotIn")
+            .withValues(node)
+            .build();
+    var selector =
+        new PodSpecBuilder(pod)
+            .editOrNewAffinity()
+            .editOrNewNodeAffinity()
+            .editOrNewRequiredDuringSchedulingIgnoredDuringExecution();
+    var terms = selector.buildNodeSelectorTerms();
+    return selector
+        .withNodeSelectorTerms(
+            terms.isEmpty()
+                ? List.of(new NodeSelectorTermBuilder().withMatchFields(notOnNode).build())
+                : terms.stream()
+                    .map(term -> new NodeSelectorTermBuilder(term).addToMatchFields(notOnNode))
+                    .map(NodeSelectorTermBuilder::build)
+                    .toList())
+        .endRequiredDuringSchedulingIgnoredDuringExecution()
+        .endNodeAffinity()
+        .endAffinity()
+        .build();
+  }
+}

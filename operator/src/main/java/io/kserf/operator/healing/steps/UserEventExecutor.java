@@ -1,0 +1,59 @@
+package io.kserf.operator.healing.steps;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.Condition;
+import io.kserf.api.v1alpha1.HealingStep;
+import io.kserf.api.v1alpha1.SerfEvent;
+import io.kserf.api.v1alpha1.SerfEventStatus;
+import io.kserf.api.v1alpha1.SerfEventStatus.Phase;
+import io.kserf.api.v1alpha1.StepState;
+import io.kserf.operator.Conditions;
+import java.util.Objects;
+
+/** Sends a user event to the cluster; another one, if the step has one, undoes it. */
+final class UserEventExecutor implements StepExecutor {
+  private static final String RESOURCE_PREFIX = "heal-";
+
+  private final HealingStep.UserEventStep event;
+  private final KubernetesClient client;
+
+  UserEventExecutor(HealingStep.UserEventStep event, KubernetesClient client) {
+    this.event = event;
+    this.client = client;
+  }
+
+  @Override
+  public StepOutcome execute(StepRequest request) {
+    return send(event.name(), request, StepState.DONE);
+  }
+
+  @Override
+  public StepOutcome undo(StepRequest request) {
+    return event.undoName() == null
+        ? new StepOutcome.Completed(StepState.REVERTED, "an event that was sent cannot be undone")
+        : send(event.undoName(), request, StepState.REVERTED);
+  }
+
+  private StepOutcome send(String name, StepRequest request, StepState newState) {
+    var payload =
+        request.expandVariables(Objects.requireNonNullElse(event.payload(), "$(KSERF_NODE)"));
+    var sent =
+        new SerfEventClient(request.healing().getSpec().clusterRef(), client)
+            .send(RESOURCE_PREFIX + request.key(), name, payload);
+    var status = Objects.requireNonNullElse(sent.getStatus(), SerfEventStatus.empty());
+    // Healing does not wait for pods and scripts: some of them are on the lost node.
+    if (status.sentAt() != null) {
+      return StepOutcome.completed(newState);
+    }
+    var message =
+        status.condition(Conditions.READY).map(Condition::message).orElse("it waits for its turn");
+    return status.phase() == Phase.FAILED
+        ? new StepOutcome.Completed(
+            newState == StepState.DONE ? StepState.FAILED : newState, message)
+        : new StepOutcome.Running("SerfEvent %s: %s".formatted(nameOf(sent), message));
+  }
+
+  private static String nameOf(SerfEvent event) {
+    return event.getMetadata().getName();
+  }
+}

@@ -1,0 +1,241 @@
+package io.kserf.operator.healing.traffic;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.kserf.api.v1alpha1.Diagnosis;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the condition {@value #TYPE} of nodes, on which other tools act: True while a node is
+ * well, and False once all evidence of a policy says that it is down. In between it stays as it is.
+ * It is removed from nodes on which no policy reports. No limit applies. Thread-safe.
+ */
+public final class NodeConditionReporter {
+  public static final String TYPE = "SerfReachable";
+
+  /** After a refusal, a node is not written for this long. */
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+  /** Concurrent requests for nodes that are well: many controllers watch all nodes. */
+  private final Semaphore permits = new Semaphore(8, true);
+
+  private final KubernetesClient client;
+  private final Clock clock;
+
+  /** The names of the nodes that each policy considers down, by the UID of the policy. */
+  private final Map<String, Set<String>> downByPolicy = new ConcurrentHashMap<>();
+
+  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+  private final Map<String, String> problems = new ConcurrentHashMap<>();
+
+  public NodeConditionReporter(KubernetesClient client, Clock clock) {
+    this.client = client;
+    this.clock = clock;
+  }
+
+  /** What the condition says. */
+  private enum Report {
+    NODE_DOWN(
+        "False", "NodeDown", "all evidence of a SerfHealingPolicy says that the node is down"),
+    AGENT_DOWN("True", "AgentDown", "the node is alive, but its agent is not"),
+    MEMBER_ALIVE("True", "MemberAlive", "the node's member is alive"),
+    /** The node has no such condition. */
+    NONE("", "", "");
+
+    private final String status;
+    private final String reason;
+    private final String message;
+
+    Report(String status, String reason, String message) {
+      this.status = status;
+      this.reason = reason;
+      this.message = message;
+    }
+
+    boolean isOn(Node node) {
+      return condition(node)
+          .map(present -> status.equals(present.getStatus()) && reason.equals(present.getReason()))
+          .orElse(this == NONE);
+    }
+
+    /** Empty if the node's state is not certain, or if it never had an agent. */
+    static Optional<Report> of(NodeHealth health) {
+      if (health.diagnosis() == Diagnosis.NODE_DOWN) {
+        return Optional.of(NODE_DOWN);
+      }
+      if (health.member() == MemberState.ALIVE && health.upSince().isPresent()) {
+        return Optional.of(MEMBER_ALIVE);
+      }
+      // A kernel that answers does not bring back a node that was reported down.
+      boolean isAlive =
+          NODE_DOWN.isOn(health.node())
+              ? health.upSince().isPresent()
+              : health.diagnosis() == Diagnosis.AGENT_DOWN;
+      return Optional.of(AGENT_DOWN).filter(_ -> isAlive);
+    }
+  }
+
+  /**
+   * Starts to write the conditions that are not as they should be, and does not wait.
+   *
+   * @return whether there was anything to write
+   */
+  public boolean report(SerfHealingPolicy policy, List<NodeHealth> findings) {
+    var uid = policy.getMetadata().getUid();
+    if (!reports(policy) || NodeExemption.isPaused(policy)) {
+      downByPolicy.remove(uid);
+      return false;
+    }
+    downByPolicy.put(
+        uid,
+        findings.stream()
+            .filter(node -> node.diagnosis() == Diagnosis.NODE_DOWN)
+            .map(NodeHealth::name)
+            .collect(Collectors.toSet()));
+    boolean hasChanges = false;
+    for (var node : findings) {
+      // Policies may require different evidence. If one says that the node is down, that counts.
+      var report =
+          Report.of(node)
+              .filter(
+                  own ->
+                      own == Report.NODE_DOWN
+                          || downByPolicy.values().stream()
+                              .noneMatch(down -> down.contains(node.name())));
+      if (report.isPresent()
+          && !report.get().isOn(node.node())
+          && !NodeExemption.isPaused(node.node())) {
+        start(node.node(), report.get());
+        hasChanges = true;
+      } else {
+        problems.remove(node.name());
+      }
+    }
+    return hasChanges;
+  }
+
+  /**
+   * Starts to remove the condition from the nodes on which none of these policies reports.
+   *
+   * @param policies all policies, also those of other operators
+   */
+  public void removeOthers(List<SerfHealingPolicy> policies, List<Node> nodes) {
+    downByPolicy
+        .keySet()
+        .retainAll(policies.stream().map(policy -> policy.getMetadata().getUid()).toList());
+    var selectors =
+        policies.stream()
+            .filter(NodeConditionReporter::reports)
+            .map(policy -> policy.getSpec().nodeSelector())
+            .toList();
+    nodes.stream()
+        .filter(
+            node ->
+                !Report.NONE.isOn(node)
+                    && selectors.stream()
+                        .noneMatch(selector -> selector.matches(node.getMetadata().getLabels())))
+        .forEach(node -> start(node, Report.NONE));
+  }
+
+  /** Why the condition of a node could not be written at the last attempt. */
+  public Optional<String> problem(String node) {
+    return Optional.ofNullable(problems.get(node));
+  }
+
+  private static boolean reports(SerfHealingPolicy policy) {
+    return policy.getSpec().mode() == SerfHealingPolicySpec.Mode.ENFORCE
+        && policy.getSpec().nodeCondition().enabled();
+  }
+
+  private void start(Node node, Report report) {
+    var name = node.getMetadata().getName();
+    if (underWay.add(name)) {
+      Thread.ofVirtual()
+          .name("node-condition")
+          .start(
+              () -> {
+                try {
+                  write(node, report);
+                } catch (InterruptedException e) {
+                  Thread.currentThread().interrupt();
+                } finally {
+                  underWay.remove(name);
+                }
+              });
+    }
+  }
+
+  private void write(Node watched, Report report) throws InterruptedException {
+    var name = watched.getMetadata().getName();
+    int needed = report == Report.NODE_DOWN ? 0 : 1;
+    if (needed > 0) {
+      permits.acquire();
+    }
+    try {
+      var node = client.nodes().withName(name).get(); // The watch may be late.
+      if (node != null
+          && node.getMetadata().getUid().equals(watched.getMetadata().getUid())
+          && !report.isOn(node)) {
+        client
+            .nodes()
+            .resource(node)
+            .subresource("status")
+            .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch(report, node));
+      }
+      problems.remove(name);
+      return;
+    } catch (KubernetesClientException e) {
+      problems.put(name, "condition SerfReachable cannot be written: " + ApiServerErrors.of(e));
+    } finally {
+      permits.release(needed);
+    }
+    Thread.sleep(RETRY_INTERVAL);
+  }
+
+  private String patch(Report report, Node node) {
+    var patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("metadata").put("uid", node.getMetadata().getUid());
+    var condition = patch.putObject("status").putArray("conditions").addObject().put("type", TYPE);
+    if (report == Report.NONE) {
+      condition.put("$patch", "delete");
+      return patch.toString();
+    }
+    var now = Instant.now(clock).truncatedTo(ChronoUnit.SECONDS).toString();
+    condition
+        .put("status", report.status)
+        .put("reason", report.reason)
+        .put("message", report.message)
+        .put("lastHeartbeatTime", now);
+    if (condition(node).filter(present -> report.status.equals(present.getStatus())).isEmpty()) {
+      condition.put("lastTransitionTime", now);
+    }
+    return patch.toString();
+  }
+
+  private static Optional<NodeCondition> condition(Node node) {
+    return node.getStatus().getConditions().stream()
+        .filter(condition -> TYPE.equals(condition.getType()))
+        .findFirst();
+  }
+}

@@ -1,0 +1,203 @@
+package io.kserf.operator.healing.traffic;
+
+import io.kserf.api.v1alpha1.Diagnosis;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.operator.Durations;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which pods of one policy's nodes are marked not ready, so that Services send them no
+ * requests, and keeps the pods in that state. No limit applies. Thread-safe.
+ *
+ * <ul>
+ *   <li>Interchangeable pods are marked as soon as their node is silent. A mistake costs capacity
+ *       for some seconds.
+ *   <li>Other pods wait for {@code otherPodsAfter} or a fence, because their operators may fail
+ *       over.
+ *   <li>Pods are ready again as soon as the member is. If the node flaps, they wait for {@code
+ *       recovery.stableFor}.
+ * </ul>
+ */
+public final class PodReadiness {
+  /**
+   * Between two writes of the same state: after a refusal, and while a kubelet undoes the marks of
+   * a node that flaps.
+   */
+  private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(1);
+
+  private final Writer writer;
+  private final InstantSource clock;
+  private final Runnable changed;
+  private final SortedMap<String, State> nodes = new TreeMap<>(); // guarded by this
+
+  /** The pods of a node that are marked. */
+  public enum Scope {
+    NONE,
+    INTERCHANGEABLE,
+    ALL
+  }
+
+  /** Writes to the pods. */
+  public interface Writer {
+    /**
+     * Marks the pods in scope, or with {@link Scope#NONE} marks all marked pods ready again. Does
+     * not block.
+     *
+     * @param onDone is called later, exactly once, with a line for each pod that could not be
+     *     written
+     */
+    void write(String node, Scope scope, Consumer<List<String>> onDone);
+  }
+
+  private static final class State {
+    Scope wanted = Scope.INTERCHANGEABLE;
+    Scope written = Scope.NONE;
+    boolean isWriting;
+    boolean isReported;
+    List<String> problems = List.of();
+    Instant lastWrite = Instant.MIN;
+  }
+
+  /**
+   * @param marked the nodes whose pods a previous operator has marked
+   * @param changed is called, on any thread, when a write has ended
+   */
+  public PodReadiness(Writer writer, List<String> marked, InstantSource clock, Runnable changed) {
+    this.writer = writer;
+    this.clock = clock;
+    this.changed = changed;
+    for (var name : marked) {
+      var state = new State();
+      state.written = Scope.INTERCHANGEABLE;
+      state.isReported = true;
+      nodes.put(name, state);
+    }
+  }
+
+  /**
+   * Applies the diagnoses.
+   *
+   * @param fenced the UIDs of the nodes whose machines are proven to be off
+   */
+  public synchronized void update(
+      SerfHealingPolicy policy, List<NodeHealth> findings, Set<String> fenced) {
+    var spec = policy.getSpec();
+    var now = clock.instant();
+    nodes.keySet().retainAll(findings.stream().map(NodeHealth::name).collect(Collectors.toSet()));
+    for (var node : findings) {
+      boolean mayMark =
+          spec.traffic().markPodsNotReady().enabled()
+              && !NodeExemption.isPaused(policy)
+              && !NodeExemption.isPaused(node.node());
+      var state = nodes.get(node.name());
+      boolean isHeld = false;
+      if (node.finding().isSilent() && mayMark) {
+        state = nodes.computeIfAbsent(node.name(), _ -> new State());
+        boolean isLongGone =
+            node.finding().isCertain()
+                && node.isAwayFor(
+                    Durations.parse(spec.traffic().markPodsNotReady().otherPodsAfter()), now);
+        state.wanted =
+            isLongGone || fenced.contains(node.uid()) ? Scope.ALL : Scope.INTERCHANGEABLE;
+      } else if (state == null) {
+        continue;
+      } else if (node.member() == MemberState.ALIVE && node.upSince().isPresent()) {
+        isHeld =
+            mayMark
+                && node.isFlapping()
+                && !node.isUpFor(Durations.parse(spec.recovery().stableFor()), now);
+        // The status of the pods is outdated until their kubelet reaches the API server.
+        state.wanted =
+            isHeld || !NodeHealth.isReady(node.node()) ? Scope.INTERCHANGEABLE : Scope.NONE;
+      } else if (node.upSince().isPresent()) {
+        state.wanted = Scope.NONE; // The kubelet is back without the agent.
+      } else if (node.diagnosis() == Diagnosis.AGENT_DOWN
+          || node.diagnosis() == Diagnosis.PARTITIONED) {
+        // The machine answers, so its kubelet corrects the pods. They are marked anew if it falls
+        // silent.
+        nodes.remove(node.name());
+        continue;
+      }
+      if (spec.mode() == SerfHealingPolicySpec.Mode.OBSERVE) {
+        onWritten(node.name(), state, state.wanted, List.of());
+      } else {
+        write(node.name(), state, isHeld);
+      }
+    }
+  }
+
+  /**
+   * One write at a time for each node. When it ends, the state that is wanted by then is written.
+   */
+  private void write(String name, State state, boolean isHeld) {
+    var now = clock.instant();
+    boolean isRepeatDue =
+        (isHeld || !state.problems.isEmpty())
+            && !now.isBefore(state.lastWrite.plus(REPEAT_INTERVAL));
+    if (state.isWriting || (state.wanted == state.written && !isRepeatDue)) {
+      return;
+    }
+    var scope = state.wanted;
+    state.isWriting = true;
+    state.lastWrite = now;
+    writer.write(
+        name,
+        scope,
+        problems -> {
+          synchronized (this) {
+            state.isWriting = false;
+            onWritten(name, state, scope, problems);
+            if (state.equals(nodes.get(name))) {
+              write(name, state, false);
+            }
+          }
+          changed.run();
+        });
+  }
+
+  private void onWritten(String name, State state, Scope scope, List<String> problems) {
+    state.written = scope;
+    state.problems = problems;
+    state.isReported |= problems.isEmpty();
+    // If marking them ready fails, their kubelet does it.
+    if (scope == Scope.NONE && state.wanted == Scope.NONE) {
+      nodes.remove(name, state);
+    }
+  }
+
+  /** The nodes whose pods are marked, or in mode Observe would be, sorted by name. */
+  public synchronized List<String> markedNodes() {
+    return nodes.entrySet().stream()
+        .filter(node -> node.getValue().isReported)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Why pods could not be marked at the last attempt, by node. */
+  public synchronized Map<String, String> problems() {
+    var problems = new TreeMap<String, String>();
+    nodes.forEach(
+        (name, state) -> {
+          if (!state.problems.isEmpty()) {
+            problems.put(
+                name,
+                "%d pods cannot be marked: %s"
+                    .formatted(state.problems.size(), state.problems.getFirst()));
+          }
+        });
+    return problems;
+  }
+}

@@ -1,0 +1,144 @@
+package io.kserf.operator.healing.traffic;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodReadinessGate;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.healing.steps.PodRequests;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Writes condition {@code Ready} of a node's pods for {@link PodReadiness}, as Kubernetes does
+ * itself once it considers the node dead. The kubelet of a live node corrects it within ten
+ * seconds. Thread-safe.
+ */
+public final class PodReadinessMarker implements PodReadiness.Writer {
+  private static final String INTERCHANGEABLE_LABEL = "kserf.io/interchangeable";
+  private static final Set<String> INTERCHANGEABLE_OWNERS = Set.of("ReplicaSet", "DaemonSet");
+
+  /** Distinguishes the operator's condition from those of kubelets. */
+  public static final String REASON = "SerfMemberFailed";
+
+  private static final String READY = "Ready";
+
+  /** From the API server's cache, as kubelets and controllers read. */
+  private static final ListOptions FROM_CACHE =
+      new ListOptionsBuilder().withResourceVersion("0").build();
+
+  private final PodRequests podRequests = new PodRequests();
+  private final KubernetesClient client;
+  private final Clock clock;
+
+  public PodReadinessMarker(KubernetesClient client, Clock clock) {
+    this.client = client;
+    this.clock = clock;
+  }
+
+  @Override
+  public void write(String node, PodReadiness.Scope scope, Consumer<List<String>> onDone) {
+    Thread.ofVirtual().name("mark-pods").start(() -> onDone.accept(write(node, scope)));
+  }
+
+  private List<String> write(String node, PodReadiness.Scope scope) {
+    try {
+      var pods =
+          client
+              .pods()
+              .inAnyNamespace()
+              .withField("spec.nodeName", node)
+              .list(FROM_CACHE)
+              .getItems();
+      return podRequests.forEach(
+          toChange(pods, scope), pod -> mark(pod, scope == PodReadiness.Scope.NONE));
+    } catch (RuntimeException e) {
+      return List.of(ApiServerErrors.of(e));
+    }
+  }
+
+  /** The pods to mark not ready, or with {@code NONE} the pods to mark ready again. Pure. */
+  public static List<Pod> toChange(List<Pod> pods, PodReadiness.Scope scope) {
+    return pods.stream()
+        .filter(
+            pod ->
+                switch (scope) {
+                  case NONE -> isMarked(pod) && mayBeReady(pod);
+                  case INTERCHANGEABLE -> isTrue(pod, READY) && isInterchangeable(pod);
+                  case ALL -> isTrue(pod, READY);
+                })
+        .toList();
+  }
+
+  private static boolean isInterchangeable(Pod pod) {
+    var label = pod.getMetadata().getLabels().get(INTERCHANGEABLE_LABEL);
+    return label != null
+        ? label.equals("true")
+        : pod.getMetadata().getOwnerReferences().stream()
+            .anyMatch(owner -> INTERCHANGEABLE_OWNERS.contains(owner.getKind()));
+  }
+
+  private static boolean isMarked(Pod pod) {
+    return condition(pod, READY).filter(ready -> REASON.equals(ready.getReason())).isPresent();
+  }
+
+  /** As its kubelet decides it: by the containers and the pod's readiness gates. */
+  private static boolean mayBeReady(Pod pod) {
+    return Stream.concat(
+            Stream.of("ContainersReady"),
+            pod.getSpec().getReadinessGates().stream().map(PodReadinessGate::getConditionType))
+        .allMatch(type -> isTrue(pod, type));
+  }
+
+  private static boolean isTrue(Pod pod, String type) {
+    return condition(pod, type)
+        .filter(condition -> "True".equals(condition.getStatus()))
+        .isPresent();
+  }
+
+  private static Optional<PodCondition> condition(Pod pod, String type) {
+    return pod.getStatus().getConditions().stream()
+        .filter(condition -> type.equals(condition.getType()))
+        .findFirst();
+  }
+
+  private void mark(Pod pod, boolean ready) {
+    client
+        .pods()
+        .resource(pod)
+        .subresource("status")
+        .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch(pod, ready));
+  }
+
+  private String patch(Pod pod, boolean ready) {
+    var patch = JsonNodeFactory.instance.objectNode();
+    var metadata = patch.putObject("metadata").put("uid", pod.getMetadata().getUid());
+    if (ready) {
+      // Fails if the kubelet has written since the pod was read.
+      metadata.put("resourceVersion", pod.getMetadata().getResourceVersion());
+    }
+    var condition = patch.putObject("status").putArray("conditions").addObject();
+    condition.put("type", READY);
+    condition.put("status", ready ? "True" : "False");
+    condition.put("lastTransitionTime", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
+    if (ready) {
+      condition.putNull("reason");
+      condition.putNull("message");
+    } else {
+      condition.put("reason", REASON);
+      condition.put(
+          "message", "the node is unreachable: neither its agent nor its machine answers");
+    }
+    return patch.toString();
+  }
+}
