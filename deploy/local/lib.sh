@@ -15,6 +15,10 @@ address() {
 }
 
 NODES=("node-1=$(address 1)" "node-2=$(address 2)" "node-3=$(address 3)")
+# Pods get the addresses .100 to .249 of the nodes' network. IPv6 has only one loopback address, so there they get IPv4 addresses, from a network
+# that depends on the playground's.
+POD_NETWORK=$NETWORK
+case $NETWORK in 127.*) ;; *) POD_NETWORK=127.6.$(($(cksum <<<"$NETWORK" | cut -d' ' -f1) % 256)) ;; esac
 NAMESPACE=kserf-system
 CLUSTER=fleet
 
@@ -46,6 +50,9 @@ running_pid() {
     printf '%s\n' "$pid"
   fi
 }
+
+# The process id in file $1 of kubelet/pids if that container runs, else nothing.
+container_pid() { [ ! -s "$1" ] || running_pid "$1" "$(cut -d' ' -f3- "$1")"; }
 
 # Whether pid files of a playground are left.
 has_left_overs() {
@@ -84,7 +91,7 @@ end_left_overs() {
   done
   for file in "$RUN"/kubelet/pids/*; do
     [ -e "$file" ] || continue
-    pid=$(running_pid "$file" quarkus-run.jar)
+    pid=$(container_pid "$file")
     [ -z "$pid" ] || end_process "$pid" "${file##*/}"
     rm -f "$file"
   done

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * A container as a process of this machine. Its pid is stored in a file, so that the next stand-in
- * can end it if this one was killed.
+ * can end it if this one was killed. The file has one line: the pid, the start time, and the start
+ * of the last argument, by which {@code deploy/local/lib.sh} recognizes the process.
  */
 final class ContainerProcess {
   private static final System.Logger LOG = System.getLogger(ContainerProcess.class.getName());
@@ -51,7 +52,9 @@ final class ContainerProcess {
       builder.environment().putAll(environment);
       Process process = builder.start();
       process.getOutputStream().close();
-      Files.writeString(pidFile, process.pid() + " " + startMillis(process.toHandle()));
+      String argument = command.getLast().strip().lines().findFirst().orElse("");
+      Files.writeString(
+          pidFile, process.pid() + " " + startMillis(process.toHandle()) + " " + argument);
       return new ContainerProcess(process, pidFile);
     } catch (IOException e) {
       throw new UncheckedIOException(
@@ -67,7 +70,8 @@ final class ContainerProcess {
     try (Stream<Path> files = Files.list(pidFolder)) {
       for (Path file : files.toList()) {
         String record = Files.readString(file);
-        if (record.matches("\\d+ \\d+")) { // Else the stand-in was killed while it wrote the file.
+        if (record.matches(
+            "\\d+ \\d+ .*")) { // Else the stand-in was killed while it wrote the file.
           String[] numbers = record.split(" ");
           ProcessHandle.of(Long.parseLong(numbers[0]))
               .filter(handle -> startMillis(handle) == Long.parseLong(numbers[1]))

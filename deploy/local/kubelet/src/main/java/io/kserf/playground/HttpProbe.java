@@ -31,7 +31,7 @@ final class HttpProbe {
   }
 
   /** The probe, or null where the container has none. */
-  static @Nullable HttpProbe of(@Nullable Probe probe, Container container, String hostIp) {
+  static @Nullable HttpProbe of(@Nullable Probe probe, Container container, String address) {
     if (probe == null) {
       return null;
     }
@@ -41,7 +41,7 @@ final class HttpProbe {
     }
     int port = port(get.getPort(), container);
     return new HttpProbe(
-        URI.create("http://%s:%d%s".formatted(inBrackets(hostIp), port, get.getPath())),
+        URI.create("http://%s:%d%s".formatted(inBrackets(address), port, get.getPath())),
         Duration.ofSeconds(Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1)),
         Objects.requireNonNullElse(probe.getFailureThreshold(), 3));
   }

@@ -44,6 +44,7 @@ public final class KubeletStandIn {
       retryUntilAnswered(heartbeat::register);
     }
     LOG.log(System.Logger.Level.INFO, "{0} nodes are registered", heartbeats.size());
+    retryUntilAnswered(runner::restoreAddresses);
     runner.start();
     while (true) {
       Thread.sleep(TICK);

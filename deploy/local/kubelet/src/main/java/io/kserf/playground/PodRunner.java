@@ -13,6 +13,7 @@ import java.util.Map;
 final class PodRunner implements ResourceEventHandler<Pod> {
   private final KubernetesClient client;
   private final StandInOptions options;
+  private final PodAddresses addresses;
   private final Map<String, PodWorker> workers = new HashMap<>();
   private final List<Thread> threads = new ArrayList<>();
   private boolean stopping;
@@ -20,6 +21,12 @@ final class PodRunner implements ResourceEventHandler<Pod> {
   PodRunner(KubernetesClient client, StandInOptions options) {
     this.client = client;
     this.options = options;
+    this.addresses = new PodAddresses(options.podNetwork());
+  }
+
+  /** Call this before {@link #start}, so that no new pod gets the address of an existing pod. */
+  synchronized void restoreAddresses() {
+    client.pods().inAnyNamespace().list().getItems().forEach(addresses::restore);
   }
 
   void start() {
@@ -54,6 +61,7 @@ final class PodRunner implements ResourceEventHandler<Pod> {
 
   @Override
   public synchronized void onDelete(Pod pod, boolean finalStateUnknown) {
+    addresses.release(pod);
     PodWorker worker = workers.remove(pod.getMetadata().getUid());
     if (worker != null) {
       worker.end();
@@ -73,7 +81,8 @@ final class PodRunner implements ResourceEventHandler<Pod> {
   }
 
   private PodWorker startWorker(StandInNode node, Pod pod) {
-    var worker = new PodWorker(client, options, node, pod);
+    var network = PodWorker.isOnHostNetwork(pod) ? node : node.withPodIp(addresses.assign(pod));
+    var worker = new PodWorker(client, options, network, pod);
     threads.removeIf(thread -> !thread.isAlive());
     threads.add(Thread.ofVirtual().name("pod-" + pod.getMetadata().getName()).start(worker));
     return worker;

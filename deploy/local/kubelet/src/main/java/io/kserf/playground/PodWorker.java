@@ -42,6 +42,10 @@ final class PodWorker implements Runnable {
     this.container = pod.getSpec().getContainers().getFirst();
   }
 
+  static boolean isOnHostNetwork(Pod pod) {
+    return Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
+  }
+
   /** Ends the container gracefully. */
   void end() {
     endRequested.countDown();
@@ -162,8 +166,9 @@ final class PodWorker implements Runnable {
 
   /** Returns when the process has exited or the pod must end. */
   private void watch(ContainerProcess process, Volumes volumes) throws InterruptedException {
-    HttpProbe readiness = HttpProbe.of(container.getReadinessProbe(), container, node.hostIp());
-    HttpProbe liveness = HttpProbe.of(container.getLivenessProbe(), container, node.hostIp());
+    String address = isOnHostNetwork(pod) ? node.hostIp() : node.podIp();
+    HttpProbe readiness = HttpProbe.of(container.getReadinessProbe(), container, address);
+    HttpProbe liveness = HttpProbe.of(container.getLivenessProbe(), container, address);
     for (int tick = 1; process.isAlive(); tick++) {
       if (readiness != null) {
         readiness.send();
@@ -241,18 +246,23 @@ final class PodWorker implements Runnable {
   }
 
   private Path folder() {
-    return options.state().resolve("pods").resolve(name());
+    return options.state().resolve("pods").resolve(fileName());
   }
 
   private Path log() {
-    return options.state().resolve("logs").resolve(name() + ".log");
+    return options.state().resolve("logs").resolve(fileName() + ".log");
   }
 
   private String name() {
     return pod.getMetadata().getName();
   }
 
+  /** Pods in different namespaces can have the same name. */
+  private String fileName() {
+    return pod.getMetadata().getNamespace() + "_" + name();
+  }
+
   private Path pidFile() {
-    return options.state().resolve("pids").resolve(node.name() + "_" + name());
+    return options.state().resolve("pids").resolve(node.name() + "_" + fileName());
   }
 }

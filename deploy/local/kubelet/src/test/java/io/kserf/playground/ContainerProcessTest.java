@@ -15,7 +15,7 @@ class ContainerProcessTest {
     Files.createFile(pidFolder.resolve("a.pid"));
     Process leftOver = new ProcessBuilder("sleep", "60").start();
     long startMillis = leftOver.info().startInstant().orElseThrow().toEpochMilli();
-    Files.writeString(pidFolder.resolve("b.pid"), leftOver.pid() + " " + startMillis);
+    Files.writeString(pidFolder.resolve("b.pid"), leftOver.pid() + " " + startMillis + " 60");
 
     ContainerProcess.endLeftOvers(pidFolder);
 

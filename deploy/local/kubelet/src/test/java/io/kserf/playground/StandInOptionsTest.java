@@ -32,6 +32,12 @@ class StandInOptionsTest {
   }
 
   @Test
+  void podsGetOnlyLoopbackAddresses() {
+    assertThatThrownBy(() -> StandInOptions.parse(List.of("--pod-network", "192.0.2")))
+        .hasMessageContaining("127.X.Y");
+  }
+
+  @Test
   void whatIsMissingOrUnknownIsNamed() {
     assertThatThrownBy(() -> StandInOptions.parse(List.of("--state", "s")))
         .hasMessageContaining("--kubeconfig");
