@@ -76,6 +76,17 @@ annotations:
         timeout: 10s
         ttlAfterFinished: 1h
     - apiVersion: kserf.io/v1alpha1
+      kind: SerfHandler
+      metadata:
+        name: web
+        namespace: shop
+      spec:
+        clusterRef: {namespace: kserf-system, name: fleet}
+        events: ["user:config-update", "query:state", "member-failed"]
+        podSelector:
+          matchLabels: {app: web}
+        http: {port: http, path: /events}
+    - apiVersion: kserf.io/v1alpha1
       kind: SerfService
       metadata:
         name: web

@@ -159,13 +159,13 @@ fill_image_base() {
   mv "$work/deb"/*.deb "$work/out/" && keep "$home"
 }
 
-# new_debian: the files of a newly installed Debian with curl and systemd, for tests of what Kserf needs from a machine. The packages of
+# new_debian: the files of a newly installed Debian with curl, Python and systemd, for tests of what Kserf needs from a machine. The packages of
 # nginx are there, too, not installed.
 new_debian() {
   local home
   why=
   open_cache || return 1
-  home=$cache/debian-with-nginx-$platform
+  home=$cache/debian-with-python-and-nginx-$platform
   if [[ ! -d $home ]] && ! fill_new_debian "$home"; then
     say "new-debian: unavailable: $why. Run this on Debian"
     return 1
@@ -181,10 +181,10 @@ fill_new_debian() {
   fi
   begin new-debian || return 1
   [[ ! -d $home ]] || return 0
-  say "new-debian: downloading Debian's essential packages, curl and systemd (50 MB)"
+  say "new-debian: downloading Debian's essential packages, curl, Python and systemd"
   unpack_installed new-debian apt_new_machine || return 1
   attempt nginx apt_download nginx nginx-common || { why=$(add_reason "apt-get download of nginx failed ($(last_line))") && return 1; }
   mv "$work/deb"/nginx*.deb "$work/out/root/var/cache/apt/archives/" && keep "$home"
 }
 
-apt_new_machine() { exec apt-get -q -s "${apt_options[@]}" -o Dir::State::status=/dev/null install --no-install-recommends '?essential' curl systemd-sysv; }
+apt_new_machine() { exec apt-get -q -s "${apt_options[@]}" -o Dir::State::status=/dev/null install --no-install-recommends '?essential' curl python3 systemd-sysv; }

@@ -1,4 +1,4 @@
-# The playground's cluster. The handlers write each user event into events.log in the agent's working folder.
+# The playground's cluster. docs/send-an-event.md adds an application that receives its events.
 apiVersion: kserf.io/v1alpha1
 kind: SerfCluster
 metadata:
@@ -7,6 +7,3 @@ metadata:
 spec:
   tags: {role: node}
   nodeLabelsAsTags: [topology.kubernetes.io/zone]
-  agent:
-    handlers:
-      - user=echo "$SERF_USER_EVENT $(cat)" >> events.log

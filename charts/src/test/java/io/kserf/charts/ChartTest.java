@@ -37,7 +37,7 @@ class ChartTest {
             .toList();
 
     assertThat(crds)
-        .hasSize(6)
+        .hasSize(7)
         .allSatisfy(
             crd ->
                 assertThat(crd.at("/metadata/annotations/helm.sh~1resource-policy").asText())
@@ -211,11 +211,11 @@ class ChartTest {
     var annotations = chart.path("annotations");
 
     assertThat(ValuesTable.parse(annotations.path("artifacthub.io/crds").asText()))
-        .hasSize(5)
+        .hasSize(6)
         .extracting(crd -> "CustomResourceDefinition /" + crd.path("name").asText())
         .isSubsetOf(Rendered.with(Map.of()).names());
     assertThat(ValuesTable.parse(annotations.path("artifacthub.io/crdsExamples").asText()))
-        .hasSize(5)
+        .hasSize(6)
         .allSatisfy(
             example -> {
               var file = example.path("kind").asText().toLowerCase(Locale.ROOT) + ".yaml";

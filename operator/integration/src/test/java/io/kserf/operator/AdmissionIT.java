@@ -225,7 +225,9 @@ class AdmissionIT {
     var kinds = new TreeSet<String>();
     try (var files = Files.list(Repository.path("deploy/samples"))) {
       for (var file : files.toList()) {
-        var text = Files.readString(file).replace("kserf-system", "admission");
+        var text =
+            Files.readString(file)
+                .replaceAll("namespace: (kserf-system|shop)", "namespace: admission");
         for (var manifest : text.split("\n---\n")) {
           kinds.add(api.appliedKind(manifest));
         }
@@ -235,8 +237,11 @@ class AdmissionIT {
     assertThat(kinds)
         .containsExactly(
             "ConfigMap",
+            "Deployment",
+            "Namespace",
             "SerfCluster",
             "SerfEvent",
+            "SerfHandler",
             "SerfHealingPolicy",
             "SerfQuery",
             "SerfService");

@@ -10,14 +10,18 @@ import java.util.regex.Pattern;
 /** Commands of the documentation, for tests that run them. */
 public final class DocumentedCommands {
   private static final Path DOCS = Repository.path("docs");
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```");
 
   private DocumentedCommands() {}
 
   /** The commands of a page that are listed together with this text, as a shell script. */
   public static String of(String page, String text) {
+    return block(page, "sh", text);
+  }
+
+  /** The first code block of a page that is in this language and contains this text. */
+  public static String block(String page, String language, String text) {
     try {
-      return BLOCK
+      return Pattern.compile("(?ms)^```" + language + "\\n(.*?)^```")
           .matcher(Files.readString(DOCS.resolve(page)))
           .results()
           .map(block -> block.group(1))

@@ -52,11 +52,16 @@ class DriftIT {
   @Test
   void samplesChangeNothingTheSecondTimeAlsoAfterTheOperatorHasSeenThem(@TempDir Path folder)
       throws IOException {
-    try (var samples = Files.newDirectoryStream(Repository.path("deploy/samples"))) {
+    // The application's sample has no resource of Kserf, and this API server cannot delete its
+    // namespace.
+    try (var samples =
+        Files.newDirectoryStream(
+            Repository.path("deploy/samples"), file -> !file.endsWith("application.yaml"))) {
       for (var sample : samples) {
         Files.writeString(
             folder.resolve(sample.getFileName()),
-            Files.readString(sample).replace("kserf-system", fixture.namespace));
+            Files.readString(sample)
+                .replaceAll("namespace: (kserf-system|shop)", "namespace: " + fixture.namespace));
       }
     }
     kubectl("apply", "-f", folder.toString());

@@ -21,9 +21,9 @@ import java.util.concurrent.Executors;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A newly installed Debian with curl, but without Java, git or {@code ps}: the root folder of the
- * programs that it runs. The project is at the same path there as here; processes and network are
- * this machine's. It downloads its JDK from here: the one that runs the tests.
+ * A newly installed Debian with curl and Python, but without Java, git or {@code ps}: the root
+ * folder of the programs that it runs. The project is at the same path there as here; processes and
+ * network are this machine's. It downloads its JDK from here: the one that runs the tests.
  */
 final class NewMachine implements AutoCloseable {
   /** Makes the folders $2... visible below the root $1, up to --, and runs the command after it. */

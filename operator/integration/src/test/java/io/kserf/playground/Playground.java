@@ -124,13 +124,14 @@ final class Playground implements AutoCloseable {
                 .toList()));
   }
 
-  /** Runs commands of a user's shell, which must succeed. */
-  void shell(String script) {
-    var shell = new ProcessBuilder("bash", "-ec", script);
+  /** Runs shell commands in the repository, and returns their output. They must succeed. */
+  String shell(String script) {
+    var shell = new ProcessBuilder("bash", "-ec", script).directory(Repository.root().toFile());
     shell.environment().put("KUBECONFIG", folder + "/kubeconfig");
     shell.environment().merge("PATH", binaries.toString(), (path, ours) -> ours + ":" + path);
     Output output = run(DEADLINE, shell);
     assertThat(output.exit).as("%s%n%s", script, output.text).isZero();
+    return output.text;
   }
 
   /** For the first agent, with the credentials of a Secret, which are written below a directory. */
@@ -237,12 +238,7 @@ final class Playground implements AutoCloseable {
     kill(folder.resolve("pids").resolve(name));
   }
 
-  /** Its container is started again after a while. */
-  void killAgent(String node) {
-    kill(only(node + "_", folder.resolve("kubelet/pids")));
-  }
-
-  /** Its agent is killed and its kubelet falls silent, as by {@code deploy/local/drill}. */
+  /** Its pods are killed and its kubelet falls silent, as by {@code deploy/local/drill}. */
   void turnOff(String node) {
     try {
       Files.createDirectories(off(node).getParent());
@@ -250,7 +246,7 @@ final class Playground implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    killAgent(node);
+    pidFiles(node + "_").forEach(Playground::kill);
   }
 
   void turnOn(String node) {
@@ -272,33 +268,17 @@ final class Playground implements AutoCloseable {
     process.onExit().join();
   }
 
-  /** What the handlers of all agents wrote, a text for each agent. */
-  List<String> handlerOutputs() {
-    try (Stream<Path> pods = Files.list(folder.resolve("kubelet/pods"))) {
-      return pods.map(pod -> pod.resolve("events.log"))
-          .filter(Files::exists)
-          .map(Playground::read)
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   /** Pid files of agents: one for each that runs. */
   List<Path> agents() {
-    try (Stream<Path> files = Files.list(folder.resolve("kubelet/pids"))) {
-      return files.sorted().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return pidFiles("_kserf-system_");
   }
 
-  private static Path only(String prefix, Path folder) {
-    try (Stream<Path> files = Files.list(folder)) {
+  private List<Path> pidFiles(String partOfName) {
+    try (Stream<Path> files = Files.list(folder.resolve("kubelet/pids"))) {
       return files
-          .filter(f -> f.getFileName().toString().startsWith(prefix))
-          .findFirst()
-          .orElseThrow();
+          .filter(file -> file.getFileName().toString().contains(partOfName))
+          .sorted()
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -109,7 +109,7 @@ class PlaygroundIT {
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   @Order(2)
-  void aSerfEventReachesAHandlerOnEveryAgentOnce() throws IOException {
+  void aSerfEventIsBroadcast() throws IOException {
     Path manifest = Files.createTempFile("event", ".yaml");
     Files.writeString(
         manifest,
@@ -125,11 +125,6 @@ class PlaygroundIT {
     awaitThat("it is sent", () -> eventStatus("phase").equals("Broadcast"));
     assertThat(eventStatus("sentBy")).startsWith("node-");
     assertThat(eventStatus("sentAt")).isNotEmpty();
-    awaitThat(
-        "all handlers ran",
-        () ->
-            playground.handlerOutputs().stream().filter(text -> text.endsWith("\n")).count() == 3);
-    assertThat(playground.handlerOutputs()).allMatch(text -> text.strip().equals("deploy v42"));
   }
 
   @Test
@@ -310,6 +305,13 @@ class PlaygroundIT {
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   @Order(8)
+  void everyPodReceivesAnEventAndAnswersAQueryAsTheGuideShows() {
+    new EventGuide(playground).sendAnEventAndAQuery();
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  @Order(9)
   void aFailureDuringAnOutageOfApiServerAndOperatorIsReportedAfterwards() {
     playground.killComponent("kube-apiserver");
     playground.killComponent("operator");
@@ -324,7 +326,14 @@ class PlaygroundIT {
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
-  @Order(9)
+  @Order(10)
+  void thePodsHaveHeardOfThatFailureAsTheGuideShows() {
+    new EventGuide(playground).askAgainAndCleanUp();
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  @Order(11)
   void anUpdateReplacesTheAgentsZoneByZoneAndNoneIsDeclaredFailed() throws Exception {
     int failures = failures();
     witness = Machine.start(playground, "vm-2", 10, Optional.of(playground.key()));
@@ -366,7 +375,7 @@ class PlaygroundIT {
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
-  @Order(10)
+  @Order(12)
   void deletingTheClusterMakesItsAgentsLeave() throws Exception {
     try {
       playground.kubectl("delete", "serfcluster", "fleet", "--wait=false");

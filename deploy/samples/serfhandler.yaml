@@ -1,0 +1,13 @@
+# Posts events and queries to the pods of application.yaml, which also creates the namespace. The SerfCluster must allow that namespace in
+# spec.allowedNamespaces: docs/send-an-event.md shows every step.
+apiVersion: kserf.io/v1alpha1
+kind: SerfHandler
+metadata:
+  name: web
+  namespace: shop
+spec:
+  clusterRef: {namespace: kserf-system, name: fleet}
+  events: ["user:config-update", "query:state", "member-failed"]
+  podSelector:
+    matchLabels: {app: web}
+  http: {port: http, path: /events}
