@@ -22,6 +22,7 @@ const usage = `usage: helper listen NUMBER ADDRESS COMMAND...   listens, and run
        helper image FILE NAME:TAG         writes an image (docker archive) of this program alone
        helper pause                       waits for a signal: what holds a pod's namespaces
        helper hello PORT                  says over HTTP on which node it runs
+       helper receive PORT FILE           prints the events that are posted to it, and each change of a file
        helper call FILE                   calls the addresses in a file, and counts lost requests until a signal ends it
        helper write FOLDER PORT           adds a numbered line a second to a file; ends if one is missing
        helper wait DURATION               ends after that time`
@@ -46,6 +47,8 @@ func main() {
 		pause()
 	case len(arguments) == 2 && arguments[0] == "hello":
 		failure = hello(arguments[1])
+	case len(arguments) == 3 && arguments[0] == "receive":
+		failure = receive(arguments[1], arguments[2])
 	case len(arguments) == 2 && arguments[0] == "call":
 		failure = call(arguments[1])
 	case len(arguments) == 3 && arguments[0] == "write":
@@ -140,11 +143,16 @@ func pause() {
 }
 
 func hello(port string) error {
+	return serve(port, func(answer http.ResponseWriter, _ *http.Request) {
+		fmt.Fprintln(answer, os.Getenv("NODE_NAME"))
+	})
+}
+
+// serve answers HTTP requests until a signal stops the program.
+func serve(port string, handler http.HandlerFunc) error {
 	go func() {
 		pause()
 		os.Exit(0)
 	}()
-	return http.ListenAndServe(":"+port, http.HandlerFunc(func(answer http.ResponseWriter, _ *http.Request) {
-		fmt.Fprintln(answer, os.Getenv("NODE_NAME"))
-	}))
+	return http.ListenAndServe(":"+port, handler)
 }

@@ -68,6 +68,16 @@ interface Cluster extends AutoCloseable {
     throw cannot("its nodes' firewalls are out of reach");
   }
 
+  /** Restarts a node's kubelet with another {@code syncFrequency}, such as {@code 1m}. */
+  default void setSyncFrequency(String node, String time) {
+    throw cannot("its kubelets' settings are out of reach");
+  }
+
+  /** Makes a node give this address, which must be free, to its next pod. */
+  default void setNextPodAddress(String node, String address) {
+    throw cannot("its pod network is out of reach");
+  }
+
   /** Skips the test if pods can have no disks of driver {@code kserf.test/disk}. */
   default void requireDisks() {
     throw cannot("it has no disks for tests");

@@ -107,6 +107,16 @@ final class NamespaceCluster implements Cluster {
   }
 
   @Override
+  public void setSyncFrequency(String node, String time) {
+    run("sync-frequency", node, time);
+  }
+
+  @Override
+  public void setNextPodAddress(String node, String address) {
+    run("next-address", node, address);
+  }
+
+  @Override
   public void requireDisks() {}
 
   @Override

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A user removes Kserf as docs/install.md says. */
 @ExtendWith(OnCluster.class)
-@Order(12)
+@Order(14)
 final class UninstallIT {
   private final Fleet fleet;
 
