@@ -91,7 +91,8 @@ final class MeasuredMember implements Network, Timers {
         lan.gossipNodes(),
         lan.gossipToTheDeadTime(),
         lan.tcpPings(),
-        lan.deadNodeReclaimTime());
+        lan.deadNodeReclaimTime(),
+        lan.failureTimeout());
   }
 
   /** Receives a push/pull, and runs until all its changes were gossiped and reported as events. */

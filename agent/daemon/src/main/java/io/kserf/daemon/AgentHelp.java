@@ -29,6 +29,7 @@ public final class AgentHelp {
           -enable-scripts           Run scripts inside Kubernetes, too; elsewhere they always are
           -encrypt=KEY              Key for gossip, base64 of 16, 24 or 32 bytes
           -event-handler=SCRIPT     Script to run for events, [FILTER=]SCRIPT; may be repeated
+          -failure-timeout=TIME     How long a member may be silent before it fails; 5s for lan
           -gossip-extra-bytes=262144
                                     Bytes a second for gossip that Serf would not send
           -handler=JSON             Event handler of any kind, such as

@@ -5,6 +5,7 @@ import io.kserf.serf.SerfMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Which members offer a service, and on which port.
@@ -20,6 +21,12 @@ public record ServiceSelector(Map<String, String> tags, String port) {
   public static final String PORT_TAG = "port";
 
   private static final int MAX_PORT = 65_535;
+
+  private static final List<Predicate<SerfMember>> PREFERENCES =
+      List.of(
+          member -> member.isAlive() && !member.isUnreachable(),
+          SerfMember::isUnreachable,
+          member -> member.status() == MemberStatus.FAILED);
 
   public ServiceSelector {
     tags = Map.copyOf(tags);
@@ -38,18 +45,22 @@ public record ServiceSelector(Map<String, String> tags, String port) {
   }
 
   /**
-   * The endpoints on members that are alive. If there are none, those on members that have failed:
-   * if all fail at the same time, the network of this program is the likely cause, and when it
-   * works again, calls succeed before the cluster has noticed.
+   * The endpoints on members that are alive and not unreachable. If there are none, those on
+   * unreachable members, and then those on members that have failed: if all fail at the same time,
+   * the network of this program is the likely cause, and when it works again, calls succeed before
+   * the cluster has noticed.
    */
   List<ServiceEndpoint> select(List<SerfMember> members) {
-    List<ServiceEndpoint> alive = select(members, MemberStatus.ALIVE);
-    return alive.isEmpty() ? select(members, MemberStatus.FAILED) : alive;
+    return PREFERENCES.stream()
+        .map(preference -> select(members, preference))
+        .filter(endpoints -> !endpoints.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
-  private List<ServiceEndpoint> select(List<SerfMember> members, MemberStatus status) {
+  private List<ServiceEndpoint> select(List<SerfMember> members, Predicate<SerfMember> preference) {
     return members.stream()
-        .filter(member -> member.status() == status)
+        .filter(preference)
         .filter(member -> member.tags().entrySet().containsAll(tags.entrySet()))
         .flatMap(member -> endpointOf(member).stream())
         .toList();

@@ -65,6 +65,19 @@ class ServiceSelectorTest {
   }
 
   @Test
+  void anUnreachableMemberIsAnEndpointOnlyIfNoReachableOneIsLeft() {
+    var m = web(2, MemberStatus.ALIVE);
+    var unreachable =
+        new SerfMember(
+            m.name(), m.address(), m.tags(), m.status(), m.failureCause(), m.versions(), true);
+
+    assertThat(select(WEB, web(1, MemberStatus.ALIVE), unreachable))
+        .containsExactly("10.0.0.1:8080");
+    assertThat(select(WEB, web(1, MemberStatus.FAILED), unreachable))
+        .containsExactly("10.0.0.2:8080");
+  }
+
+  @Test
   void aFixedPortIsTheSameForAll() {
     var consul = new ServiceSelector(Map.of("role", "consul"), "8500");
 

@@ -53,6 +53,9 @@ public record MembershipView(List<SerfMember> members, List<Change> changes) {
       return Optional.empty();
     }
     boolean sameStatus = before != null && before.status() == now.status();
+    if (before != null && sameStatus && isSameIdentity(before, now) && now.isAlive()) {
+      return Optional.of(now.isUnreachable() ? Kind.UNREACHABLE : Kind.REACHABLE);
+    }
     return Optional.of(
         switch (now.status()) {
           case FAILED -> sameStatus ? Kind.UPDATE : Kind.FAILED;
@@ -62,11 +65,17 @@ public record MembershipView(List<SerfMember> members, List<Change> changes) {
         });
   }
 
+  private static boolean isSameIdentity(SerfMember before, SerfMember now) {
+    return before.address().equals(now.address())
+        && before.tags().equals(now.tags())
+        && before.versions().equals(now.versions());
+  }
+
   private static boolean isInCluster(SerfMember member) {
     return member.isAlive() || member.status() == MemberStatus.LEAVING;
   }
 
-  /** Those that are alive. */
+  /** The members that are alive, including unreachable ones. */
   public List<SerfMember> alive() {
     return members.stream().filter(SerfMember::isAlive).toList();
   }

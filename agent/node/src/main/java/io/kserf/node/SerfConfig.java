@@ -50,6 +50,7 @@ public final class SerfConfig implements Cloneable {
 
   // Only `with` changes these fields, on a new copy.
   private Profile profile;
+  private @Nullable Duration failureTimeout;
   private String name = "";
   private HostPort bind = new HostPort("0.0.0.0", DEFAULT_PORT);
   private @Nullable HostPort advertise;
@@ -115,6 +116,15 @@ public final class SerfConfig implements Cloneable {
   /** Replaces only the timing. */
   public SerfConfig profile(Profile profile) {
     return with(c -> c.profile = profile);
+  }
+
+  /**
+   * How long a member must show no sign of life before it fails, unless its process has exited. The
+   * profile has the default: 5 s for LAN. The shortest value in a cluster decides for all members.
+   */
+  public SerfConfig failureTimeout(Duration timeout) {
+    SettingsValidator.requirePositive("failure timeout", timeout);
+    return with(c -> c.failureTimeout = timeout);
   }
 
   /**
@@ -489,7 +499,8 @@ public final class SerfConfig implements Cloneable {
           "the advertised address %s is in none of the allowed networks %s"
               .formatted(advertised, allowedSources.allowed()));
     }
-    return SwimConfig.of(profile, memberName, advertised)
+    var preset = SwimConfig.of(profile, memberName, advertised);
+    return (failureTimeout == null ? preset : preset.withFailureTimeout(failureTimeout))
         .withProtocol(protocol)
         .withWireOptions(WireOptions.SERF.withLabel(label).withCompression(compression))
         .withAllowedSources(allowedSources)

@@ -31,7 +31,7 @@ final class SettingsValidator {
     }
   }
 
-  private static void requirePositive(String key, Duration value) {
+  static void requirePositive(String key, Duration value) {
     if (!value.isPositive()) {
       throw new SerfException("%s %s must be longer than zero".formatted(key, value));
     }

@@ -47,6 +47,19 @@ class MembershipPublisherTest {
   }
 
   @Test
+  void reachabilityIsAChangeOfItsOwnKind() {
+    var m = alive("a");
+    var unreachable =
+        new SerfMember(
+            m.name(), m.address(), m.tags(), m.status(), m.failureCause(), m.versions(), true);
+
+    assertThat(between(m, unreachable))
+        .containsExactly(new MembershipView.Change(Kind.UNREACHABLE, unreachable));
+    assertThat(between(unreachable, m))
+        .containsExactly(new MembershipView.Change(Kind.REACHABLE, m));
+  }
+
+  @Test
   void theFirstViewContainsTheCurrentMembersAndEachLaterOneAChange() {
     List<MembershipView> views = new CopyOnWriteArrayList<>();
     change(alive("a"));

@@ -101,7 +101,7 @@ final class ResponseBodies {
     out.name("Members").list(members.size());
     for (RpcMember m : members) {
       boolean hasFailureCause = !m.failureCause().isEmpty();
-      out.struct(hasFailureCause ? 12 : 11)
+      out.struct(11 + (hasFailureCause ? 1 : 0) + (m.isUnreachable() ? 1 : 0))
           .field("Addr", m.addr())
           .field("DelegateCur", m.delegateCur())
           .field("DelegateMax", m.delegateMax())
@@ -116,6 +116,9 @@ final class ResponseBodies {
           .field("ProtocolMin", m.protocolMin())
           .field("Status", m.status())
           .stringMap("Tags", m.tags());
+      if (m.isUnreachable()) {
+        out.field("Unreachable", true);
+      }
     }
   }
 
@@ -219,6 +222,7 @@ final class ResponseBodies {
         m.u8("ProtocolCur"),
         m.u8("DelegateMin"),
         m.u8("DelegateMax"),
-        m.u8("DelegateCur"));
+        m.u8("DelegateCur"),
+        m.bool("Unreachable"));
   }
 }

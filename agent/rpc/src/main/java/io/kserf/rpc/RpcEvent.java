@@ -6,7 +6,8 @@ import java.util.List;
 public sealed interface RpcEvent extends RpcResponse {
   /**
    * @param event {@code member-join}, {@code member-leave}, {@code member-failed}, {@code
-   *     member-update} or {@code member-reap}
+   *     member-update}, {@code member-reap}, or, only if the filter names them, {@code
+   *     member-unreachable} and {@code member-reachable}
    */
   record Members(String event, List<RpcMember> members) implements RpcEvent {}
 

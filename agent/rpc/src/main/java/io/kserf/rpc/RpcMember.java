@@ -10,6 +10,8 @@ import java.util.Map;
  * @param failureCause {@code hung} if its process does not respond, {@code crashed} if only its
  *     machine does, {@code unreachable} if not even that; empty if this is unknown, or it has not
  *     failed
+ * @param isUnreachable whether it is alive, but several members get no answer from it, not even
+ *     from its kernel. HashiCorp's agents never report this
  */
 public record RpcMember(
     String name,
@@ -23,7 +25,38 @@ public record RpcMember(
     int protocolCur,
     int delegateMin,
     int delegateMax,
-    int delegateCur) {
+    int delegateCur,
+    boolean isUnreachable) {
+
+  /** A member that is not unreachable. */
+  public RpcMember(
+      String name,
+      byte[] addr,
+      int port,
+      Map<String, String> tags,
+      String status,
+      String failureCause,
+      int protocolMin,
+      int protocolMax,
+      int protocolCur,
+      int delegateMin,
+      int delegateMax,
+      int delegateCur) {
+    this(
+        name,
+        addr,
+        port,
+        tags,
+        status,
+        failureCause,
+        protocolMin,
+        protocolMax,
+        protocolCur,
+        delegateMin,
+        delegateMax,
+        delegateCur,
+        false);
+  }
 
   /** {@code ip:port} as Serf prints it. */
   public String address() {

@@ -243,6 +243,9 @@ class RpcClientTest {
         var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
       client.stream("raw:*", record -> {});
       assertThat(filters).containsExactly("raw:*", "*");
+      filters.clear();
+      client.stream("*,member-unreachable", record -> {});
+      assertThat(filters).containsExactly("*,member-unreachable", "*");
       assertThatThrownBy(() -> client.stream("nosuch", record -> {}))
           .hasMessage("Invalid event filter");
     }

@@ -26,7 +26,7 @@ public sealed interface ClusterEvent {
    *     Without coalescing there is exactly one
    */
   record Members(Kind kind, List<SerfMember> members) implements ClusterEvent {
-    /** Kinds of change, with the names that Serf gives them. */
+    /** Kinds of change, with the names that handlers and RPC use. */
     public enum Kind {
       /** A new member is alive, or one that failed or left is alive again. */
       JOIN("member-join"),
@@ -37,7 +37,14 @@ public sealed interface ClusterEvent {
       /** The tags, the address or the protocol of a member changed. */
       UPDATE("member-update"),
       /** A member that failed or left some time ago was removed from the list of members. */
-      REAP("member-reap");
+      REAP("member-reap"),
+      /**
+       * A member became {@linkplain SerfMember#isUnreachable() unreachable}. It is still alive, and
+       * will be reachable again, fail or leave.
+       */
+      UNREACHABLE("member-unreachable"),
+      /** An unreachable member has answered before it failed. */
+      REACHABLE("member-reachable");
 
       private final String text;
 
@@ -45,9 +52,17 @@ public sealed interface ClusterEvent {
         this.text = text;
       }
 
-      /** Serf's name, for instance {@code member-join}. */
+      /** The event's name, for instance {@code member-join}. */
       public String text() {
         return text;
+      }
+
+      /**
+       * Whether this is {@link #UNREACHABLE} or {@link #REACHABLE}. Serf has no such events. They
+       * change no member's status and are never coalesced.
+       */
+      public boolean isReachability() {
+        return this == UNREACHABLE || this == REACHABLE;
       }
     }
   }

@@ -39,7 +39,8 @@ final class EventPipeline {
     ClusterEvent raw = withOwnPayload(event);
     context.errorBoundary().run("an event", () -> listener.onRawEvent(raw));
     switch (event) {
-      case ClusterEvent.Members members when memberCoalescer != null ->
+      case ClusterEvent.Members members
+          when memberCoalescer != null && !members.kind().isReachability() ->
           memberCoalescer.add(members);
       case ClusterEvent.User user when user.coalesce() && userCoalescer != null ->
           userCoalescer.add(user);

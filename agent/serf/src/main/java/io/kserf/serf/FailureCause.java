@@ -21,7 +21,7 @@ public enum FailureCause {
 
   static FailureCause of(PortState port) {
     return switch (port) {
-      case UNKNOWN -> UNKNOWN;
+      case UNKNOWN, LATE -> UNKNOWN;
       case OPEN -> HUNG;
       case CLOSED -> CRASHED;
       case SILENT -> UNREACHABLE;

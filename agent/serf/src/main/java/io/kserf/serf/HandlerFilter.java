@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /**
  * Which events are wanted, as in handler specifications and in the type of an RPC stream.
  *
- * @param event an event's text, or {@code *} for all
+ * @param event an event's text, or {@code *} for all events that Serf has. Handlers and clients
+ *     that were written for Serf do not expect others
  * @param name the name that a user event or query must have; empty for any
  */
 public record HandlerFilter(String event, String name) {
@@ -55,6 +56,8 @@ public record HandlerFilter(String event, String name) {
 
   public boolean matches(ClusterEvent candidate) {
     return switch (candidate) {
+      case ClusterEvent.Members(var kind, _) when kind.isReachability() ->
+          event.equals(kind.text());
       case ClusterEvent.Members members -> matches(members.kind().text(), "");
       case ClusterEvent.User user -> matchesUserEvent(user.name());
       case ClusterEvent.Query query -> matchesQuery(query.name());

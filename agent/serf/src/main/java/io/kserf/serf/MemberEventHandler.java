@@ -76,7 +76,8 @@ final class MemberEventHandler {
         isLeaving ? MemberStatus.LEAVING : MemberStatus.ALIVE,
         intent == null ? 0 : intent.lamportTime(),
         0,
-        FailureCause.UNKNOWN);
+        FailureCause.UNKNOWN,
+        false);
   }
 
   private boolean isFlap(MemberRecord record) {
@@ -121,6 +122,24 @@ final class MemberEventHandler {
     MemberRecord gone = record.gone(status, context.nowNanos(), cause);
     table.update(gone);
     return gone;
+  }
+
+  /** A member became unreachable, or has answered again. */
+  void onReachability(Member member, boolean isUnreachable) {
+    MemberRecord known = table.find(member.name());
+    if (known == null) {
+      return;
+    }
+    MemberRecord record = known.withUnreachable(isUnreachable);
+    table.update(record);
+    if (record.status() != MemberStatus.ALIVE) {
+      return;
+    }
+    if (isUnreachable) {
+      publish("EventMemberUnreachable", Kind.UNREACHABLE, record);
+    } else {
+      publish("EventMemberReachable", Kind.REACHABLE, record);
+    }
   }
 
   /** A member changed its tags. */

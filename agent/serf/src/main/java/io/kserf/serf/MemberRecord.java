@@ -10,13 +10,15 @@ import io.kserf.swim.Identity;
  * @param statusTime Lamport time of the newest intent that was applied; older ones are ignored
  * @param goneAtNanos when it failed or left; meaningful in these two states only
  * @param failureCause of its last failure
+ * @param isUnreachable as membership has reported; false once the member is gone
  */
 record MemberRecord(
     Identity identity,
     MemberStatus status,
     long statusTime,
     long goneAtNanos,
-    FailureCause failureCause) {
+    FailureCause failureCause,
+    boolean isUnreachable) {
 
   String name() {
     return identity.name();
@@ -30,23 +32,31 @@ record MemberRecord(
         decodedTags.tags(),
         status,
         status == MemberStatus.FAILED ? failureCause : FailureCause.UNKNOWN,
-        decodedTags.versions());
+        decodedTags.versions(),
+        isUnreachable && status == MemberStatus.ALIVE);
   }
 
   MemberRecord with(Identity newIdentity) {
-    return new MemberRecord(newIdentity, status, statusTime, goneAtNanos, failureCause);
+    return new MemberRecord(
+        newIdentity, status, statusTime, goneAtNanos, failureCause, isUnreachable);
   }
 
   MemberRecord with(MemberStatus newStatus) {
-    return new MemberRecord(identity, newStatus, statusTime, goneAtNanos, failureCause);
+    return new MemberRecord(
+        identity, newStatus, statusTime, goneAtNanos, failureCause, isUnreachable);
   }
 
   MemberRecord withStatusTime(long lamportTime) {
-    return new MemberRecord(identity, status, lamportTime, goneAtNanos, failureCause);
+    return new MemberRecord(
+        identity, status, lamportTime, goneAtNanos, failureCause, isUnreachable);
+  }
+
+  MemberRecord withUnreachable(boolean unreachable) {
+    return new MemberRecord(identity, status, statusTime, goneAtNanos, failureCause, unreachable);
   }
 
   /** It has failed or left just now. */
   MemberRecord gone(MemberStatus newStatus, long nowNanos, FailureCause cause) {
-    return new MemberRecord(identity, newStatus, statusTime, nowNanos, cause);
+    return new MemberRecord(identity, newStatus, statusTime, nowNanos, cause, false);
   }
 }

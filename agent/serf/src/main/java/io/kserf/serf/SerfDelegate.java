@@ -107,6 +107,11 @@ final class SerfDelegate implements Delegate {
   }
 
   @Override
+  public void onReachability(Member member, boolean isUnreachable) {
+    serf.memberEventHandler.onReachability(member, isUnreachable);
+  }
+
+  @Override
   public void onIncarnation(long incarnation) {
     serf.snapshotListener.onIncarnation(incarnation);
   }

@@ -87,7 +87,9 @@ final class SerfMemberTable {
     }
     counts[replaced.status().ordinal()]--;
     counts[record.status().ordinal()]++;
-    if (replaced.status() != record.status() || !replaced.identity().equals(record.identity())) {
+    if (replaced.status() != record.status()
+        || replaced.isUnreachable() != record.isUnreachable()
+        || !replaced.identity().equals(record.identity())) {
       onChange.run();
     }
   }

@@ -108,7 +108,7 @@ final class SnapshotRecorder implements SnapshotListener {
           recordNotAlive(member);
         }
       }
-      case UPDATE -> {}
+      case UPDATE, UNREACHABLE, REACHABLE -> {}
     }
   }
 

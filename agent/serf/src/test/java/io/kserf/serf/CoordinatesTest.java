@@ -18,7 +18,7 @@ class CoordinatesTest {
       new Coordinates(layer.context, SerfEngineConfig.library(Map.of()), Layer.SELF, layer.table);
 
   CoordinatesTest() {
-    layer.table.add(new MemberRecord(WEB, MemberStatus.ALIVE, 0, 0, FailureCause.UNKNOWN));
+    layer.table.add(new MemberRecord(WEB, MemberStatus.ALIVE, 0, 0, FailureCause.UNKNOWN, false));
   }
 
   @Test

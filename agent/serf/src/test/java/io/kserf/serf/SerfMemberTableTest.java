@@ -20,7 +20,7 @@ class SerfMemberTableTest {
 
   private static MemberRecord record(String name, MemberStatus status, long time) {
     return new MemberRecord(
-        Layer.identity(name, new byte[0]), status, time, -time, FailureCause.UNKNOWN);
+        Layer.identity(name, new byte[0]), status, time, -time, FailureCause.UNKNOWN, false);
   }
 
   private List<String> names() {

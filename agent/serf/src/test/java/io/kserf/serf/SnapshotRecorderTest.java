@@ -47,7 +47,12 @@ class SnapshotRecorderTest {
     if (table.find(name) == null) {
       table.add(
           new MemberRecord(
-              Layer.identity(name, new byte[0]), MemberStatus.ALIVE, 0, 0, FailureCause.UNKNOWN));
+              Layer.identity(name, new byte[0]),
+              MemberStatus.ALIVE,
+              0,
+              0,
+              FailureCause.UNKNOWN,
+              false));
     }
     return table.find(name).member();
   }

@@ -120,7 +120,8 @@ final class TestSettings {
         lan.gossipNodes(),
         lan.gossipToTheDeadTime(),
         lan.tcpPings(),
-        lan.deadNodeReclaimTime());
+        lan.deadNodeReclaimTime(),
+        lan.failureTimeout());
   }
 
   TestSettings snapshot(Snapshot value) {

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which hosts reach each other: partitions, severed and slow links, hosts that only receive or only send.
+ * Which hosts reach each other: partitions, severed and slow links, hosts that only receive or only
+ * send.
  */
 final class LinkFaults {
   private final Map<Address, Integer> islands = new HashMap<>();

@@ -92,7 +92,7 @@ public final class ObservedStatuses {
   /** The status after such an event. Only alive members have an {@code UPDATE}. */
   static Status statusAfter(ClusterEvent.Members.Kind kind) {
     return switch (kind) {
-      case JOIN, UPDATE -> Status.ALIVE;
+      case JOIN, UPDATE, UNREACHABLE, REACHABLE -> Status.ALIVE;
       case FAILED -> Status.FAILED;
       case LEAVE -> Status.LEFT;
       case REAP -> Status.UNKNOWN;

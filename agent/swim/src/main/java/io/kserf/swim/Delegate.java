@@ -53,6 +53,12 @@ public interface Delegate {
    */
   void onLeave(Member member, PortState port);
 
+  /**
+   * A suspect became unreachable, or has answered again. Not called when an unreachable member
+   * fails or leaves.
+   */
+  default void onReachability(Member member, boolean isUnreachable) {}
+
   /** A member's meta changed. */
   void onUpdate(Member member);
 

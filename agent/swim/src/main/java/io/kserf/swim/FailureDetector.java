@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Lifeguard adds nacks: a member whose indirect ping was not answered sends a nack. If nacks are
  * missing as well, this member itself is probably cut off, so its {@link LocalHealth} worsens.
  */
-final class FailureDetector {
+final class FailureDetector implements Probe.Listener {
   private final SwimContext context;
   private final MemberTable table;
   private final LocalHealth localHealth;
@@ -32,6 +32,7 @@ final class FailureDetector {
       MemberTable table,
       LocalHealth localHealth,
       MembershipState membership,
+      Refutation refutation,
       AddressConflicts conflicts,
       TransportFailures transportFailures) {
     this.context = services.context();
@@ -41,8 +42,9 @@ final class FailureDetector {
     this.conflicts = conflicts;
     this.peers = services.peers();
     this.transportFailures = transportFailures;
-    this.neighbourWatch = new NeighbourWatch(services.withoutPayload(), table, membership);
-    this.probes = new ProbeLoop(services, this::intervalNanos, this::nextTarget, this::onResult);
+    this.neighbourWatch =
+        new NeighbourWatch(services.withoutPayload(), table, membership, refutation);
+    this.probes = new ProbeLoop(services, this::intervalNanos, this::nextTarget, this);
   }
 
   void start() {
@@ -105,7 +107,13 @@ final class FailureDetector {
 
   // What follows
 
-  private void onResult(Member target, Result result) {
+  @Override
+  public void onAckAfterEnd(Member target) {
+    membership.onLateAnswer(target);
+  }
+
+  @Override
+  public void onResult(Member target, Result result) {
     switch (result) {
       case Result.Ack ack -> {
         localHealth.improve();

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * dead message that the member sends about itself.
  *
  * <p>A message that changes a state or confirms a suspicion is gossiped on. All others are dropped.
- * The delegate is notified of joins, leaves and new meta.
+ * The delegate is notified of joins, leaves, new meta, and suspects that are unreachable.
  */
 final class MembershipState {
   private final SwimContext context;
@@ -149,6 +149,7 @@ final class MembershipState {
   }
 
   private void accept(Alive alive, Address address, Member known, Runnable finished) {
+    boolean wasUnreachable = isUnreachable(alive.node());
     cancelSuspicion(alive.node());
     if (isGossiping) {
       gossip.broadcast(alive.node(), alive, finished);
@@ -172,6 +173,7 @@ final class MembershipState {
     } else if (!Arrays.equals(known.meta(), member.meta())) {
       context.delegate().onUpdate(member);
     }
+    reportReachability(member.name(), wasUnreachable);
   }
 
   /**
@@ -203,6 +205,12 @@ final class MembershipState {
       return;
     }
     requirePlausible(suspect.incarnation(), known);
+    boolean wasUnreachable = isUnreachable(known.name());
+    applySuspicion(suspect, known);
+    reportReachability(known.name(), wasUnreachable);
+  }
+
+  private void applySuspicion(Suspect suspect, Member known) {
     Suspicion suspicion = suspicions.get(suspect.node());
     if (suspicion != null && suspect.incarnation() == known.incarnation()) {
       if (suspicion.confirm(suspect)) {
@@ -217,7 +225,7 @@ final class MembershipState {
     context.telemetry().count("memberlist.msg.suspect", 1);
     var timeout =
         SuspicionTimeout.of(
-            suspect.from(), table.size(), table.livingCount(), context.timing(), now());
+            suspect.from(), table.size(), table.livingCount(), context.config(), now());
     startSuspicion(known, suspect.incarnation(), timeout, Suspicion.Cause.SUSPECT_MESSAGE)
         .confirm(suspect);
   }
@@ -251,6 +259,26 @@ final class MembershipState {
       suspicion.notifySuspect();
     }
     conflicts.onProbeFailed(target, this::onDead);
+  }
+
+  /** A member has answered after its probe had ended. If it is suspect, all members are told. */
+  void onLateAnswer(Member target) {
+    Suspicion suspicion = suspicions.get(target.name());
+    if (suspicion != null) {
+      long incarnation = suspicion.suspect().incarnation();
+      onSuspect(new Suspect(incarnation, target.name(), context.config().name(), PortState.LATE));
+    }
+  }
+
+  private boolean isUnreachable(String name) {
+    Suspicion suspicion = suspicions.get(name);
+    return suspicion != null && suspicion.timeout().isUnreachable();
+  }
+
+  private void reportReachability(String name, boolean wasUnreachable) {
+    if (isUnreachable(name) != wasUnreachable) {
+      context.delegate().onReachability(table.get(name), !wasUnreachable);
+    }
   }
 
   private void onSuspicionTimeout(Suspicion suspicion) {
@@ -349,7 +377,7 @@ final class MembershipState {
     long probeInterval = context.timing().probeInterval().toNanos();
     var timeout =
         new SuspicionTimeout(
-            dead.from(), table.livingCount() - 1, 0, probeInterval, probeInterval, now());
+            dead.from(), table.livingCount() - 1, 0, probeInterval, probeInterval, 0, now());
     startSuspicion(known, dead.incarnation(), timeout, Suspicion.Cause.DEAD_MESSAGE)
         .notifySuspect();
   }

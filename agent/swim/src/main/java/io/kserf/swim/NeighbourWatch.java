@@ -2,7 +2,6 @@ package io.kserf.swim;
 
 import io.kserf.swim.Probe.Result;
 import io.kserf.swim.wire.PortState;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -19,15 +18,21 @@ import org.jspecify.annotations.Nullable;
  * <p>That a neighbour's port is closed or silent counts only if it has accepted a connection
  * before, and if at least half of the neighbours respond. Otherwise a firewall or this member's own
  * network may be the cause.
+ *
+ * <p>Late is not dead. Two rules keep a member behind a slow link from failing:
+ *
+ * <ul>
+ *   <li>An ack or an accepted connection counts even after its probe has ended. A neighbour that
+ *       answers late is not accused, and other members are told if they suspect it.
+ *   <li>If no neighbour answers in time, this member's own link is probably slow or down, and
+ *       others are about to suspect this member. It refutes in advance, once in each probe
+ *       interval, because the refutation then has to cross the link only one way. It stops if no
+ *       answer at all has arrived for the failure timeout, so that a member that can only send does
+ *       fail.
+ * </ul>
  */
 final class NeighbourWatch {
   private static final int NEIGHBOURS = 4;
-
-  /**
-   * A port counts as silent after so many silent probes in a row, without a refutation between
-   * them. Shorter interruptions are no failure.
-   */
-  private static final int MIN_SILENT_PROBES = 2;
 
   /** After so many answers a connection is tried, since firewalls change. */
   private static final int ANSWERS_PER_CONNECTION = 30;
@@ -41,23 +46,33 @@ final class NeighbourWatch {
   private final Probe.Services services;
   private final MemberTable table;
   private final MembershipState membership;
+  private final Refutation refutation;
+  private final Timing timing;
 
   /** By name. */
   private Map<String, Neighbour> neighbours = Map.of();
 
   private int ticks;
+  private boolean hasRefutedSinceTick;
 
   /** At the last tick. */
   private int livingCount;
 
-  NeighbourWatch(Probe.Services services, MemberTable table, MembershipState membership) {
+  NeighbourWatch(
+      Probe.Services services,
+      MemberTable table,
+      MembershipState membership,
+      Refutation refutation) {
     this.services = services;
     this.table = table;
     this.membership = membership;
+    this.refutation = refutation;
+    this.timing = services.context().timing();
   }
 
   /** Called once in each probe interval. */
   void tick() {
+    hasRefutedSinceTick = false;
     boolean mayHaveNewMembers =
         table.livingCount() > livingCount || ++ticks % TICKS_PER_SEARCH == 0;
     livingCount = table.livingCount();
@@ -90,14 +105,14 @@ final class NeighbourWatch {
     return List.copyOf(nearest.values());
   }
 
-  /** The port state that a regular probe may report: never silence, which needs probes in a row. */
+  /** The port state that a regular probe may report: silence is reported only by this class. */
   PortState reportablePort(String name, PortState port) {
     Neighbour neighbour = neighbours.get(name);
     boolean hasAcceptedConnection = neighbour != null && neighbour.hasAcceptedConnection;
     return switch (port) {
       case OPEN -> port;
       case CLOSED -> hasAcceptedConnection ? port : PortState.UNKNOWN;
-      case SILENT, UNKNOWN -> PortState.UNKNOWN;
+      case SILENT, LATE, UNKNOWN -> PortState.UNKNOWN;
     };
   }
 
@@ -106,19 +121,42 @@ final class NeighbourWatch {
     return 2 * responding >= neighbours.size();
   }
 
-  private final class Neighbour {
+  private void refuteIfCutOff() {
+    if (!hasRefutedSinceTick
+        && neighbours.values().stream().noneMatch(neighbour -> neighbour.responds)
+        && neighbours.values().stream().anyMatch(Neighbour::hasAnsweredRecently)) {
+      hasRefutedSinceTick = true;
+      refutation.refuteInAdvance();
+    }
+  }
+
+  private long now() {
+    return services.context().timers().nowNanos();
+  }
+
+  private final class Neighbour implements Probe.Listener {
     private final String name;
     private final ProbeLoop probes;
     private boolean hasAcceptedConnection;
+    private boolean isAwaitingLateConnection;
+
+    /** Whether it answers within the probe interval. */
     private boolean responds;
-    private int silentProbes;
-    private long silentIncarnation;
+
+    /** Whether its last answer needed more than the direct ping and the probe timeout. */
+    private boolean isUsuallyOverdue;
+
+    /** Until when its last answer, however late, shows that this member can receive. */
+    private long answerValidUntilNanos = now();
+
+    /** Until when its last late answer protects it from accusations. */
+    private long lateUntilNanos = now();
+
     private int answers;
 
     Neighbour(String name) {
       this.name = name;
-      Duration interval = services.context().timing().probeInterval();
-      this.probes = new ProbeLoop(services, interval::toNanos, this::member, this::onResult);
+      this.probes = new ProbeLoop(services, timing.probeInterval()::toNanos, this::member, this);
     }
 
     /** Null if it is gone. */
@@ -131,7 +169,19 @@ final class NeighbourWatch {
       return member() == null;
     }
 
-    private void onResult(Member target, Result result) {
+    private boolean hasAnsweredRecently() {
+      return answerValidUntilNanos - now() > 0;
+    }
+
+    @Override
+    public void onOverdue(Member target) {
+      responds &= isUsuallyOverdue;
+      refuteIfCutOff();
+    }
+
+    @Override
+    public void onResult(Member target, Result result) {
+      isUsuallyOverdue = !(result instanceof Result.Ack);
       switch (result) {
         case Result.Ack _, Result.LateAck _, Result.StreamAck _ -> onAnswer(target);
         case Result.NoAck noAck -> onNoAck(target, noAck.port());
@@ -141,27 +191,60 @@ final class NeighbourWatch {
 
     private void onAnswer(Member target) {
       responds = true;
-      silentProbes = 0;
+      answerValidUntilNanos = now() + timing.failureTimeout().toNanos();
       if (answers++ % ANSWERS_PER_CONNECTION == 0) {
         connect(target);
       }
     }
 
+    @Override
+    public void onAckAfterEnd(Member target) {
+      answerValidUntilNanos = now() + timing.failureTimeout().toNanos();
+      // Until the next late ack is due, with one interval to spare.
+      lateUntilNanos = now() + 2 * timing.probeInterval().toNanos();
+      membership.onLateAnswer(target);
+    }
+
     private void onNoAck(Member target, PortState port) {
       responds = false;
-      if (port != PortState.SILENT || target.incarnation() != silentIncarnation) {
-        silentProbes = 0;
+      boolean isLate = port != PortState.CLOSED && lateUntilNanos - now() > 0;
+      // A paused process is accused by regular probes only, as often as in Serf.
+      if (port == PortState.OPEN || isLate || !atLeastHalfRespond()) {
+        return;
       }
-      if (port == PortState.SILENT) {
-        silentIncarnation = target.incarnation();
-        silentProbes++;
+      membership.onProbeFailed(target, hasAcceptedConnection ? port : PortState.UNKNOWN);
+      if (port == PortState.SILENT && hasAcceptedConnection && !isAwaitingLateConnection) {
+        awaitLateConnection(target);
       }
-      // A process that stands still is accused by regular probes only, as often as in Serf.
-      if (port != PortState.OPEN && atLeastHalfRespond()) {
-        boolean isCertain = port == PortState.CLOSED || silentProbes >= MIN_SILENT_PROBES;
-        membership.onProbeFailed(
-            target, hasAcceptedConnection && isCertain ? port : PortState.UNKNOWN);
-      }
+    }
+
+    /**
+     * Connects with more patience than a probe has: behind a slow link, only the kernel of a paused
+     * process answers. The outcome is known well before the suspicion ends.
+     */
+    private void awaitLateConnection(Member target) {
+      isAwaitingLateConnection = true;
+      services
+          .streamTransport()
+          .verifyName(
+              target.address(),
+              name,
+              timing.failureTimeout().dividedBy(2),
+              new CompletionHandler<>() {
+                @Override
+                public void succeeded(Void none) {
+                  isAwaitingLateConnection = false;
+                  membership.onLateAnswer(target);
+                }
+
+                @Override
+                public void failed(SwimException cause) {
+                  isAwaitingLateConnection = false;
+                  if (!(cause instanceof ConnectFailedException)) {
+                    membership.onLateAnswer(target);
+                  }
+                }
+              });
     }
 
     private void connect(Member target) {

@@ -22,10 +22,12 @@ import java.time.Duration;
  * @param fairQueueing whether membership messages and the delegate's messages take turns at filling
  *     a packet first; otherwise the delegate's always get the room that is left
  * @param extendedFailureDetection whether {@link NeighbourWatch} probes some members more often;
- *     what a suspect's port did changes the {@link SuspicionTimeout}; suspicions are sent directly
- *     to the suspect, and refutations directly to members that missed them; a member that was not
- *     suspected can refute its death; {@link AddressConflicts} are resolved by a probe; and nacks
- *     are sent early enough to arrive in time. Otherwise all that is as in Serf
+ *     late answers count; a member that gets no answers announces that it is alive; {@link
+ *     Timing#failureTimeout} applies; what a suspect's port did changes the {@link
+ *     SuspicionTimeout}; suspicions are sent directly to the suspect, and refutations directly to
+ *     members that missed them; a member that was not suspected can refute its death; {@link
+ *     AddressConflicts} are resolved by a probe; and nacks are sent early enough to arrive in time.
+ *     Otherwise all that is as in Serf
  * @param countInboundPushPulls whether, with more than 32 members, a push/pull that another member
  *     starts postpones this member's own; otherwise both take place
  * @param minRetransmits the least number of copies of a broadcast, but no more than there are

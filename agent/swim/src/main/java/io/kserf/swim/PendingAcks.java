@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Pings that wait for their ack, by sequence number. An ack ends the wait; a nack does not. Late
- * and unknown ones are dropped.
+ * Pings that wait for their ack, by sequence number. An ack ends the wait; a nack does not. Acks
+ * that nothing waits for are dropped.
  */
 final class PendingAcks {
   private static final long SEQUENCE_MASK = 0xffff_ffffL;

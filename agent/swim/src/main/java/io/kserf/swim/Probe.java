@@ -5,7 +5,6 @@ import io.kserf.swim.wire.PortState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * One probe of one member (SWIM §3.1). It starts with a direct ping. If no ack arrives in time,
@@ -46,6 +45,18 @@ final class Probe implements PendingAcks.Waiter {
     record NotSent(SwimException cause) implements Result {}
   }
 
+  /** Is told how a probe goes. */
+  interface Listener {
+    /** The direct ping was not answered within the probe timeout. The probe continues. */
+    default void onOverdue(Member target) {}
+
+    /** Called once. */
+    void onResult(Member target, Result result);
+
+    /** An ack has arrived after the result {@link Result.NoAck}. */
+    void onAckAfterEnd(Member target);
+  }
+
   private final SwimContext context;
   private final PendingAcks acks;
   private final PacketSender packetSender;
@@ -56,7 +67,7 @@ final class Probe implements PendingAcks.Waiter {
   /** The target's record when the probe started. */
   private final Member target;
 
-  private final Consumer<Result> onEnd;
+  private final Listener listener;
   private final List<Timers.ScheduledTask> timers = new ArrayList<>(2);
   private String udpFailure;
   private long seqNo;
@@ -90,14 +101,13 @@ final class Probe implements PendingAcks.Waiter {
      * Starts a probe.
      *
      * @param intervalNanos limits the whole probe, with all of its pings
-     * @param onEnd called once
      */
-    void start(Member target, long intervalNanos, Consumer<Result> onEnd) {
-      new Probe(this, target, onEnd).start(intervalNanos);
+    void start(Member target, long intervalNanos, Listener listener) {
+      new Probe(this, target, listener).start(intervalNanos);
     }
   }
 
-  private Probe(Services services, Member target, Consumer<Result> onEnd) {
+  private Probe(Services services, Member target, Listener listener) {
     this.context = services.context;
     this.acks = services.acks;
     this.packetSender = services.packetSender;
@@ -105,7 +115,7 @@ final class Probe implements PendingAcks.Waiter {
     this.peers = services.peers;
     this.withPayload = services.withPayload;
     this.target = target;
-    this.onEnd = onEnd;
+    this.listener = listener;
     this.udpFailure = "is %s/udp open?".formatted(target.address());
   }
 
@@ -160,6 +170,7 @@ final class Probe implements PendingAcks.Waiter {
     if (context.timing().tcpPings() && target.maxProtocol() >= STREAM_PING_PROTOCOL) {
       pingByStream();
     }
+    listener.onOverdue(target);
   }
 
   private boolean canRelay(Member peer) {
@@ -207,7 +218,7 @@ final class Probe implements PendingAcks.Waiter {
 
     @Override
     public void failed(SwimException cause) {
-      // The other failures come from what answers there.
+      // Any other error means that something accepted the connection, so the port is open.
       port = cause instanceof ConnectFailedException e ? e.port() : PortState.OPEN;
       context.log(
           Log.Level.DEBUG,
@@ -219,7 +230,9 @@ final class Probe implements PendingAcks.Waiter {
 
   @Override
   public void onAck(Message.Ack ack, long arrivedNanos) {
-    if (isIndirect) {
+    if (isOver) {
+      listener.onAckAfterEnd(target);
+    } else if (isIndirect) {
       end(new Result.LateAck());
     } else {
       byte[] payload = ack.payload();
@@ -242,9 +255,15 @@ final class Probe implements PendingAcks.Waiter {
   private void end(Result result) {
     Invariant.check(!isOver, "a probe ends once");
     isOver = true;
-    acks.forget(seqNo);
+    if (result instanceof Result.NoAck && context.config().pacing().extendedFailureDetection()) {
+      // A packet may take up to the failure timeout in each direction.
+      long patience = 2 * context.timing().failureTimeout().toNanos();
+      context.timers().after(patience, () -> acks.forget(seqNo));
+    } else {
+      acks.forget(seqNo);
+    }
     timers.forEach(Timers.ScheduledTask::cancel);
     context.sampleSince("memberlist.probeNode", startedNanos);
-    onEnd.accept(result);
+    listener.onResult(target, result);
   }
 }

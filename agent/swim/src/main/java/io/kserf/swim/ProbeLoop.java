@@ -1,6 +1,5 @@
 package io.kserf.swim;
 
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -8,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Probes that never overlap. If ticks come during a long one, one more probe follows it directly.
  */
-final class ProbeLoop {
+final class ProbeLoop implements Probe.Listener {
   private final Probe.Services services;
   private final LongSupplier intervalNanos;
   private final Supplier<@Nullable Member> nextTarget;
-  private final BiConsumer<Member, Probe.Result> onResult;
+  private final Probe.Listener listener;
   private boolean isProbing;
   private boolean missedTick;
 
@@ -24,11 +23,11 @@ final class ProbeLoop {
       Probe.Services services,
       LongSupplier intervalNanos,
       Supplier<@Nullable Member> nextTarget,
-      BiConsumer<Member, Probe.Result> onResult) {
+      Probe.Listener listener) {
     this.services = services;
     this.intervalNanos = intervalNanos;
     this.nextTarget = nextTarget;
-    this.onResult = onResult;
+    this.listener = listener;
   }
 
   /** Called once in each probe interval. */
@@ -45,15 +44,26 @@ final class ProbeLoop {
     Member target = nextTarget.get();
     if (target != null) {
       isProbing = true;
-      services.start(target, intervalNanos.getAsLong(), result -> end(target, result));
+      services.start(target, intervalNanos.getAsLong(), this);
     }
   }
 
-  /** If a tick was missed, the next probe starts even if {@code onResult} throws. */
-  private void end(Member target, Probe.Result result) {
+  @Override
+  public void onOverdue(Member target) {
+    listener.onOverdue(target);
+  }
+
+  @Override
+  public void onAckAfterEnd(Member target) {
+    listener.onAckAfterEnd(target);
+  }
+
+  /** If a tick was missed, the next probe starts even if the listener throws. */
+  @Override
+  public void onResult(Member target, Probe.Result result) {
     isProbing = false;
     try {
-      onResult.accept(target, result);
+      listener.onResult(target, result);
     } finally {
       if (missedTick) {
         probeNext();

@@ -123,12 +123,23 @@ final class Refutation {
       postpone(claimed);
       return;
     }
+    localHealth.worsen(1);
+    announceAbove(claimed);
+  }
+
+  /** Refutes the suspicions that other members may have, without waiting until they arrive. */
+  void refuteInAdvance() {
+    if (!isStopped && incarnation.canRaiseAbove(incarnation.current())) {
+      announceAbove(incarnation.current());
+    }
+  }
+
+  private void announceAbove(long claimed) {
     long newIncarnation = incarnation.raiseAbove(claimed);
     context.delegate().onIncarnation(newIncarnation);
     Member self = self();
     Member refuted = self.withState(self.state(), newIncarnation, self.stateSinceNanos());
     table.update(refuted);
-    localHealth.worsen(1);
     gossip.broadcast(self.address().ipText(), aliveMessage(refuted));
   }
 

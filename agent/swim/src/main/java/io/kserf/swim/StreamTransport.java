@@ -29,10 +29,14 @@ final class StreamTransport {
    * member with another name closes the stream.
    */
   void verifyName(Address address, String name, CompletionHandler<Void> done) {
+    verifyName(address, name, context.timing().tcpTimeout(), done);
+  }
+
+  void verifyName(Address address, String name, Duration timeout, CompletionHandler<Void> done) {
     exchange(
         address,
         context.pingMessage(0, name),
-        context.timing().tcpTimeout(),
+        timeout,
         new CompletionHandler<>() {
           @Override
           public void succeeded(Message reply) {

@@ -102,7 +102,7 @@ final class Suspicion {
   /** The last notification leaves a round trip for the answer, even if that exceeds the timeout. */
   private Timers.ScheduledTask schedule() {
     long remaining = timeout.remainingNanos(now());
-    if (notificationsDone || timeout.isCertain()) {
+    if (notificationsDone || timeout.hasCrashed()) {
       return context
           .timers()
           .after(Math.max(remaining, answerDueNanos - now()), () -> onTimeout.accept(this));

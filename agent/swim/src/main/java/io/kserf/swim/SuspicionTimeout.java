@@ -2,6 +2,7 @@ package io.kserf.swim;
 
 import io.kserf.swim.wire.PortState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,14 +17,20 @@ import java.util.Map;
  * <p>Kserf's members also tell what the suspect's port did when they connected to it:
  *
  * <ul>
- *   <li>If several members find it closed or silent, the suspect cannot refute: it has failed.
- *   <li>If it is open for a member, the process is there, and may only stand still for a moment:
- *       the timeout is at least {@value #OPEN_FACTOR} times the minimum.
+ *   <li>If several members find it closed, the process has exited: the suspect has failed.
+ *   <li>If several members find it silent, the suspect is <em>unreachable</em>. It fails once it
+ *       has been silent for {@link Timing#failureTimeout}, in a cluster of any size.
+ *   <li>If an answer has reached a member late, the suspect is not unreachable, and has {@value
+ *       #OPEN_FACTOR} times as long for its refutation to cross the slow link.
+ *   <li>If it is open for a member, the process exists, and may only be paused: the timeout is at
+ *       least {@value #OPEN_FACTOR} times the minimum.
  *   <li>Otherwise, if one member finds it closed, the timeout is halved.
  * </ul>
  *
- * <p>A member's report replaces its earlier one only in the order open, closed, silent: gossip may
- * bring an old report after a new one.
+ * <p>Unless its port is closed, no suspect fails before the failure timeout.
+ *
+ * <p>A member's report replaces its earlier one only in the order open, closed, silent, late:
+ * gossip may bring an old report after a new one.
  */
 final class SuspicionTimeout {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -37,13 +44,19 @@ final class SuspicionTimeout {
   private final long maxNanos;
   private final long startedNanos;
 
+  /** What is left of the failure timeout when the suspicion starts; 0 if none applies. */
+  private final long silenceNanos;
+
+  /** Whether a member other than the first accuser could confirm the suspicion. */
+  private final boolean hasWitnesses;
+
   /** The members that accuse the suspect, the first one included: at most {@code expected + 1}. */
   private final List<String> accusers = new ArrayList<>();
 
   /** How many members must have found the port closed or silent: two in a cluster of three. */
   private final int quorum;
 
-  /** What members have found. Messages can be forged, so at most one entry is for an open port. */
+  /** What members have found. Messages can be forged, so {@link #recordPort} limits them. */
   private final Map<String, PortState> ports = new HashMap<>();
 
   /**
@@ -52,7 +65,15 @@ final class SuspicionTimeout {
    * @param expected how many confirmations bring the timeout down to {@code minNanos}
    */
   SuspicionTimeout(
-      String accuser, int others, int expected, long minNanos, long maxNanos, long nowNanos) {
+      String accuser,
+      int others,
+      int expected,
+      long minNanos,
+      long maxNanos,
+      long silenceNanos,
+      long nowNanos) {
+    this.silenceNanos = silenceNanos;
+    this.hasWitnesses = others > 1;
     this.quorum = Math.clamp(others, 2, MAX_QUORUM);
     this.expected = expected;
     this.minNanos = minNanos;
@@ -68,11 +89,23 @@ final class SuspicionTimeout {
    *     counts the dead, too: in a cluster of four it needs twice as long to notice a second crash
    */
   static SuspicionTimeout of(
-      String accuser, int members, int living, Timing timing, long nowNanos) {
+      String accuser, int members, int living, SwimConfig config, long nowNanos) {
+    Timing timing = config.timing();
     long min = minNanos(timing.suspicionMult(), members, timing.probeInterval().toNanos());
     int expected = expectedConfirmations(timing.suspicionMult(), living);
+    // The probe that starts a suspicion has already waited for one interval.
+    long silence =
+        config.pacing().extendedFailureDetection()
+            ? Math.max(0, timing.failureTimeout().minus(timing.probeInterval()).toNanos())
+            : 0;
     return new SuspicionTimeout(
-        accuser, living - 1, expected, min, timing.suspicionMaxTimeoutMult() * min, nowNanos);
+        accuser,
+        living - 1,
+        expected,
+        min,
+        timing.suspicionMaxTimeoutMult() * min,
+        silence,
+        nowNanos);
   }
 
   /** The shortest timeout. The factor is rounded down to thousandths, as in memberlist. */
@@ -106,49 +139,56 @@ final class SuspicionTimeout {
    */
   boolean confirm(String accuser, PortState port) {
     boolean isNewPort = recordPort(accuser, port);
-    return confirmations() < expected && !isAccusedBy(accuser) && accusers.add(accuser)
-        || isNewPort;
+    boolean isConfirmation =
+        port != PortState.LATE && confirmations() < expected && !isAccusedBy(accuser);
+    return isConfirmation && accusers.add(accuser) || isNewPort;
   }
 
   /** Returns whether it was news. */
   private boolean recordPort(String accuser, PortState port) {
     PortState known = ports.getOrDefault(accuser, PortState.UNKNOWN);
-    boolean isNews =
-        port.compareTo(known) > 0 && !isCertain() && !(port == PortState.OPEN && isOpen());
+    int needed = port == PortState.CLOSED || port == PortState.SILENT ? quorum : 1;
+    boolean isNews = port.compareTo(known) > 0 && count(port) < needed && !hasCrashed();
     if (isNews) {
       ports.put(accuser, port);
     }
     return isNews;
   }
 
-  private boolean isOpen() {
-    return ports.containsValue(PortState.OPEN);
+  private int count(PortState port) {
+    return Collections.frequency(ports.values(), port);
   }
 
-  private long unreachableCount() {
-    return ports.values().stream().filter(port -> port != PortState.OPEN).count();
+  /** Whether several members have found the port closed. */
+  boolean hasCrashed() {
+    return count(PortState.CLOSED) >= quorum;
   }
 
-  /** Whether the suspect has certainly failed. */
-  boolean isCertain() {
-    return unreachableCount() >= quorum;
+  /** Whether several members get no answer, not even from the kernel, and none got a late one. */
+  boolean isUnreachable() {
+    return count(PortState.SILENT) >= quorum && count(PortState.LATE) == 0;
+  }
+
+  /** How many members could not connect in time. */
+  private int failedConnections() {
+    return count(PortState.CLOSED) + count(PortState.SILENT) + count(PortState.LATE);
   }
 
   /**
-   * What the port did. If it was closed for one member, the machine is there. Once the failure is
-   * certain, a report of an open port is outdated.
+   * What the port did. If it was closed for one member, the machine is there. Once several members
+   * cannot connect, a report of an open port is outdated.
    */
   PortState port() {
     return ports.values().stream()
-        .filter(port -> port != PortState.OPEN || !isCertain())
+        .filter(port -> port != PortState.OPEN || failedConnections() < quorum)
         .min(Comparator.naturalOrder())
         .orElse(PortState.UNKNOWN);
   }
 
   /** Why the suspect has failed, for the log. */
   String reason() {
-    return isCertain()
-        ? "%d members cannot connect to it".formatted(unreachableCount())
+    return failedConnections() >= quorum
+        ? "%d members cannot connect to it".formatted(failedConnections())
         : "suspect timeout reached (%d peer confirmations)".formatted(confirmations());
   }
 
@@ -175,13 +215,23 @@ final class SuspicionTimeout {
   }
 
   private long totalNanos() {
-    long total = timeoutNanos(confirmations(), expected, minNanos, maxNanos);
-    if (isCertain()) {
+    if (hasCrashed()) {
       return 0;
     }
-    if (isOpen()) {
-      return Math.max(total, OPEN_FACTOR * minNanos);
+    boolean isLate = count(PortState.LATE) > 0;
+    if (failedConnections() >= quorum) {
+      return isLate ? OPEN_FACTOR * Math.max(silenceNanos, minNanos) : silenceNanos;
     }
-    return ports.containsValue(PortState.CLOSED) ? total / 2 : total;
+    long total = timeoutNanos(confirmations(), expected, minNanos, maxNanos);
+    if (isLate || count(PortState.OPEN) > 0) {
+      return Math.max(Math.max(total, silenceNanos), OPEN_FACTOR * minNanos);
+    }
+    if (count(PortState.CLOSED) > 0) {
+      return total / 2;
+    }
+    // In a cluster of three, memberlist expects no confirmation. But the only accuser may be behind
+    // a slow link itself, which the suspicion and the refutation both have to cross.
+    boolean isUnconfirmed = hasWitnesses && expected == 0;
+    return Math.max(total, isUnconfirmed ? 2 * silenceNanos : silenceNanos);
   }
 }

@@ -106,6 +106,7 @@ public final class Swim {
             table,
             localHealth,
             membership,
+            refutation,
             conflicts,
             transportFailures);
     this.pushPull =

@@ -1,5 +1,7 @@
 package io.kserf.swim;
 
+import java.time.Duration;
+
 /**
  * Settings of membership.
  *
@@ -57,6 +59,18 @@ public record SwimConfig(
 
   public SwimConfig withAllowedSources(AllowedSources other) {
     return new SwimConfig(name, advertise, protocolCurrent, wireOptions, timing, other, pacing);
+  }
+
+  /** Replaces the profile's {@link Timing#failureTimeout}. */
+  public SwimConfig withFailureTimeout(Duration timeout) {
+    return new SwimConfig(
+        name,
+        advertise,
+        protocolCurrent,
+        wireOptions,
+        timing.withFailureTimeout(timeout),
+        allowedSources,
+        pacing);
   }
 
   public SwimConfig withPacing(Pacing other) {

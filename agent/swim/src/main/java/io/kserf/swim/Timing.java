@@ -23,6 +23,8 @@ import java.time.Duration;
  * @param tcpPings whether a probe also tries a ping over TCP
  * @param deadNodeReclaimTime after which another address may claim the name of a dead member, with
  *     any incarnation; zero for never
+ * @param failureTimeout how long a member must show no sign of life before it fails, unless its
+ *     port is closed. Memberlist has no such setting
  */
 public record Timing(
     Duration tcpTimeout,
@@ -38,11 +40,15 @@ public record Timing(
     int gossipNodes,
     Duration gossipToTheDeadTime,
     boolean tcpPings,
-    Duration deadNodeReclaimTime) {
-  private static final Timing LAN = preset(10_000, 3, 4, 4, 30_000, 1_000, 500, 200, 3, 30_000);
-  private static final Timing WAN = preset(30_000, 3, 4, 6, 60_000, 5_000, 3_000, 500, 4, 60_000);
-  private static final Timing LOCAL = preset(1_000, 1, 2, 3, 15_000, 1_000, 200, 100, 3, 15_000);
-  private static final Timing FAST = preset(2_000, 3, 4, 3, 15_000, 200, 100, 50, 3, 15_000);
+    Duration deadNodeReclaimTime,
+    Duration failureTimeout) {
+  private static final Timing LAN =
+      preset(10_000, 3, 4, 4, 30_000, 1_000, 500, 200, 3, 30_000, 5_000);
+  private static final Timing WAN =
+      preset(30_000, 3, 4, 6, 60_000, 5_000, 3_000, 500, 4, 60_000, 25_000);
+  private static final Timing LOCAL =
+      preset(1_000, 1, 2, 3, 15_000, 1_000, 200, 100, 3, 15_000, 4_000);
+  private static final Timing FAST = preset(2_000, 3, 4, 3, 15_000, 200, 100, 50, 3, 15_000, 800);
 
   /** The values of a profile. All members of a process share the object. */
   static Timing of(SwimConfig.Profile profile) {
@@ -52,6 +58,25 @@ public record Timing(
       case LOCAL -> LOCAL;
       case FAST -> FAST;
     };
+  }
+
+  Timing withFailureTimeout(Duration timeout) {
+    return new Timing(
+        tcpTimeout,
+        indirectChecks,
+        retransmitMult,
+        suspicionMult,
+        suspicionMaxTimeoutMult,
+        pushPullInterval,
+        probeInterval,
+        probeTimeout,
+        awarenessMaxMultiplier,
+        gossipInterval,
+        gossipNodes,
+        gossipToTheDeadTime,
+        tcpPings,
+        deadNodeReclaimTime,
+        timeout);
   }
 
   private static Timing preset(
@@ -64,7 +89,8 @@ public record Timing(
       int probeTimeoutMillis,
       int gossipMillis,
       int gossipNodes,
-      int gossipToTheDeadMillis) {
+      int gossipToTheDeadMillis,
+      int failureTimeoutMillis) {
     return new Timing(
         Duration.ofMillis(tcpTimeoutMillis),
         indirectChecks,
@@ -79,6 +105,7 @@ public record Timing(
         gossipNodes,
         Duration.ofMillis(gossipToTheDeadMillis),
         true,
-        Duration.ZERO);
+        Duration.ZERO,
+        Duration.ofMillis(failureTimeoutMillis));
   }
 }

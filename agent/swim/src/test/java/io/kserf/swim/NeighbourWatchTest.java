@@ -75,12 +75,10 @@ class NeighbourWatchTest {
   }
 
   @Test
-  void aMachineThatDoesNotRespondIsSilentAfterTwoProbes() {
+  void aMachineThatDoesNotRespondIsSilentAfterOneProbe() {
     fail(2, PortState.SILENT);
-    run(Duration.ofMillis(1_900));
-    assertThat(told(2)).containsExactly(PortState.UNKNOWN);
-    run(Duration.ofMillis(1_200));
-    assertThat(told(2)).containsExactly(PortState.UNKNOWN, PortState.SILENT);
+    run(Duration.ofMillis(2_100));
+    assertThat(told(2)).contains(PortState.SILENT);
   }
 
   @Test
@@ -91,16 +89,33 @@ class NeighbourWatchTest {
   }
 
   @Test
-  void aMemberThatRefutesBetweenTwoProbesIsNotSilent() {
+  void anAckAfterTheEndOfItsProbeIsReportedToAllMembers() {
     fail(2, PortState.SILENT);
-    long incarnation = 1;
-    for (int i = 0; i < 100; i++) {
-      run(Duration.ofMillis(100));
-      if (self.stateOf("m2").startsWith("suspect")) {
-        self.receive(alive(2, ++incarnation));
-      }
-    }
-    assertThat(told(2)).containsExactly(PortState.UNKNOWN);
+    run(Duration.ofMillis(3_100));
+    assertThat(told(2)).doesNotContain(PortState.LATE);
+
+    // The pings of these three seconds, except for the last ones, whose probes still run.
+    var pings =
+        self.sent(Message.Ping.class).stream()
+            .filter(ping -> ping.node().equals("m2"))
+            .filter(Message.Ping::noPayload)
+            .toList();
+    self.receive(new Message.Ack(pings.get(pings.size() - 2).seqNo(), null));
+    run(Duration.ofMillis(300));
+
+    assertThat(told(2)).contains(PortState.LATE);
+  }
+
+  @Test
+  void aMemberThatGetsNoAnswersRefutesInAdvanceForTheFailureTimeout() {
+    assertThat(self.stateOf("self")).isEqualTo("alive@1");
+
+    List.of(2, 3, 4, 5).forEach(member -> fail(member, PortState.SILENT));
+    run(Duration.ofMillis(1_600));
+    assertThat(self.stateOf("self")).isIn("alive@2", "alive@3");
+
+    run(Duration.ofSeconds(10));
+    assertThat(self.stateOf("self")).isEqualTo("alive@5");
   }
 
   @Test
@@ -126,15 +141,16 @@ class NeighbourWatchTest {
   void aMemberToWhichMostAreSilentIsCutOffItself() {
     List.of(2, 3, 4).forEach(member -> fail(member, PortState.SILENT));
     run(Duration.ofSeconds(5));
-    assertThat(told(2)).containsExactly(PortState.UNKNOWN);
+    assertThat(told(2)).doesNotContain(PortState.SILENT);
   }
 
   @Test
-  void threeMembersThatFindItSilentAreEnough() {
-    self.receive(accusation("m3", PortState.SILENT));
-    self.receive(accusation("m4", PortState.SILENT));
+  void threeMembersThatFindItClosedAreEnough() {
+    self.receive(accusation("m3", PortState.CLOSED));
+    self.receive(accusation("m4", PortState.CLOSED));
     run(Duration.ofMillis(500));
     assertThat(self.stateOf("m2")).isEqualTo("suspect@1");
+
     self.receive(accusation("m5", PortState.CLOSED));
     run(Duration.ofMillis(1));
     assertThat(self.stateOf("m2")).isEqualTo("dead@1");
@@ -146,10 +162,10 @@ class NeighbourWatchTest {
 
   @Test
   void aRefutationEndsWhatWasSeenBefore() {
-    self.receive(accusation("m3", PortState.SILENT));
-    self.receive(accusation("m4", PortState.SILENT));
+    self.receive(accusation("m3", PortState.CLOSED));
+    self.receive(accusation("m4", PortState.CLOSED));
     self.receive(alive(2, 2));
-    self.receive(new Message.Suspect(2, "m2", "m5", PortState.SILENT));
+    self.receive(new Message.Suspect(2, "m2", "m5", PortState.CLOSED));
     run(Duration.ofMillis(1));
     assertThat(self.stateOf("m2")).isEqualTo("suspect@2");
   }

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.swim.wire.PortState;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SuspicionTimeoutTest {
+  private static final SwimConfig LAN =
+      SwimConfig.of(SwimConfig.Profile.LAN, "self", Instance.address(1));
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
 
@@ -163,7 +167,7 @@ class SuspicionTimeoutTest {
 
   /** The process hung first, and then its machine lost its power. */
   @Test
-  void aPortThatWasOpenBeforeTheFailureBecameCertainIsNotItsCause() {
+  void aPortThatWasOpenBeforeItBecameSilentIsNotItsCause() {
     SuspicionTimeout suspicion = suspicion(0);
     suspicion.confirm("b", PortState.OPEN);
     suspicion.confirm("c", PortState.SILENT);
@@ -172,7 +176,47 @@ class SuspicionTimeoutTest {
     assertThat(suspicion.port()).isEqualTo(PortState.SILENT);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {4, 50, 10_000})
+  void threeSilentPortsMakeItUnreachableAndLeaveTheFailureTimeoutAtAnySize(int members) {
+    SuspicionTimeout suspicion = silentFor(members, LAN, "a", "b");
+    assertThat(suspicion.isUnreachable()).isFalse();
+
+    suspicion.confirm("c", PortState.SILENT);
+
+    assertThat(suspicion.isUnreachable()).isTrue();
+    assertThat(suspicion.remainingNanos(0)).as("after a probe of 1 s").isEqualTo(4 * SECOND);
+  }
+
+  @Test
+  void aLateAnswerOutweighsSilentPorts() {
+    SuspicionTimeout suspicion = silentFor(5, LAN, "a", "b", "c");
+
+    assertThat(suspicion.confirm("d", PortState.LATE)).isTrue();
+    assertThat(suspicion.confirm("e", PortState.LATE)).isFalse();
+
+    assertThat(suspicion.isUnreachable()).isFalse();
+    assertThat(suspicion.remainingNanos(0)).isEqualTo(12 * SECOND);
+  }
+
+  @Test
+  void neitherConfirmationsNorAnOpenPortEndItBeforeTheFailureTimeout() {
+    SuspicionTimeout suspicion = silentFor(5, LAN.withFailureTimeout(Duration.ofSeconds(61)));
+    suspicion.confirm("b", PortState.UNKNOWN);
+    suspicion.confirm("c", PortState.UNKNOWN);
+    assertThat(suspicion.remainingNanos(0)).isEqualTo(60 * SECOND);
+
+    suspicion.confirm("d", PortState.OPEN);
+    assertThat(suspicion.remainingNanos(0)).isEqualTo(60 * SECOND);
+  }
+
+  private static SuspicionTimeout silentFor(int members, SwimConfig config, String... accusers) {
+    var suspicion = SuspicionTimeout.of("a", members, members, config, 0);
+    List.of(accusers).forEach(accuser -> suspicion.confirm(accuser, PortState.SILENT));
+    return suspicion;
+  }
+
   private static SuspicionTimeout suspicion(int expected) {
-    return new SuspicionTimeout("a", 9, expected, 4 * SECOND, 24 * SECOND, 0);
+    return new SuspicionTimeout("a", 9, expected, 4 * SECOND, 24 * SECOND, 0, 0);
   }
 }

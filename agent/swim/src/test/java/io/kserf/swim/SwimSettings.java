@@ -77,6 +77,7 @@ final class SwimSettings {
         gossipNodes,
         lan.gossipToTheDeadTime(),
         tcpPings,
-        deadNodeReclaimTime);
+        deadNodeReclaimTime,
+        lan.failureTimeout());
   }
 }

@@ -20,6 +20,10 @@ public record ObservedMember(
     @JsonPropertyDescription("Alive, Leaving, Left or Failed.") @Required
         ObservedMemberStatus status,
     @JsonPropertyDescription(
+            "True if the member is Alive, but several members get no answer from it, not even from"
+                + " its kernel. It will answer again, or fail after spec.failureTimeout.")
+        @Nullable Boolean unreachable,
+    @JsonPropertyDescription(
             "Why the member has failed, if other members saw it. Hung: its process does not"
                 + " respond. Crashed: its process has ended, its machine responds."
                 + " Unreachable: its machine does not respond.")

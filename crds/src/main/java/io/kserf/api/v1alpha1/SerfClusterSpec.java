@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
             + " one")
 @ValidationRule(
     value =
-        "!has(self.external) || !has(self.tags) && !has(self.nodeLabelsAsTags)"
+        "!has(self.external) || !has(self.failureTimeout) && !has(self.tags) && !has(self.nodeLabelsAsTags)"
             + " && !has(self.agent.image) && !has(self.agent.handlers) && !has(self.agent.tls)",
     message =
-        "a SerfCluster with spec.external has no agents: leave out spec.agent, tags and"
+        "a SerfCluster with spec.external has no agents: leave out spec.agent, failureTimeout, tags and"
             + " nodeLabelsAsTags")
 @ValidationRule(
     value = "!has(self.external) || !has(self.seeds.external)",
@@ -46,6 +46,19 @@ public record SerfClusterSpec(
                 + " gives more false alarms. Default: LAN.")
         @Default("LAN")
         Profile profile,
+    @JsonPropertyDescription(
+            "How long a member must show no sign of life before it is Failed, such as 5s or 1m. Set"
+                + " it above the longest time for which your nodes can pause or disconnect. A member"
+                + " whose agent has exited fails sooner. A change restarts the agents. Default: 5s"
+                + " for profile LAN, 25s for WAN, 4s for Local, 800ms for Fast.")
+        @Size(max = 16)
+        @ValidationRule(
+            value =
+                MessageSpec.IS_DURATION
+                    + " && duration(self) > duration('0s') && duration(self) <= duration('1h')",
+            message =
+                "failureTimeout takes a duration such as 5s, 90s or 2m, more than 0s, at most 1h")
+        @Nullable String failureTimeout,
     @JsonPropertyDescription(
             "The ports that each agent opens on its node. Two SerfClusters that share a node need"
                 + " different ports.")
@@ -107,6 +120,7 @@ public record SerfClusterSpec(
   public static SerfClusterSpec defaults() {
     return new SerfClusterSpec(
         Profile.LAN,
+        null,
         Ports.DEFAULT,
         NodePlacement.DEFAULT,
         Map.of(),

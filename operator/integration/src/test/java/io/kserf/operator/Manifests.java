@@ -55,7 +55,7 @@ final class Manifests {
       SerfCluster {tags: {role: %s}}                             | tags are too large
       SerfCluster {external: {}}                                 | spec.external.seeds
       SerfCluster {external: {seeds: ['http://consul:8301']}}    | external.seeds takes HOST or HOST:PORT
-      SerfCluster {external: {seeds: [consul]}, tags: {role: a}} | has no agents: leave out spec.agent, tags and nodeLabelsAsTags
+      SerfCluster {external: {seeds: [consul]}, tags: {role: a}} | has no agents: leave out spec.agent, failureTimeout, tags and nodeLabelsAsTags
       SerfCluster {external: {seeds: [consul]}, seeds: {external: [vm]}} | stand in external.seeds
       SerfCluster {external: {seeds: [consul]}, encryption: {mode: Secret, secretRef: {name: k}}} | come from external.secretRef
       SerfCluster/inside {} => {external: {seeds: [consul]}}     | create another SerfCluster

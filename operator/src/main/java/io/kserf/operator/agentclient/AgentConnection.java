@@ -304,7 +304,7 @@ final class AgentConnection implements AutoCloseable {
           }
           // Subscribes before the first request, so that no change after its response is missed.
           events = new EventSubscriber();
-          connecting.watch("raw:*").subscribe(events);
+          connecting.watch("raw:*,member-unreachable,member-reachable").subscribe(events);
         } else if (!observing && events != null) {
           events.cancel();
           events = null;

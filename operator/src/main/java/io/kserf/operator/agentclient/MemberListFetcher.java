@@ -111,7 +111,8 @@ final class MemberListFetcher {
                     failureCause(member.failureCause()),
                     interned(member.tags()),
                     new ProtocolVersions(
-                        member.protocolMin(), member.protocolMax(), member.protocolCur())));
+                        member.protocolMin(), member.protocolMax(), member.protocolCur()),
+                    member.isUnreachable()));
   }
 
   private static Map<String, String> interned(Map<String, String> tags) {

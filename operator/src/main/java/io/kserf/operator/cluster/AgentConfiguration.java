@@ -130,6 +130,9 @@ final class AgentConfiguration {
   private static Map<String, Object> settings(SerfClusterSpec spec) {
     var settings = new TreeMap<String, Object>();
     settings.put("profile", spec.profile().name().toLowerCase(Locale.ROOT));
+    if (spec.failureTimeout() != null) {
+      settings.put("failure_timeout", spec.failureTimeout());
+    }
     settings.put("log_level", spec.agent().logLevel().name());
     settings.put("leave_on_terminate", true);
     settings.put("keyring_file_read_only", true);

@@ -91,6 +91,7 @@ record MemberList(List<ObservedMember> members, List<MembershipChange> changes) 
         .name(name)
         .address(observation.address())
         .status(observation.status())
+        .unreachable(observation.isUnreachable() ? Boolean.TRUE : null)
         .failureCause(observation.failureCause())
         .lastTransitionTime(
             isSameStatus ? previous.map(ObservedMember::lastTransitionTime).orElse(now) : now)
@@ -134,6 +135,7 @@ record MemberList(List<ObservedMember> members, List<MembershipChange> changes) 
       return Optional.of(
           ObservedMemberBuilder.builder(member)
               .status(ObservedMemberStatus.FAILED)
+              .unreachable(null)
               .lastTransitionTime(now)
               .build());
     }

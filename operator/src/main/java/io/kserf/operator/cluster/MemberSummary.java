@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * The list of members in a status. A small cluster lists all members, a large cluster those that
- * are not alive or are external. If they do not all fit, failed members come first.
+ * are not alive, are unreachable or are external. If they do not all fit, failed members come
+ * first.
  */
 final class MemberSummary {
   /** A status takes at most 64 kB: the list of members gets half of it. */
@@ -33,13 +34,16 @@ final class MemberSummary {
             .filter(member -> isSmall || isNoteworthy(member))
             .sorted(
                 Comparator.comparing(ObservedMember::status)
+                    .thenComparing(member -> Boolean.TRUE.equals(member.unreachable()))
                     .reversed()
                     .thenComparing(ObservedMember::name))
             .toList());
   }
 
   private static boolean isNoteworthy(ObservedMember member) {
-    return member.status() != ObservedMemberStatus.ALIVE || Boolean.TRUE.equals(member.external());
+    return member.status() != ObservedMemberStatus.ALIVE
+        || Boolean.TRUE.equals(member.unreachable())
+        || Boolean.TRUE.equals(member.external());
   }
 
   private static List<ObservedMember> asManyAsFit(List<ObservedMember> members) {
@@ -62,6 +66,7 @@ final class MemberSummary {
         .address(member.address())
         .status(member.status())
         .lastTransitionTime(member.lastTransitionTime())
+        .unreachable(member.unreachable())
         .failureCause(member.failureCause())
         .external(member.external())
         .tags(member.tags())

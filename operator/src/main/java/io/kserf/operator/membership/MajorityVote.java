@@ -8,10 +8,11 @@ import java.util.Optional;
 /**
  * The vote of several agents on one member.
  *
- * <p>Statuses are ordered from good to bad: alive, leaving, left, failed, unknown. The result is
- * the worst status for which a strict majority votes for that status or a worse one. So one agent
- * alone never declares a member failed if another disagrees, and in a tie the better status wins:
- * acting on a false failure costs more than detecting a true one a moment later.
+ * <p>Statuses are ordered from good to bad: alive, alive but unreachable, leaving, left, failed,
+ * unknown. The result is the worst status for which a strict majority votes for that status or a
+ * worse one. So one agent alone never declares a member failed if another disagrees, and in a tie
+ * the better status wins: acting on a false failure costs more than detecting a true one a moment
+ * later.
  */
 final class MajorityVote {
   /**
@@ -20,8 +21,10 @@ final class MajorityVote {
    */
   private static final Comparator<Optional<MemberObservation>> FROM_GOOD_TO_BAD =
       Comparator.comparing(
-          vote -> vote.map(MemberObservation::status).orElse(null),
-          Comparator.nullsLast(Comparator.naturalOrder()));
+          vote -> vote.orElse(null),
+          Comparator.nullsLast(
+              Comparator.comparing(MemberObservation::status)
+                  .thenComparing(MemberObservation::isUnreachable)));
 
   private MajorityVote() {}
 

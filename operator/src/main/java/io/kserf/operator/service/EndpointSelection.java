@@ -45,14 +45,22 @@ public record EndpointSelection(
   }
 
   /**
-   * A member that is alive, as most agents see it, is an endpoint; so is one that is suspected,
-   * since Serf counts it as alive. One that leaves, or whose node is drained, continues to serve
-   * its connections.
+   * A member that is alive, as most agents see it, is an endpoint. Unreachable members are left
+   * out, unless no other member is ready: the alarm may be false. A member that leaves, or whose
+   * node is drained, continues to serve its connections.
    *
    * @param drainedNodes names of nodes
    * @throws IllegalArgumentException with a message for the status, if the selector is malformed
    */
   public static EndpointSelection of(
+      SerfServiceSpec spec, Collection<ObservedMember> members, Set<String> drainedNodes) {
+    var reachable =
+        members.stream().filter(member -> !Boolean.TRUE.equals(member.unreachable())).toList();
+    var selection = select(spec, reachable, drainedNodes);
+    return selection.ready() > 0 ? selection : select(spec, members, drainedNodes);
+  }
+
+  private static EndpointSelection select(
       SerfServiceSpec spec, Collection<ObservedMember> members, Set<String> drainedNodes) {
     var selector = TargetMatcher.of(spec.selector());
     var groups =

@@ -56,6 +56,23 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   }
 
   @Test
+  void anUnreachableMemberIsKnownLongBeforeTheNextRefresh() {
+    var a = start("a");
+    a.sees(alive("a"), alive("b"));
+    patientClusterOf(a);
+    awaitThat(() -> view().isAlive("b"));
+
+    a.sees(
+        alive("a"),
+        new RpcMember("b", new byte[4], 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 4, true));
+
+    awaitThat(() -> view().of("b").orElseThrow().isUnreachable());
+    assertThat(a.requests(RpcRequest.StreamEvents.class))
+        .isNotEmpty()
+        .allMatch(stream -> stream.type().endsWith(",member-unreachable,member-reachable"));
+  }
+
+  @Test
   void inALargeClusterOnlyChangedMembersAreFetched() {
     var a = start("a");
     var members = new ArrayList<>(IntStream.range(0, 300).mapToObj(i -> alive("m" + i)).toList());

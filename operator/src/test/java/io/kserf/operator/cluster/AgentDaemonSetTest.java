@@ -175,6 +175,22 @@ class AgentDaemonSetTest {
     assertThat(config.get("seeds.json")).contains("\"retry_join\"", "10.0.0.1:7946");
   }
 
+  @Test
+  void theFailureTimeoutIsPassedOnToTheAgents() {
+    var spec =
+        SerfClusterSpecBuilder.builder(SerfClusterSpec.defaults()).failureTimeout("30s").build();
+    var desired =
+        new DesiredState(
+            SampleMembers.cluster(spec),
+            "image",
+            SampleMembers.credentials(),
+            SampleMembers.CERTIFICATES,
+            List.of());
+
+    assertThat(AgentConfiguration.configMap(desired).getData().get("agent.json"))
+        .contains("\"failure_timeout\" : \"30s\"");
+  }
+
   private static String mark(Optional<GossipKeyring> keyring) {
     return AgentConfiguration.restartHash(
         desired(new AgentCredentials("token", keyring, Optional.empty()), List.of()));

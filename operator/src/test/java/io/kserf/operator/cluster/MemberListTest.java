@@ -64,6 +64,19 @@ class MemberListTest {
   }
 
   @Test
+  void anUnreachableMemberIsMarkedButHasNotChangedItsStatus() {
+    var unreachable =
+        new MemberObservation("b", "b:7946", ALIVE, null, Map.of(), Views.PROTOCOL, true);
+
+    var memberList = next(List.of(member("a", ALIVE), member("b", ALIVE)), alive("a"), unreachable);
+
+    assertThat(MemberSummary.of(memberList.members()))
+        .extracting(ObservedMember::unreachable)
+        .containsExactly(true, null);
+    assertThat(memberList.changes()).isEmpty();
+  }
+
+  @Test
   void aFailureIsReportedWithItsCause() {
     var unreachable =
         new MemberObservation("b", "b:7946", FAILED, UNREACHABLE, Map.of(), Views.PROTOCOL);

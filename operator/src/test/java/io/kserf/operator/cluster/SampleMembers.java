@@ -55,6 +55,7 @@ public final class SampleMembers {
     var defaults = SerfClusterSpec.defaults();
     return new SerfClusterSpec(
         defaults.profile(),
+        defaults.failureTimeout(),
         defaults.ports(),
         defaults.nodes(),
         tags,

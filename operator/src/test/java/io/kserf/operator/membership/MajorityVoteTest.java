@@ -100,6 +100,18 @@ class MajorityVoteTest {
   }
 
   @Test
+  void aMemberIsUnreachableIfAMajoritySeesThatOrWorse() {
+    var alive = votes(ALIVE).getFirst();
+    var failed = votes(FAILED).getFirst();
+    var unreachable =
+        Optional.of(
+            new MemberObservation("m", "m:7946", ALIVE, null, Map.of(), Views.PROTOCOL, true));
+
+    assertThat(MajorityVote.decide(List.of(unreachable, alive, alive))).isEqualTo(alive);
+    assertThat(MajorityVote.decide(List.of(alive, unreachable, failed))).isEqualTo(unreachable);
+  }
+
+  @Test
   void disagreementShowsAlsoWhereOneAgentDoesNotKnowTheMember() {
     assertThat(MajorityVote.isUnanimous(votes(ALIVE, ALIVE))).isTrue();
     assertThat(MajorityVote.isUnanimous(votes(ALIVE, LEAVING))).isFalse();

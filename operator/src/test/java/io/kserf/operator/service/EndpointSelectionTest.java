@@ -48,6 +48,24 @@ class EndpointSelectionTest {
   }
 
   @Test
+  void unreachableMembersAreEndpointsOnlyIfNoOtherMemberIsReady() {
+    var tags = Map.of("role", "web");
+    var unreachable =
+        ObservedMemberBuilder.builder(alive("web1", "10.0.0.1:7946", tags))
+            .unreachable(true)
+            .build();
+    var other = alive("web2", "10.0.0.2:7946", tags);
+
+    assertThat(endpoints(select(WEB, unreachable, other)))
+        .extracting(MemberEndpoint::member)
+        .containsExactly("web2");
+    assertThat(endpoints(select(WEB, Set.of("web2"), unreachable, other)))
+        .filteredOn(endpoint -> !endpoint.leaving())
+        .extracting(MemberEndpoint::member)
+        .containsExactly("web1");
+  }
+
+  @Test
   void aLeavingMemberStaysAnEndpointThatIsNotReady() {
     var selection =
         select(

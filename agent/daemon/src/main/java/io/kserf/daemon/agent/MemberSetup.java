@@ -72,6 +72,9 @@ final class MemberSetup {
       if (!config.get(Setting.ADVERTISE).isEmpty()) {
         member = member.advertise(config.get(Setting.ADVERTISE));
       }
+      if (!config.get(Setting.FAILURE_TIMEOUT).isZero()) {
+        member = member.failureTimeout(config.get(Setting.FAILURE_TIMEOUT));
+      }
       if (!config.get(Setting.SNAPSHOT_PATH).isEmpty()) {
         member = member.snapshot(Path.of(config.get(Setting.SNAPSHOT_PATH)));
       }

@@ -25,4 +25,9 @@ interface MemberDisplay {
 
   /** Called when the user has interrupted the command. */
   void end();
+
+  /** The status to show. Serf has no {@code -watch}, so no script expects only Serf's statuses. */
+  static String statusOf(RpcMember member) {
+    return member.isUnreachable() ? "unreachable" : member.status();
+  }
 }

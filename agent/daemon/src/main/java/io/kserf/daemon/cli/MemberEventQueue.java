@@ -16,7 +16,8 @@ final class MemberEventQueue {
   static final int MAX_EVENTS = 4096;
 
   private static final String EVENTS =
-      "raw:member-join,member-leave,member-failed,member-update,member-reap";
+      "raw:member-join,member-leave,member-failed,member-update,member-reap"
+          + ",member-unreachable,member-reachable";
 
   /** One event of one member. */
   record MemberEvent(String event, RpcMember member) {}

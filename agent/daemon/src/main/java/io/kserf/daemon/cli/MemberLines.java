@@ -47,7 +47,7 @@ final class MemberLines implements MemberDisplay {
         reported.add(name);
       }
     }
-    members.forEach(member -> printIfChanged(member, member.status()));
+    members.forEach(member -> printIfChanged(member, MemberDisplay.statusOf(member)));
     for (String name : List.copyOf(shown.keySet())) {
       if (!listed.containsKey(name)) {
         shown.remove(name);
@@ -89,7 +89,7 @@ final class MemberLines implements MemberDisplay {
       case "member-leave" -> "left";
       case "member-failed" -> "failed";
       case "member-reap" -> "reaped";
-      default -> event.member().status();
+      default -> MemberDisplay.statusOf(event.member());
     };
   }
 }

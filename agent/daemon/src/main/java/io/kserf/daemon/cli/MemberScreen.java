@@ -67,7 +67,9 @@ final class MemberScreen implements MemberDisplay {
     var table = new Columns();
     for (RpcMember member : sorted.subList(0, visible)) {
       table.row(
-          row.cells(member, member.status()).stream().map(Terminal::clean).toArray(String[]::new));
+          row.cells(member, MemberDisplay.statusOf(member)).stream()
+              .map(Terminal::clean)
+              .toArray(String[]::new));
     }
     List<String> lines = table.toString().lines().collect(Collectors.toList());
     if (visible < sorted.size()) {

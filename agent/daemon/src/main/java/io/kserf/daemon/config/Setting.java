@@ -120,6 +120,10 @@ public final class Setting<T> {
   public static final Setting<Boolean> DISABLE_REJOIN_FOREVER =
       toggle("disable_rejoin_forever", "disable-rejoin-forever");
 
+  /** Kserf's own: how long a member may be silent before it fails; zero for the profile's value. */
+  public static final Setting<Duration> FAILURE_TIMEOUT =
+      duration("failure_timeout", "failure-timeout", Duration.ZERO);
+
   /** Kserf's own: the networks from which gossip is accepted; none allows all. */
   public static final Setting<List<String>> CIDRS_ALLOWED = texts("cidrs_allowed", "cidr-allowed");
 
@@ -225,6 +229,7 @@ public final class Setting<T> {
           RPC_TLS_KEY,
           RPC_TLS_CLIENT_CA,
           DISABLE_REJOIN_FOREVER,
+          FAILURE_TIMEOUT,
           CIDRS_ALLOWED,
           STRICT_SOURCES,
           SERF_PACING,

@@ -37,7 +37,8 @@ public final class RpcMembers {
         versions.protocolCurrent(),
         versions.delegateMin(),
         versions.delegateMax(),
-        versions.delegateCurrent());
+        versions.delegateCurrent(),
+        member.isUnreachable());
   }
 
   public static RpcComparison comparison(ViewComparison comparison) {

@@ -62,6 +62,17 @@ class MemberLinesTest {
   }
 
   @Test
+  void anUnreachableMemberIsShownAsUnreachable() {
+    var unreachable =
+        new RpcMember(
+            "a", new byte[] {10, 0, 0, 1}, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5, true);
+    lines.show(
+        List.of(new MemberEvent("member-unreachable", unreachable)), List.of(member("a", "alive")));
+    assertThat(printed())
+        .containsExactly("a  10.0.0.1:7946  unreachable", "a  10.0.0.1:7946  alive");
+  }
+
+  @Test
   void aNoticeIsPrintedAgainOnlyAfterItsEnd() {
     for (String notice : List.of("", "old", "old", "", "old")) {
       lines.setNotice(notice);

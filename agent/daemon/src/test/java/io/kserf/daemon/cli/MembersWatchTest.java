@@ -94,7 +94,8 @@ class MembersWatchTest {
           .containsExactly(
               new RpcRequest.Handshake(1),
               new RpcRequest.StreamEvents(
-                  "raw:member-join,member-leave,member-failed,member-update,member-reap"),
+                  "raw:member-join,member-leave,member-failed,member-update,member-reap"
+                      + ",member-unreachable,member-reachable"),
               filtered,
               filtered);
     }

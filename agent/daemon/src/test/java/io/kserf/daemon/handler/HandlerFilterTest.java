@@ -68,6 +68,14 @@ class HandlerFilterTest {
   }
 
   @Test
+  void eventsThatSerfDoesNotHaveMatchOnlyByName() {
+    var event = new ClusterEvent.Members(ClusterEvent.Members.Kind.UNREACHABLE, List.of());
+
+    assertThat(matches("*", event)).isFalse();
+    assertThat(matches("*,member-unreachable", event)).isTrue();
+  }
+
+  @Test
   void aScriptForNoEventIsRefusedInSerfsWords() {
     assertThatThrownBy(() -> EventHandler.ofScript("A=1 run", Duration.ZERO))
         .hasMessage("Invalid event script: Event 'A' invoking '1 run'");

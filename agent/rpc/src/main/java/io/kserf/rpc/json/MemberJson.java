@@ -20,6 +20,9 @@ public final class MemberJson {
     if (!m.failureCause().isEmpty()) {
       json.put("failureCause", m.failureCause());
     }
+    if (m.isUnreachable()) {
+      json.put("unreachable", true);
+    }
     json.put(
         "protocol",
         new TreeMap<>(

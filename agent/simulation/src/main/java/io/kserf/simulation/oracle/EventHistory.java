@@ -65,7 +65,7 @@ final class EventHistory implements Oracle {
   private static boolean isLegal(Status before, Kind kind) {
     return switch (kind) {
       case JOIN -> before != Status.ALIVE;
-      case FAILED, UPDATE -> before == Status.ALIVE;
+      case FAILED, UPDATE, UNREACHABLE, REACHABLE -> before == Status.ALIVE;
       case LEAVE -> before == Status.ALIVE || before == Status.FAILED;
       case REAP -> before == Status.FAILED || before == Status.LEFT;
     };

@@ -40,7 +40,8 @@ final class Incarnations implements Oracle {
   @Override
   public void onEvent(int observer, ClusterEvent event) {
     if (event instanceof ClusterEvent.Members members
-        && members.kind() != ClusterEvent.Members.Kind.UPDATE) {
+        && members.kind() != ClusterEvent.Members.Kind.UPDATE
+        && !members.kind().isReachability()) {
       long[] incarnations = lastSeen.get(observer);
       for (var member : members.members()) {
         int subject = cluster.views().numberOf(member.name());

@@ -82,7 +82,8 @@ final class ClusterSetup {
             t.gossipNodes(),
             t.gossipToTheDeadTime(),
             t.tcpPings(),
-            t.deadNodeReclaimTime());
+            t.deadNodeReclaimTime(),
+            t.failureTimeout());
     return new SwimConfig(
         config.name(),
         config.advertise(),

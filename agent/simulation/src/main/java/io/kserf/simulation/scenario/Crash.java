@@ -111,7 +111,7 @@ final class Crash implements Scenario {
   }
 
   /** Starts the member again, so that the cluster is complete before the next crash. */
-  private static void restart(VirtualCluster cluster, int victim) {
+  static void restart(VirtualCluster cluster, int victim) {
     cluster.host(victim).start();
     cluster.join(cluster.host(victim), cluster.host(victim == 0 ? 1 : 0));
     if (!cluster.runUntilAllSee(victim, MemberStatus.ALIVE, TIMEOUT)) {

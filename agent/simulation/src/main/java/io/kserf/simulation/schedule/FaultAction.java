@@ -21,7 +21,7 @@ enum FaultAction {
       cluster.network().partition(hosts(cluster, arguments.getFirst()));
     }
   },
-  /** {@code heal}: ends all partitions and losses. */
+  /** {@code heal}: ends all partitions, losses and delays. */
   HEAL(0) {
     @Override
     void apply(VirtualCluster cluster, List<String> arguments) {
@@ -62,6 +62,23 @@ enum FaultAction {
     @Override
     void apply(VirtualCluster cluster, List<String> arguments) {
       hosts(cluster, arguments.getFirst()).forEach(host -> cluster.network().setMute(host, true));
+    }
+  },
+  /** {@code delay HOSTS MILLIS}: their links delay packets and connections, in each direction. */
+  DELAY(2) {
+    @Override
+    void apply(VirtualCluster cluster, List<String> arguments) {
+      var delay = millis(arguments.get(1));
+      hosts(cluster, arguments.getFirst()).forEach(host -> cluster.network().setDelay(host, delay));
+    }
+  },
+  /** {@code outage HOSTS MILLIS}: their links are down for so long. */
+  OUTAGE(2) {
+    @Override
+    void apply(VirtualCluster cluster, List<String> arguments) {
+      var outage = millis(arguments.get(1));
+      hosts(cluster, arguments.getFirst())
+          .forEach(host -> cluster.network().interrupt(host, outage));
     }
   },
   /** {@code lag HOSTS MILLIS}: they handle packets with this delay. */

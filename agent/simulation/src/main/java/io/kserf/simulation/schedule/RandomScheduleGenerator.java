@@ -26,7 +26,7 @@ public final class RandomScheduleGenerator {
     int host = random.nextInt(nodes);
     int last = Math.min(nodes - 1, host + random.nextInt(3));
     String hosts = range(host, last);
-    return switch (random.nextInt(15)) {
+    return switch (random.nextInt(17)) {
       case 0 -> new Step(at, FaultAction.PARTITION, range(0, random.nextInt(nodes)));
       case 1 -> new Step(at, FaultAction.LOSS, random.nextInt(40) / 100.0);
       case 2 -> new Step(at, FaultAction.DEAF, hosts);
@@ -40,6 +40,8 @@ public final class RandomScheduleGenerator {
       case 13 -> new Step(at, FaultAction.SEVER, host, random.nextInt(nodes));
       case 12 -> new Step(at, FaultAction.ATTACK, hosts, random.nextInt(10_000));
       case 10, 11 -> new Step(at, FaultAction.START, hosts);
+      case 14 -> new Step(at, FaultAction.DELAY, hosts, random.nextInt(4_000));
+      case 15 -> new Step(at, FaultAction.OUTAGE, hosts, random.nextInt(8_000));
       default -> new Step(at, FaultAction.HEAL);
     };
   }

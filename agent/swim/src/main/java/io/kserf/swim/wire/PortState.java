@@ -8,7 +8,9 @@ public enum PortState {
   /** The kernel refuses the connection: the machine is there, the process is not. */
   CLOSED,
   /** There is no answer: the machine is down or cut off. */
-  SILENT;
+  SILENT,
+  /** The kernel or the process has answered, but only after the probe: the link is slow. */
+  LATE;
 
   private static final PortState[] VALUES = values();
 

@@ -1,0 +1,99 @@
+package io.kserf.simulation.scenario;
+
+import io.kserf.serf.ClusterEvent.Members.Kind;
+import io.kserf.simulation.VirtualCluster;
+import java.time.Duration;
+
+/**
+ * The link of one healthy member is slow, or down for a moment. In how many runs does any member
+ * fail, in how many is the member unreachable, and when is it reachable again for all?
+ */
+final class LinkFault implements Scenario {
+  /** The fault is tried at so many evenly spaced lengths, up to the longest. */
+  private static final int LENGTHS = 4;
+
+  private final boolean isOutage;
+
+  private LinkFault(boolean isOutage) {
+    this.isOutage = isOutage;
+  }
+
+  /** The delay applies to each direction, starts at once, and lasts for the run's duration. */
+  static LinkFault slowLink() {
+    return new LinkFault(false);
+  }
+
+  static LinkFault outage() {
+    return new LinkFault(true);
+  }
+
+  @Override
+  public String name() {
+    return isOutage ? "outage" : "slow-link";
+  }
+
+  @Override
+  public String summary() {
+    return (isOutage ? "a link is down for a moment" : "a link delays everything, each way")
+        + ": runs with a failure, and with an unreachable member";
+  }
+
+  @Override
+  public Options defaults() {
+    return Options.of(50, 20, Duration.ofSeconds(30)).with("most-seconds", isOutage ? 3.5 : 3);
+  }
+
+  @Override
+  public void run(Options options, ReportOutput reportOutput) {
+    options.requireNodes(2);
+    var report =
+        reportOutput.report(
+            "profile",
+            "nodes",
+            isOutage ? "outage" : "delay",
+            "runs",
+            "with a failure",
+            "unreachable",
+            "reachable again, at the latest");
+    for (int length = 1; length <= LENGTHS; length++) {
+      double seconds = options.number("most-seconds") * length / LENGTHS;
+      var row = report.newRow();
+      var reachable = new Percentiles();
+      int failed = 0;
+      int unreachable = 0;
+      for (int run = 1; run <= options.runs(); run++) {
+        reportOutput.progress("%.2f s, run %d of %d".formatted(seconds, run, options.runs()));
+        var cluster = ClusterSetup.formed(options, options.seed() + run);
+        var failures = new IncidentCounter(cluster, (_, _) -> true);
+        var events = disturb(cluster, Duration.ofMillis((long) (1_000 * seconds)), options);
+        failed += Math.min(1, failures.incidents());
+        unreachable += Math.min(1, events.observers(Kind.UNREACHABLE));
+        if (events.observers(Kind.REACHABLE) > 0) {
+          reachable.add(events.lastMillis(Kind.REACHABLE));
+        }
+        row.write(
+            options.profile(),
+            options.nodes(),
+            Figure.seconds(seconds),
+            run,
+            failed,
+            unreachable,
+            reachable.at(100));
+      }
+    }
+  }
+
+  private MemberEventTimes disturb(VirtualCluster cluster, Duration length, Options options) {
+    var network = cluster.network();
+    var host = cluster.host(network.random().nextInt(options.nodes()));
+    cluster.run(Duration.ofMillis(network.random().nextInt(5_000)));
+    var events = new MemberEventTimes(cluster, host.name());
+    if (isOutage) {
+      network.interrupt(host, length);
+    } else {
+      network.setDelay(host, length);
+    }
+    cluster.run(options.duration());
+    return events;
+  }
+}

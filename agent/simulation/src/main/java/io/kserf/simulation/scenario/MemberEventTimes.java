@@ -1,0 +1,40 @@
+package io.kserf.simulation.scenario;
+
+import io.kserf.serf.ClusterEvent;
+import io.kserf.serf.ClusterEvent.Members.Kind;
+import io.kserf.simulation.VirtualCluster;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Records when the members of a cluster report events about one member. */
+final class MemberEventTimes {
+  /** For each kind of event, when each observer last reported it. */
+  private final Map<Kind, Map<String, Long>> millis = new EnumMap<>(Kind.class);
+
+  /** Times count from now. */
+  MemberEventTimes(VirtualCluster cluster, String subject) {
+    var clock = VirtualStopwatch.start(cluster);
+    cluster.watch(
+        (observer, event) -> {
+          if (event instanceof ClusterEvent.Members(var kind, var members)
+              && members.stream().anyMatch(member -> member.name().equals(subject))) {
+            of(kind).put(observer.name(), clock.millis());
+          }
+        });
+  }
+
+  private Map<String, Long> of(Kind kind) {
+    return millis.computeIfAbsent(kind, _ -> new HashMap<>());
+  }
+
+  /** How many members have reported such an event. */
+  int observers(Kind kind) {
+    return of(kind).size();
+  }
+
+  /** When such an event was last reported; 0 if never. */
+  long lastMillis(Kind kind) {
+    return of(kind).values().stream().max(Long::compare).orElse(0L);
+  }
+}
