@@ -468,6 +468,19 @@ spec:
                 required:
                 - "seeds"
                 type: "object"
+              failureTimeout:
+                description: "How long a member must show no sign of life before it\
+                  \ is Failed, such as 5s or 1m. Set it above the longest time for\
+                  \ which your nodes can pause or disconnect. A member whose agent\
+                  \ has exited fails sooner. A change restarts the agents. Default:\
+                  \ 5s for profile LAN, 25s for WAN, 4s for Local, 800ms for Fast."
+                maxLength: 16
+                type: "string"
+                x-kubernetes-validations:
+                - message: "failureTimeout takes a duration such as 5s, 90s or 2m,\
+                    \ more than 0s, at most 1h"
+                  rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                    \ && duration(self) > duration('0s') && duration(self) <= duration('1h')"
               nodeLabelsAsTags:
                 description: "Node labels, such as topology.kubernetes.io/zone, that\
                   \ each agent gets as tags of the same name. If a node lacks a label,\
@@ -725,9 +738,10 @@ spec:
                 \ SerfCluster, and delete this one"
               rule: "has(self.external) == has(oldSelf.external)"
             - message: "a SerfCluster with spec.external has no agents: leave out\
-                \ spec.agent, tags and nodeLabelsAsTags"
-              rule: "!has(self.external) || !has(self.tags) && !has(self.nodeLabelsAsTags)\
-                \ && !has(self.agent.image) && !has(self.agent.handlers) && !has(self.agent.tls)"
+                \ spec.agent, failureTimeout, tags and nodeLabelsAsTags"
+              rule: "!has(self.external) || !has(self.failureTimeout) && !has(self.tags)\
+                \ && !has(self.nodeLabelsAsTags) && !has(self.agent.image) && !has(self.agent.handlers)\
+                \ && !has(self.agent.tls)"
             - message: "the members of a cluster with spec.external stand in external.seeds:\
                 \ leave out spec.seeds"
               rule: "!has(self.external) || !has(self.seeds.external)"
@@ -970,6 +984,11 @@ spec:
                         type: "string"
                       description: "The member's tags."
                       type: "object"
+                    unreachable:
+                      description: "True if the member is Alive, but several members\
+                        \ get no answer from it, not even from its kernel. It will\
+                        \ answer again, or fail after spec.failureTimeout."
+                      type: "boolean"
                     version:
                       description: "The image tag of an agent of this SerfCluster.\
                         \ Only in SerfMemberSlices."

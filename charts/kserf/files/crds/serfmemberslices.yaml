@@ -108,6 +108,11 @@ spec:
                     type: "string"
                   description: "The member's tags."
                   type: "object"
+                unreachable:
+                  description: "True if the member is Alive, but several members get\
+                    \ no answer from it, not even from its kernel. It will answer\
+                    \ again, or fail after spec.failureTimeout."
+                  type: "boolean"
                 version:
                   description: "The image tag of an agent of this SerfCluster. Only\
                     \ in SerfMemberSlices."
