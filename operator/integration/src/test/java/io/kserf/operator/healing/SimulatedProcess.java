@@ -1,4 +1,6 @@
-package io.kserf.operator.healing.kubernetes;
+package io.kserf.operator.healing;
+
+import io.kserf.swim.Timers.ScheduledTask;
 
 import io.kserf.simulation.HostProcess;
 import io.kserf.simulation.HostServices;
@@ -59,9 +61,6 @@ final class SimulatedProcess implements HostProcess {
     this.wire = wire;
   }
 
-  Timers timers() {
-    return host.timers();
-  }
 
   /**
    * @param request is executed at the receiver; returns an empty value if it is never answered
@@ -69,26 +68,41 @@ final class SimulatedProcess implements HostProcess {
    */
   <T> void call(
       Address to, Duration timeout, Supplier<Optional<T>> request, Consumer<Optional<T>> done) {
+    call(to, timeout, RESEND, request, done);
+  }
+
+  /** Opens a connection, whose first segment is repeated later than others. */
+  void connect(Address to, Duration timeout, Runnable onAnswer) {
+    call(to, timeout, Duration.ofSeconds(1), () -> Optional.of(onAnswer), answer -> answer.ifPresent(Runnable::run));
+  }
+
+  /** Sends a message that needs no answer. */
+  void push(Address to, Duration timeout, Runnable onArrival) {
+    call(to, timeout, () -> { onArrival.run(); return Optional.of(true); }, _ -> {});
+  }
+
+  ScheduledTask after(Duration delay, Runnable task) {
+    return host.timers().after(delay.toNanos(), task);
+  }
+
+  private <T> void call(
+      Address to, Duration timeout, Duration resend, Supplier<Optional<T>> request, Consumer<Optional<T>> done) {
     long number = wire.next++;
     wire.calls.put(number, new Call<>(request, done));
-    timers()
-        .after(
-            timeout.toNanos(),
+    after(timeout,
             () -> {
               if (wire.calls.remove(number) != null) {
                 done.accept(Optional.empty());
               }
             });
-    send(to, number, RESEND);
+    send(to, number, resend);
   }
 
   private void send(Address to, long number, Duration pause) {
     if (wire.calls.containsKey(number)) {
       host.network().send(to, datagram(REQUEST, number));
       var next = pause.multipliedBy(2);
-      timers()
-          .after(
-              pause.toNanos(),
+      after(pause,
               () -> send(to, number, next.compareTo(LONGEST_RESEND) < 0 ? next : LONGEST_RESEND));
     }
   }

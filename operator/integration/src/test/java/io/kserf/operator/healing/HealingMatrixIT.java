@@ -1,0 +1,89 @@
+package io.kserf.operator.healing;
+
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.swim.SwimConfig.Profile;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Every {@link Fault} in virtual time, with the real Serf engine and the operator's healing, judged
+ * by the {@link HealingOracle}. Each build runs one seed of each fault. The profile {@code healing}
+ * runs many, and prints the table of docs/healing-matrix.md.
+ */
+@Order(Integer.MAX_VALUE) // It only computes, while the last other tests wait.
+class HealingMatrixIT {
+  static final Duration LEASE_DURATION = Duration.ofSeconds(40);
+
+  /** The time before the fault, in which the operator gets to know the cluster. */
+  static final Duration WARM_UP = Duration.ofSeconds(15);
+
+  private static final Duration COOL_DOWN = Duration.ofSeconds(20);
+
+  /** The seeds take turns. The short rebootTimeout only keeps the runs short. */
+  private static final List<SerfHealingPolicy> POLICIES =
+      Stream.of(
+              """
+              evidence: {rebootTimeout: 90s}
+              steps: [{cordon: {}}, {after: 30s, taint: {key: kserf.io/down, effect: NoExecute}}]
+              """,
+              """
+              evidence: {rebootTimeout: 90s}
+              steps: [{cordon: {}}, {after: 10s, fence: {methods: [{webhook: {url: 'https://bmc'}}]}}, {outOfService: {}}]
+              """,
+              """
+              evidence: {rebootTimeout: 90s, nodeLease: Stale}
+              steps: [{cordon: {}}, {after: 20s, evict: {}}]
+              """)
+          .map(Healings::policy)
+          .toList();
+
+  @BeforeAll
+  static void printHeader() {
+    System.out.println(
+        "| fault | runs | rung 1: false alarms | undone late | rung 2: wrong | rung 3: wrong | rung 4: wrong | healed | missed | longest false alarm |");
+    System.out.println("|---".repeat(10) + "|");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Execution(ExecutionMode.SAME_THREAD)
+  void onlyMachinesThatAreAwayAreHealed(Fault fault) {
+    var range = System.getProperty("healing.seeds", fault.ordinal() + "-" + fault.ordinal()).split("-", 2);
+    var results =
+        LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[1]))
+            .parallel()
+            .mapToObj(seed -> simulate(fault, seed))
+            .toList();
+    var counts =
+        Stream.of(HealingOracle.Count.values())
+            .map(count -> results.stream().mapToInt(result -> result.counts().getOrDefault(count, 0)).sum())
+            .map(String::valueOf)
+            .collect(Collectors.joining(" | "));
+    var longest = results.stream().map(HealingOracle.Result::longestFalseAlarm).max(Comparator.naturalOrder()).orElseThrow();
+    System.out.printf(Locale.ROOT, "| %s | %d | %s | %.1f s |%n", fault.description, results.size(), counts, longest.toMillis() / 1000.0);
+
+    assertThat(results.stream().flatMap(result -> result.violations().stream())).isEmpty();
+  }
+
+  static HealingOracle.Result simulate(Fault fault, long seed) {
+    var cluster = new SimulatedCluster(seed, fault.clusterSize(), Profile.LAN, LEASE_DURATION);
+    var policy = POLICIES.get((int) (seed % POLICIES.size()));
+    var oracle = new HealingOracle(cluster, policy, "%s, seed %d".formatted(fault, seed));
+    cluster.in(WARM_UP, () -> fault.inject(cluster));
+    SimulatedOperator.run(cluster, policy, oracle, () -> cluster.sinceLastFault().compareTo(COOL_DOWN) > 0 && oracle.isSettled());
+    return oracle.result();
+  }
+}

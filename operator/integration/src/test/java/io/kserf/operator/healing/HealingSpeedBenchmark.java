@@ -1,0 +1,52 @@
+package io.kserf.operator.healing;
+
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.swim.SwimConfig.Profile;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * How long it takes from a power loss until the node is cordoned, with the real engine in virtual
+ * time, so that the load of the test machine does not matter. Run it with the profile {@code
+ * healing-benchmark}, which also measures the operator's own part.
+ */
+class HealingSpeedBenchmark {
+  private static final int RUNS = Integer.getInteger("healing.runs", 200);
+
+  @Test
+  void fromPowerLossToTheCordon() {
+    measure(Profile.LAN, "Ignore", HealingMatrixIT.LEASE_DURATION);
+    measure(Profile.LAN, "Stale", HealingMatrixIT.LEASE_DURATION);
+    measure(Profile.LAN, "Stale", Duration.ofSeconds(4));
+    measure(Profile.FAST, "Ignore", HealingMatrixIT.LEASE_DURATION);
+  }
+
+  private static void measure(Profile profile, String nodeLease, Duration leaseDuration) {
+    var policy = Healings.policy("{evidence: {nodeLease: %s}, steps: [{cordon: {}}]}".formatted(nodeLease));
+    var seconds =
+        LongStream.rangeClosed(1, RUNS)
+            .parallel()
+            .mapToDouble(seed -> secondsToCordon(new SimulatedCluster(seed, 10, profile, leaseDuration), policy))
+            .sorted()
+            .toArray();
+    System.out.printf(
+        Locale.ROOT,
+        "profile %s, nodeLease %s, Leases of %d s, %d runs: median %.1f s, p99 %.1f s, maximum %.1f s%n",
+        profile, nodeLease, leaseDuration.toSeconds(), RUNS, seconds[RUNS / 2], seconds[RUNS * 99 / 100], seconds[RUNS - 1]);
+  }
+
+  private static double secondsToCordon(SimulatedCluster cluster, SerfHealingPolicy policy) {
+    var oracle = new HealingOracle(cluster, policy, "speed");
+    var machine = List.copyOf(cluster.machines.values()).get(cluster.random.nextInt(10));
+    var delay = HealingMatrixIT.WARM_UP.plusMillis(cluster.random.nextInt(10_000));
+    var lostAt = cluster.now().plus(delay);
+    cluster.in(delay, machine::destroy);
+    SimulatedOperator.run(cluster, policy, oracle, () -> oracle.lastStep.isAfter(lostAt) || cluster.since(lostAt).toMinutes() > 1);
+    assertThat(oracle.lastStep).isAfter(lostAt);
+    return Duration.between(lostAt, oracle.lastStep).toMillis() / 1000.0;
+  }
+}
