@@ -104,6 +104,15 @@ class SerfConfigTest {
   }
 
   @Test
+  void theFailureTimeoutOverridesThatOfAnyProfile() {
+    var config =
+        SerfConfig.lan().failureTimeout(Duration.ofMinutes(1)).profile(SwimConfig.Profile.WAN);
+
+    assertThat(config.swimConfig("a", Address.ipv4(10, 0, 0, 1, 7946)).timing().failureTimeout())
+        .isEqualTo(Duration.ofMinutes(1));
+  }
+
+  @Test
   void anInvalidNetworkIsRefused() {
     assertThatThrownBy(() -> SerfConfig.lan().allowedNetworks(List.of("10.0.0.0/99")))
         .isInstanceOf(SerfException.class)

@@ -214,20 +214,31 @@ final class MembershipState {
     Suspicion suspicion = suspicions.get(suspect.node());
     if (suspicion != null && suspect.incarnation() == known.incarnation()) {
       if (suspicion.confirm(suspect)) {
-        gossip.broadcast(suspect.node(), suspect);
+        gossip.broadcast(broadcastName(suspect, suspicion), suspect);
       }
       return;
     }
     if (suspicion == null && known.state() != MemberState.ALIVE) {
       return;
     }
-    gossip.broadcast(suspect.node(), suspect);
     context.telemetry().count("memberlist.msg.suspect", 1);
     var timeout =
         SuspicionTimeout.of(
             suspect.from(), table.size(), table.livingCount(), context.config(), now());
-    startSuspicion(known, suspect.incarnation(), timeout, Suspicion.Cause.SUSPECT_MESSAGE)
-        .confirm(suspect);
+    Suspicion started =
+        startSuspicion(known, suspect.incarnation(), timeout, Suspicion.Cause.SUSPECT_MESSAGE);
+    started.confirm(suspect);
+    gossip.broadcast(broadcastName(suspect, started), suspect);
+  }
+
+  /**
+   * A broadcast replaces the queued one with the same name. But each member needs several reports
+   * of a silent port to know that the suspect is unreachable, so these must not replace each other.
+   */
+  private static String broadcastName(Suspect report, Suspicion suspicion) {
+    return report.port() == PortState.SILENT
+        ? report.node() + " silent " + suspicion.timeout().count(PortState.SILENT)
+        : report.node();
   }
 
   /**

@@ -47,8 +47,12 @@ final class SuspicionTimeout {
   /** What is left of the failure timeout when the suspicion starts; 0 if none applies. */
   private final long silenceNanos;
 
-  /** Whether a member other than the first accuser could confirm the suspicion. */
-  private final boolean hasWitnesses;
+  /**
+   * In a cluster of three, memberlist expects no confirmation. But a single accuser may be behind a
+   * slow link itself, which both the suspicion and the refutation have to cross. So without a
+   * second accuser, the suspect gets twice the time.
+   */
+  private final boolean wantsSecondAccuser;
 
   /** The members that accuse the suspect, the first one included: at most {@code expected + 1}. */
   private final List<String> accusers = new ArrayList<>();
@@ -73,7 +77,7 @@ final class SuspicionTimeout {
       long silenceNanos,
       long nowNanos) {
     this.silenceNanos = silenceNanos;
-    this.hasWitnesses = others > 1;
+    this.wantsSecondAccuser = others > 1 && silenceNanos > 0;
     this.quorum = Math.clamp(others, 2, MAX_QUORUM);
     this.expected = expected;
     this.minNanos = minNanos;
@@ -140,8 +144,14 @@ final class SuspicionTimeout {
   boolean confirm(String accuser, PortState port) {
     boolean isNewPort = recordPort(accuser, port);
     boolean isConfirmation =
-        port != PortState.LATE && confirmations() < expected && !isAccusedBy(accuser);
+        port != PortState.LATE
+            && (lacksConfirmations() || lacksSecondAccuser())
+            && !isAccusedBy(accuser);
     return isConfirmation && accusers.add(accuser) || isNewPort;
+  }
+
+  private boolean lacksSecondAccuser() {
+    return wantsSecondAccuser && confirmations() == 0;
   }
 
   /** Returns whether it was news. */
@@ -155,7 +165,8 @@ final class SuspicionTimeout {
     return isNews;
   }
 
-  private int count(PortState port) {
+  /** How many members have reported this state. */
+  int count(PortState port) {
     return Collections.frequency(ports.values(), port);
   }
 
@@ -229,9 +240,6 @@ final class SuspicionTimeout {
     if (count(PortState.CLOSED) > 0) {
       return total / 2;
     }
-    // In a cluster of three, memberlist expects no confirmation. But the only accuser may be behind
-    // a slow link itself, which the suspicion and the refutation both have to cross.
-    boolean isUnconfirmed = hasWitnesses && expected == 0;
-    return Math.max(total, isUnconfirmed ? 2 * silenceNanos : silenceNanos);
+    return Math.max(total, lacksSecondAccuser() ? 2 * silenceNanos : silenceNanos);
   }
 }

@@ -210,6 +210,15 @@ class SuspicionTimeoutTest {
     assertThat(suspicion.remainingNanos(0)).isEqualTo(60 * SECOND);
   }
 
+  @Test
+  void inAClusterOfThreeASingleAccuserWaitsTwiceAsLong() {
+    SuspicionTimeout suspicion = silentFor(3, LAN);
+    assertThat(suspicion.remainingNanos(0)).isEqualTo(8 * SECOND);
+
+    assertThat(suspicion.confirm("b", PortState.UNKNOWN)).isTrue();
+    assertThat(suspicion.remainingNanos(0)).isEqualTo(4 * SECOND);
+  }
+
   private static SuspicionTimeout silentFor(int members, SwimConfig config, String... accusers) {
     var suspicion = SuspicionTimeout.of("a", members, members, config, 0);
     List.of(accusers).forEach(accuser -> suspicion.confirm(accuser, PortState.SILENT));

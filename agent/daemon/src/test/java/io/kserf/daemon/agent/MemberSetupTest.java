@@ -55,6 +55,15 @@ class MemberSetupTest {
   }
 
   @Test
+  void aNegativeFailureTimeoutIsRefused() {
+    var config = AgentConfig.read(List.of("-node=a", "-failure-timeout=-1s"), Map.of());
+
+    assertThatThrownBy(() -> new MemberSetup(config, (_, _) -> {}).memberConfig(Telemetry.none()))
+        .isInstanceOf(AgentException.class)
+        .hasMessageContaining("failure timeout PT-1S must be longer than zero");
+  }
+
+  @Test
   void aReadOnlyKeyringFileWithoutAKeyIsRefusedWithItsName() {
     assertThatThrownBy(() -> member("[\"%%%\"]"))
         .isInstanceOf(AgentException.class)

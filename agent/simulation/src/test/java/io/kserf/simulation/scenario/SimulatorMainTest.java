@@ -53,6 +53,23 @@ class SimulatorMainTest {
   }
 
   @Test
+  void aPowerCutIsReportedAsUnreachableAndAsFailed() {
+    assertThat(run("power-cut --nodes 5 --runs 2")).as(errors()).isZero();
+
+    assertThat(printed()).containsPattern("unreachable +\\| 2 ").containsPattern("failed +\\| 2 ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"slow-link", "outage"})
+  void onlyLongFaultsOfALinkAreCountedAsFailures(String scenario) {
+    assertThat(run(scenario + " --nodes 5 --runs 1 --set most-seconds=12")).as(errors()).isZero();
+
+    assertThat(printed())
+        .containsPattern(" 3.00 s +\\| 1 +\\| 0 ")
+        .containsPattern(" 12.0+ s +\\| 1 +\\| 1 ");
+  }
+
+  @Test
   void everyFaultHasARowOfFalseFailures() {
     assertThat(run("false-failures --nodes 3 --duration 10s")).as(errors()).isZero();
 
