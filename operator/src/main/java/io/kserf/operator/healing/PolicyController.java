@@ -177,7 +177,7 @@ final class PolicyController {
         toCreate,
         expired(spec, own, now),
         active.size() + toCreate.size(),
-        nextPoll(relevant, active, now));
+        nextPoll(findings.nodes(), active, now));
   }
 
   private static boolean isSuspect(NodeHealth node) {
@@ -271,9 +271,9 @@ final class PolicyController {
   }
 
   private Duration nextPoll(
-      List<NodeHealth> relevant, Map<String, SerfHealing> active, Instant now) {
+      List<NodeHealth> nodes, Map<String, SerfHealing> active, Instant now) {
     boolean isUrgent =
-        relevant.stream()
+        nodes.stream()
             .anyMatch(
                 node ->
                     node.awaySince().isPresent()
@@ -285,7 +285,7 @@ final class PolicyController {
       return URGENT_POLL;
     }
     return active.isEmpty()
-            && relevant.stream().noneMatch(PolicyController::isSuspect)
+            && nodes.stream().noneMatch(PolicyController::isSuspect)
             && podReadiness.markedNodes().isEmpty()
         ? IDLE_POLL
         : POLL;

@@ -31,11 +31,15 @@ final class PortProber {
   /** How long a request waits. Most answers take less time, even from far away. */
   private static final Duration WAIT = Duration.ofMillis(800);
 
-  /**
-   * How long a connection keeps trying in the background, and how long a late answer counts as an
-   * answer to the following requests. So a machine behind a slow link is not reported as silent.
-   */
+  /** How long a connection keeps trying in the background. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  /**
+   * A late answer counts for the following requests for as long as it took, plus this margin. So a
+   * machine behind a slow link is not reported as silent, and one that dies soon after a short
+   * outage is.
+   */
+  private static final Duration LATE_ANSWER_MARGIN = Duration.ofSeconds(1);
 
   /** If a machine is silent for longer while its member is alive, a firewall drops the packets. */
   private static final long MEMORY_NANOS = Duration.ofMinutes(2).toNanos();
@@ -45,7 +49,7 @@ final class PortProber {
   /** When each address last answered, or was last silent while its member was not alive. */
   private final Map<InetSocketAddress, Long> lastAnswers = new ConcurrentHashMap<>();
 
-  /** When each address last answered after its request had ended. */
+  /** Until when each answer counts that arrived after its request had ended. */
   private final Map<InetSocketAddress, Long> lateAnswers = new ConcurrentHashMap<>();
 
   /**
@@ -111,13 +115,15 @@ final class PortProber {
     var answering = ConcurrentHashMap.<InetSocketAddress>newKeySet();
     var unfinished = new CountDownLatch(addresses.size());
     var isOver = new AtomicBoolean();
+    long start = nanoTime.getAsLong();
     for (InetSocketAddress address : addresses) {
       Thread.startVirtualThread(
           () -> {
             if (answers(address)) {
               answering.add(address);
               if (isOver.get()) {
-                lateAnswers.put(address, nanoTime.getAsLong());
+                long at = nanoTime.getAsLong();
+                lateAnswers.put(address, at + (at - start) + LATE_ANSWER_MARGIN.toNanos());
               }
             }
             unfinished.countDown();
@@ -126,7 +132,7 @@ final class PortProber {
     var _ = unfinished.await(WAIT.toMillis(), TimeUnit.MILLISECONDS);
     isOver.set(true);
     long now = nanoTime.getAsLong();
-    lateAnswers.values().removeIf(at -> now - at > PATIENCE.toNanos());
+    lateAnswers.values().removeIf(until -> now - until > 0);
     return addresses.stream()
         .filter(address -> answering.contains(address) || lateAnswers.containsKey(address))
         .collect(Collectors.toSet());

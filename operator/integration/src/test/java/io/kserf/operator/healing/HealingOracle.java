@@ -281,7 +281,7 @@ final class HealingOracle {
     lastStep = cluster.now();
     var step = policy.steps().get(index);
     var count = step.outOfService() != null ? Count.WRONG_RELEASE_OF_VOLUMES : step.isIrreversible() ? Count.WRONG_IRREVERSIBLE : Count.WRONG_CORDON;
-    long silent = cluster.machines.values().stream().map(this::historyOf)
+    long silent = cluster.machines.values().stream().filter(this::isAway).map(this::historyOf)
         .filter(other -> other.isAway && isOlder(other.since, FAILURE_TIMEOUT)).count();
     long inHealing = cluster.machines.values().stream()
         .filter(other -> other == machine || !cluster.controlPlane.of(other).steps.isEmpty()).count();

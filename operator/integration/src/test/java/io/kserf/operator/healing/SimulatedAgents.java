@@ -39,6 +39,7 @@ final class SimulatedAgents implements NodeMonitor.Agents {
   private static final AgentTimeouts TIMEOUTS = AgentTimeouts.DEFAULT;
   private static final Duration PROBE_WAIT = Duration.ofMillis(800);
   private static final Duration PROBE_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration LATE_ANSWER_MARGIN = Duration.ofSeconds(1);
   private static final Duration PROBE_REQUEST_TIMEOUT = Duration.ofMillis(1500);
   private static final ProtocolVersions PROTOCOL = new ProtocolVersions(1, 5, 2);
 
@@ -115,7 +116,7 @@ final class SimulatedAgents implements NodeMonitor.Agents {
     var answered = new HashSet<SerfMember>();
     var finish =
         once(() -> {
-          prober.lateAnswers.values().removeIf(at -> cluster.since(at).compareTo(PROBE_PATIENCE) > 0);
+          prober.lateAnswers.values().removeIf(cluster.now()::isAfter);
           var names = members.stream().collect(Collectors.partitioningBy(
               member -> answered.contains(member) || prober.lateAnswers.containsKey(member.address().ipText()),
               Collectors.mapping(SerfMember::name, Collectors.toList())));
@@ -126,7 +127,7 @@ final class SimulatedAgents implements NodeMonitor.Agents {
       kernel.connect(member.address().withPort(1), PROBE_PATIENCE, () -> {
         answered.add(member);
         if (cluster.since(start).compareTo(PROBE_WAIT) > 0) {
-          prober.lateAnswers.put(member.address().ipText(), cluster.now());
+          prober.lateAnswers.put(member.address().ipText(), cluster.now().plus(cluster.since(start)).plus(LATE_ANSWER_MARGIN));
         } else if (answered.size() == members.size()) {
           finish.run();
         }

@@ -40,7 +40,7 @@ final class SimulatedMachine {
   final Hosts hosts;
   final Instant createdAt;
 
-  /** When each IP address last answered a probe of this machine's agent too late. */
+  /** Until when the late answer of each IP address counts for the probes of its agent. */
   final Map<String, Instant> lateAnswers = new HashMap<>();
 
   Duration clockError = Duration.ZERO;

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param awaySince since when it has shown no sign of life; empty if it shows one
  * @param upSince since when its member, or without a member its kubelet, has been alive; empty if
  *     neither is
- * @param isFlapping whether its member has failed more than once lately
+ * @param isFlapping whether its machine has failed more than once lately
  */
 @RecordBuilder
 public record NodeHealth(

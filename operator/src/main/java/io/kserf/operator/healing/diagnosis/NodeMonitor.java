@@ -46,7 +46,7 @@ public final class NodeMonitor {
   /** If nodes were not observed for longer, what happened meanwhile is unknown. */
   private static final Duration MAX_GAP = Duration.ofSeconds(15);
 
-  /** A node flaps if its member fails twice within this time. */
+  /** A node flaps if it fails twice within this time. A crash of its agent alone does not count. */
   private static final Duration FLAPPING_WINDOW = Duration.ofMinutes(10);
 
   /** So many Leases are always read one by one. */
@@ -257,10 +257,6 @@ public final class NodeMonitor {
     if (state != history.member) {
       history.member = state;
       history.memberSince = now;
-      if (state == MemberState.FAILED) {
-        history.previousFailure = history.lastFailure;
-        history.lastFailure = now;
-      }
     }
     return new Observed(node, history, reports, address);
   }
@@ -426,6 +422,12 @@ public final class NodeMonitor {
                 .findFirst()
                 .orElse("")
             : node.address;
+    if (history.member == MemberState.FAILED
+        && finding.isSilent()
+        && history.lastFailure.isBefore(history.memberSince)) {
+      history.previousFailure = history.lastFailure;
+      history.lastFailure = history.memberSince;
+    }
     boolean isFlapping =
         history.previousFailure.plus(FLAPPING_WINDOW).isAfter(history.lastFailure)
             && history.lastFailure.plus(FLAPPING_WINDOW).isAfter(now);

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  *       for some seconds.
  *   <li>Other pods wait for {@code otherPodsAfter} or a fence, because their operators may fail
  *       over.
- *   <li>Pods are ready again as soon as the member is. If the node flaps, they wait for {@code
+ *   <li>Pods are ready again as soon as the member or the kubelet is back. If the node flaps, they wait for {@code
  *       recovery.stableFor}.
  * </ul>
  */
@@ -67,6 +67,7 @@ public final class PodReadiness {
     Scope written = Scope.NONE;
     boolean isWriting;
     boolean isReported;
+    boolean mayBeOverwritten;
     List<String> problems = List.of();
     Instant lastWrite = Instant.MIN;
   }
@@ -114,7 +115,7 @@ public final class PodReadiness {
             isLongGone || fenced.contains(node.uid()) ? Scope.ALL : Scope.INTERCHANGEABLE;
       } else if (state == null) {
         continue;
-      } else if (node.member() == MemberState.ALIVE && node.upSince().isPresent()) {
+      } else if (node.upSince().isPresent()) {
         isHeld =
             mayMark
                 && node.isFlapping()
@@ -122,13 +123,11 @@ public final class PodReadiness {
         // The status of the pods is outdated until their kubelet reaches the API server.
         state.wanted =
             isHeld || !NodeHealth.isReady(node.node()) ? Scope.INTERCHANGEABLE : Scope.NONE;
-      } else if (node.upSince().isPresent()) {
-        state.wanted = Scope.NONE; // The kubelet is back without the agent.
       } else if (node.diagnosis() == Diagnosis.AGENT_DOWN
           || node.diagnosis() == Diagnosis.PARTITIONED) {
-        // The machine answers, so its kubelet corrects the pods. They are marked anew if it falls
-        // silent.
-        nodes.remove(node.name());
+        // The machine answers, so its kubelet corrects the pods. The node is not forgotten: a member
+        // that returns is seen in this state for a moment, and its pods must be released or held.
+        state.mayBeOverwritten = true;
         continue;
       }
       if (spec.mode() == SerfHealingPolicySpec.Mode.OBSERVE) {
@@ -147,9 +146,11 @@ public final class PodReadiness {
     boolean isRepeatDue =
         (isHeld || !state.problems.isEmpty())
             && !now.isBefore(state.lastWrite.plus(REPEAT_INTERVAL));
-    if (state.isWriting || (state.wanted == state.written && !isRepeatDue)) {
+    boolean isUpToDate = state.wanted == state.written && !state.mayBeOverwritten;
+    if (state.isWriting || (isUpToDate && !isRepeatDue)) {
       return;
     }
+    state.mayBeOverwritten = false;
     var scope = state.wanted;
     state.isWriting = true;
     state.lastWrite = now;
@@ -160,7 +161,7 @@ public final class PodReadiness {
           synchronized (this) {
             state.isWriting = false;
             onWritten(name, state, scope, problems);
-            if (state.equals(nodes.get(name))) {
+            if (state.equals(nodes.get(name)) && state.wanted != state.written) {
               write(name, state, false);
             }
           }
