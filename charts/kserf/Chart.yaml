@@ -103,10 +103,9 @@ annotations:
         name: heal
       spec:
         clusterRef: {namespace: kserf-system, name: fleet}
-        limits: {maxUnhealthy: 20%, maxStartsPerMinute: 2, cooldown: 5m}
-        recovery: {stableFor: 1m}
         steps:
-          - taint: {key: kserf.io/unreachable, effect: NoExecute}
           - cordon: {}
           - event: {name: node-lost, undoName: node-back}
+          - after: 1m
+            taint: {key: kserf.io/unreachable, effect: NoExecute}
         mode: Observe

@@ -1,5 +1,5 @@
-# Only reports: marks a lost node's pods not ready and sets the node's condition SerfReachable to False, some three seconds after the node is gone. For
-# other tools that act on the condition; docs/healing.md explains when it is set.
+# Only reports: marks the pods of a lost node not ready, and sets the node's condition SerfReachable to False for other tools that act on it.
+# docs/healing.md explains when the condition is set.
 apiVersion: kserf.io/v1alpha1
 kind: SerfHealingPolicy
 metadata:

@@ -37,7 +37,7 @@ class ChartTest {
             .toList();
 
     assertThat(crds)
-        .hasSize(7)
+        .hasSize(8)
         .allSatisfy(
             crd ->
                 assertThat(crd.at("/metadata/annotations/helm.sh~1resource-policy").asText())

@@ -102,9 +102,8 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], drain: {delay: 1h}} | drain.delay takes a duration such as 1s or 30s
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {payload: x}}]} | steps[0].event.name
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: ''}}]} | at least 1
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{outOfService: {}}]} | set outOfService.acceptDataLoss: true
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{outOfService: {acceptDataLoss: false}}]} | set outOfService.acceptDataLoss: true
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{outOfService: {acceptDataLoss: true}}], evidence: {nodeLease: Ignore, nodeReady: NotTrue}} | needs a job or webhook before it
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {}}]} | set outOfService.acceptDataLoss: true
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {acceptDataLoss: false}}]} | set outOfService.acceptDataLoss: true
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{evict: {}}, {cordon: {}}]} | needs a step cordon before it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, effect: PreferNoSchedule}}, {evict: {}}]} | needs a step cordon before it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {}}]} | a step job needs job.template
@@ -114,22 +113,29 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'http://example.org/x', secretRef: {name: s}}}]} | webhook.url takes https
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https:///x', secretRef: {name: s}}}]} | webhook.url takes https
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org/x'}}]} | steps[0].webhook.secretRef
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{machine: {}}], evidence: {nodeLease: Ignore, nodeReady: NotTrue}} | needs a job or webhook before it
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], agentRestartDelay: 0s} | agentRestartDelay takes a duration
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: 0%}} | with 0 nothing would ever be healed
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: 0}} | set mode: Observe
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: few}} | limits.maxUnhealthy takes a number from 1
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthyPerZone: 0}} | greater than or equal to 1
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxStartsPerMinute: 11}} | less than or equal to 10
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxStartsPerMinute: 0}} | greater than or equal to 1
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {cooldown: 5d}} | limits.cooldown takes a duration such as 30s or 5m
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], trigger: {duration: soon}} | trigger.duration takes a duration such as 10s or 2m
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], trigger: {status: Left}} | upported values
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], recovery: {stableFor: ''}} | recovery.stableFor takes a duration such as 30s or 5m
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {minObservers: 0}} | greater than or equal to 1
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {probePort: -1}} | greater than or equal to 0
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{machine: {}}], evidence: {nodeLease: Ignore, probePort: 10250}} | needs a job or webhook before it
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], selector: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], selector: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, effect: NoExecute}}]} | a step that cannot be undone
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{machine: {}}, {after: 1m, cordon: {}}]} | needs after, unless an earlier step has it
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: soon, cordon: {}}]} | after takes a duration
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, webhook: {url: 'https://example.org', secretRef: {name: s}}}, {outOfService: {}}]} | put a step fence before it
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: []}}]} | at least 1
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{}]}}]} | either a job or a webhook
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{webhook: {url: 'http://example.org', secretRef: {name: s}}}]}}]} | webhook.url takes https
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{job: {template: {spec: {containers: [{name: a, image: a}]}}}}]}}]} | needs restartPolicy
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, evidence: {addressTags: [storage], probePort: 0}} | no node could ever be healed
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, evidence: {rebootTimeout: 2d}} | evidence.rebootTimeout takes a duration
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {markPodsNotReady: {otherPodsAfter: never}}} | otherPodsAfter takes a duration
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, nodeSelector: {matchLabels: {a: 'b c'}}} | this label is not valid
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, nodeSelector: {matchExpressions: [{key: 'a b', operator: Exists}]}} | this label is not valid
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, nodeSelector: {matchExpressions: [{key: a, operator: In}]}} | operators In and NotIn need values
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], mode: Try} | upported values
       SerfCluster {allowedNamespaces: {from: Selector}}          | takes a selector if from is Selector
       SerfCluster {allowedNamespaces: {selector: {matchLabels: {a: b}}}} | takes a selector if from is Selector
@@ -199,17 +205,17 @@ final class Manifests {
       SerfQuery {clusterRef: {name: f}, name: x, payload: a, timeout: 90s, relayFactor: 2, ttlAfterFinished: 10m}
       SerfQuery {clusterRef: {name: f}, name: x, payloadBase64: YQ==, target: {tags: {env: prod}}}
       SerfQuery {clusterRef: {name: f}, name: x, payloadFrom: {configMapKeyRef: {name: c, key: k}}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: 3, maxUnhealthyPerZone: 1}, selector: {tags: {role: node}}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: 3, maxUnhealthyPerZone: 1}, nodeSelector: {matchLabels: {pool: a}, matchExpressions: [{key: b, operator: Exists}]}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {minObservers: 4, nodeLease: Ignore, nodeReady: NotTrue}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {nodeLease: Ignore, probePort: 10250}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: node-lost, payload: 'gone: $(KSERF_NODE)', undoName: node-back}, timeout: 30s}], drain: {delay: 0s}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{outOfService: {acceptDataLoss: true}}], evidence: {nodeLease: Stale}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org', secretRef: {name: s}}}, {outOfService: {acceptDataLoss: true}}], evidence: {nodeLease: Ignore, probePort: 10250}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: x}}, {cordon: {}}, {evict: {}, timeout: 10m}], agentRestartDelay: 10m}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {metadata: {labels: {a: b}}, spec: {restartPolicy: OnFailure, serviceAccountName: x, containers: [{name: a, image: a, args: [b]}]}}}}, {machine: {}}]}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {acceptDataLoss: true}}], evidence: {nodeLease: Stale}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{webhook: {url: 'https://example.org', secretRef: {name: s}}}, {job: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}]}}, {outOfService: {}}], evidence: {nodeLease: Ignore, probePort: 10250}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: x}}, {cordon: {}}, {after: 1m, evict: {}, timeout: 10m}], evidence: {rebootTimeout: 10m, addressTags: [storage]}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {metadata: {labels: {a: b}}, spec: {restartPolicy: OnFailure, serviceAccountName: x, containers: [{name: a, image: a, args: [b]}]}}}}, {after: 5m, machine: {}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org:8443/x?y=z', secretRef: {name: s}}}, {webhook: {url: 'http://127.0.0.1:8080', secretRef: {name: s}}}]}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: kserf.io/unreachable, value: 'yes', effect: NoExecute}}], mode: Observe}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, markPodsNotReady: false}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 0s, taint: {key: kserf.io/unreachable, value: 'yes', effect: NoExecute}}], mode: Observe}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {markPodsNotReady: {enabled: false, otherPodsAfter: 1m}}}
       SerfService {clusterRef: {name: f}, ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}], selector: {tags: {role: dns}}}
       SerfService/1st {clusterRef: {name: f}, ports: [{name: http, port: 80, portFromTag: port}], serviceName: web}
       """;

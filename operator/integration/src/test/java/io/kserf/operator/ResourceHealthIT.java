@@ -1,5 +1,7 @@
 package io.kserf.operator;
 
+import io.kserf.daemon.handler.Action;
+
 import static io.kserf.operator.agentclient.FakeAgent.alive;
 import static io.kserf.operator.agentclient.FakeAgent.member;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -259,13 +261,15 @@ class ResourceHealthIT {
   }
 
   @Test
-  void aPolicyIsReadyUnlessItsSelectorIsMalformed() {
-    fixture.clusterOfOne();
-    fixture.policy("works", "steps: []");
-    fixture.policy("fails", "selector: {tags: {role: '('}}");
+void aPolicyIsReadyIfItCanHeal() {
+fixture.clusterOfOne();
+fixture.fakeNodes.agent(fixture.fakeNodes.node("b"));
+fixture.fakeNodes.agent(fixture.fakeNodes.node("c"));
+fixture.policy("works", "steps: []");
+fixture.policy("fails", "evidence: {addressTags: [storage]}");
 
-    awaitHealth("SerfHealingPolicy", fixture.policyName("works"), Health.READY, "");
-    awaitHealth("SerfHealingPolicy", fixture.policyName("fails"), Health.FAILED, "spec.selector");
+awaitHealth("SerfHealingPolicy", fixture.policyName("works"), Health.READY, "");
+awaitHealth("SerfHealingPolicy", fixture.policyName("fails"), Health.FAILED, "nodeLabelsAsTags");
     fixture.healingPolicy("works").delete();
     fixture.healingPolicy("fails").delete();
   }

@@ -313,7 +313,7 @@ final class AgentConnection implements AutoCloseable {
           ask(connecting, observing, connecting::reconnect);
         }
         var refresh = timeouts.refresh();
-        if (wakeSignal.await(observing ? connectionPolicy.observerInterval(refresh) : refresh)) {
+        if (wakeSignal.await(refresh)) {
           Thread.sleep(timeouts.debounce());
         }
       }
@@ -356,8 +356,8 @@ final class AgentConnection implements AutoCloseable {
             "the agent at %s is that of node %s".formatted(agent.rpcAddress(), name));
       }
       if (observing) {
-        var suspects = stats.getOrDefault("suspects", Map.of()).keySet();
-        var view = memberListFetcher.fetch(calls, report.viewIfAsked()).withSuspects(suspects);
+
+        var view = memberListFetcher.fetch(calls, report.viewIfAsked());
         updateReport(last -> last.answering(view, Instant.now()));
         updateBlockedPaths(stats);
       } else {

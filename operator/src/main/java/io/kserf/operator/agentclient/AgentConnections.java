@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +56,7 @@ public final class AgentConnections implements AutoCloseable {
   private final KeyringClient keyringClient;
   private final CoordinateCollector coordinateCollector;
   private final NodePortProber nodePortProber;
-  private final ConnectionPolicy connectionPolicy = new ConnectionPolicy(this::isHealing);
+  private final ConnectionPolicy connectionPolicy = new ConnectionPolicy();
   private final DisagreementTracker disagreementTracker = new DisagreementTracker();
   private final Instant openedAt = Instant.now();
   private final SortedMap<String, AgentConnection> connections = new TreeMap<>(); // guarded by this
@@ -199,11 +198,6 @@ public final class AgentConnections implements AutoCloseable {
     return problems;
   }
 
-  /** Names of members that an observer suspects. */
-  public Set<String> suspects() {
-    return AgentReport.suspects(reports());
-  }
-
   /** Round trips between members, as far as they were measured. */
   public RttEstimates rttEstimates() {
     return coordinateCollector.rttEstimates();
@@ -291,10 +285,6 @@ public final class AgentConnections implements AutoCloseable {
   /** Reads and changes the cluster's keys. */
   public KeyringClient keyringClient() {
     return keyringClient;
-  }
-
-  private boolean isHealing() {
-    return nodePortProber.isActive();
   }
 
   /** Lets agents probe TCP ports of nodes. */

@@ -2,10 +2,7 @@ package io.kserf.operator.agentclient;
 
 import io.kserf.operator.membership.AgentView;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,14 +31,6 @@ public record AgentReport(
   /** The view of an agent that does not answer is dropped. */
   AgentReport unreachable(String why, Instant now) {
     return new AgentReport(agent, false, answers ? now : since, why, null);
-  }
-
-  /** Names of members that any of these agents suspects. */
-  public static Set<String> suspects(Collection<AgentReport> reports) {
-    return reports.stream()
-        .flatMap(report -> report.viewIfAsked().stream())
-        .flatMap(view -> view.suspects().stream())
-        .collect(Collectors.toSet());
   }
 
   public Optional<AgentView> viewIfAsked() {

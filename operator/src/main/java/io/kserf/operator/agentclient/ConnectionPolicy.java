@@ -16,9 +16,6 @@ final class ConnectionPolicy {
 
   static final int POLLS_PER_SECOND = 10;
 
-  /** There is no event when an agent begins to suspect a member. */
-  private static final Duration SUSPECTS_INTERVAL = Duration.ofSeconds(1);
-
   /** For agents that answered their last request. */
   final ConnectionQueue answering = new ConnectionQueue(16);
 
@@ -30,15 +27,7 @@ final class ConnectionPolicy {
   /** For agents that others report failed: a rack without power must be noticed within seconds. */
   final ConnectionQueue urgent = new ConnectionQueue(64);
 
-  private final BooleanSupplier suspectsWanted;
   private volatile int agentCount;
-
-  /**
-   * @param suspectsWanted whether a SerfHealingPolicy needs the suspected members
-   */
-  ConnectionPolicy(BooleanSupplier suspectsWanted) {
-    this.suspectsWanted = suspectsWanted;
-  }
 
   /** Sets how many agents there are. */
   void setAgentCount(int count) {
@@ -48,15 +37,6 @@ final class ConnectionPolicy {
   /** Whether agents are polled over short connections. */
   boolean isPolling() {
     return agentCount > MAX_CONNECTIONS;
-  }
-
-  /**
-   * The pause between two requests to an observer.
-   *
-   * @param usual the pause if no SerfHealingPolicy needs suspected members
-   */
-  Duration observerInterval(Duration usual) {
-    return suspectsWanted.getAsBoolean() ? SUSPECTS_INTERVAL : usual;
   }
 
   /** The pause between two polls of one agent. */

@@ -86,11 +86,6 @@ public final class NodePortProber implements AutoCloseable {
     }
   }
 
-  /** Whether anything is registered. */
-  boolean isActive() {
-    return !targetsByPolicy.isEmpty();
-  }
-
   /** Stops probing for a policy. */
   public void forget(String policy) {
     targetsByPolicy.remove(policy);

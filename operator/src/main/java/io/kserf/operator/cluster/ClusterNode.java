@@ -2,6 +2,7 @@ package io.kserf.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.kserf.api.v1alpha1.NodePlacement;
 import java.util.Collection;
@@ -19,13 +20,15 @@ import java.util.stream.Stream;
  * @param address the host IP of its pods: the first InternalIP or, without any, ExternalIP; empty
  *     while it has none
  * @param ready false if its condition Ready is False or Unknown
+ * @param runsPods false if it has no room for any pod, as a virtual node of Fargate
  */
 record ClusterNode(
     String name,
     Optional<String> address,
     Map<String, String> labels,
     List<Taint> taints,
-    boolean ready) {
+    boolean ready,
+    boolean runsPods) {
   /** The taints that Kubernetes lets the pods of every DaemonSet on the host's network tolerate. */
   private static final Set<String> TOLERATED_TAINTS =
       Stream.of(
@@ -49,6 +52,7 @@ record ClusterNode(
   /** The nodes that run an agent, sorted by name. */
   static List<ClusterNode> select(NodePlacement placement, Collection<ClusterNode> nodes) {
     return nodes.stream()
+        .filter(ClusterNode::runsPods)
         .filter(node -> placement.selector().matches(node.labels))
         .filter(node -> node.taints.stream().allMatch(taint -> isTolerated(placement, taint)))
         .sorted(Comparator.comparing(ClusterNode::name))
@@ -69,7 +73,8 @@ record ClusterNode(
         address,
         Map.copyOf(labelsOf(node)),
         List.copyOf(node.getSpec().getTaints()),
-        isReady(node));
+        isReady(node),
+        !new Quantity("0").equals(node.getStatus().getAllocatable().get("pods")));
   }
 
   /** A node without the condition Ready counts as ready. */

@@ -123,8 +123,9 @@ record MemberList(List<ObservedMember> members, List<MembershipChange> changes) 
   /**
    * A member that most agents do not list. It counts as failed, because agents that have all
    * restarted no longer list failed members. But if its own agent answers, its status stays: the
-   * agents of a new cluster list only themselves at first. A failed member is removed after a
-   * while, but only if most of the asked agents answer.
+   * agents of a new cluster list only themselves at first. The failed member of a node stays as
+   * long as the node. Other members are removed after a while, but only if most of the asked agents
+   * answer.
    */
   private static Optional<ObservedMember> unlisted(
       ObservedMember member, ClusterView view, NodeMetadata nodeMetadata, Instant now) {
@@ -138,6 +139,10 @@ record MemberList(List<ObservedMember> members, List<MembershipChange> changes) 
               .unreachable(null)
               .lastTransitionTime(now)
               .build());
+    }
+    if (member.status() == ObservedMemberStatus.FAILED
+        && nodeMetadata.agents().contains(member.name())) {
+      return Optional.of(member);
     }
     int asked = Math.min(nodeMetadata.agents().size(), AgentConnections.MAX_OBSERVERS);
     boolean enoughVoters = view.voters().size() * 2 > asked;

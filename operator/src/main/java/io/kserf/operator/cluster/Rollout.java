@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * ready.
  *
  * @param updated how many agents have the newest settings
- * @param total how many agents there should be
+ * @param total how many agents there should be on the nodes that are ready
  * @param podsToDelete names of the pods to delete now
  * @param update empty if none is under way
  */
@@ -54,17 +54,22 @@ record Rollout(int updated, int total, List<String> podsToDelete, Optional<Updat
 
   static Rollout from(ObservedState observed) {
     var agents = agentStates(observed);
-    int updated = (int) observed.pods().stream().filter(pod -> isUpdated(pod, observed)).count();
+    var readyNodes = agents.stream().map(AgentState::node).collect(Collectors.toSet());
+    int updated =
+        (int)
+            observed.pods().stream()
+                .filter(pod -> readyNodes.contains(pod.node()) && isUpdated(pod, observed))
+                .count();
     var lastUpdate =
         Optional.ofNullable(observed.cluster().getStatus())
             .flatMap(status -> Optional.ofNullable(status.update()));
     if (!observed.template().seenByController() || observed.isConnecting()) {
-      return new Rollout(updated, observed.nodes().size(), List.of(), lastUpdate);
+      return new Rollout(updated, agents.size(), List.of(), lastUpdate);
     }
     var starting = inStage(agents, Stage.STARTING);
     boolean hasOutdatedAgents = agents.stream().anyMatch(agent -> agent.stage().isToBeReplaced());
     if (!hasOutdatedAgents && (lastUpdate.isEmpty() || starting.isEmpty())) {
-      return new Rollout(updated, observed.nodes().size(), List.of(), Optional.empty());
+      return new Rollout(updated, agents.size(), List.of(), Optional.empty());
     }
     var zone = nextZone(agents);
     var waitingFor =
@@ -76,15 +81,11 @@ record Rollout(int updated, int total, List<String> podsToDelete, Optional<Updat
             .orElse(observed.now());
     return new Rollout(
         updated,
-        observed.nodes().size(),
+        agents.size(),
         nextPods(agents, zone, observed),
         Optional.of(
             new UpdateStatus(
-                zone.isEmpty() ? null : zone,
-                updated,
-                observed.nodes().size(),
-                waitingFor,
-                since)));
+                zone.isEmpty() ? null : zone, updated, agents.size(), waitingFor, since)));
   }
 
   /** Nothing is under way, and no agent is missing. */

@@ -15,14 +15,11 @@ import java.util.stream.Collectors;
  *
  * @param agent the agent's own name in the cluster
  * @param members by name
- * @param suspects names of members that the agent suspects, which still count as alive
  */
-public record AgentView(
-    String agent, Map<String, MemberObservation> members, Set<String> suspects) {
+public record AgentView(String agent, Map<String, MemberObservation> members) {
 
   public AgentView {
     members = Map.copyOf(members);
-    suspects = Set.copyOf(suspects);
   }
 
   public static AgentView of(String agent, Collection<MemberObservation> members) {
@@ -31,8 +28,7 @@ public record AgentView(
         members.stream()
             .collect(
                 Collectors.toMap(
-                    MemberObservation::name, Function.identity(), (one, other) -> other)),
-        Set.of());
+                    MemberObservation::name, Function.identity(), (one, other) -> other)));
   }
 
   /**
@@ -45,11 +41,7 @@ public record AgentView(
     var updated = new HashMap<>(members);
     updated.keySet().removeAll(requested);
     observed.forEach(member -> updated.put(member.name(), member));
-    return new AgentView(agent, updated, suspects);
-  }
-
-  public AgentView withSuspects(Set<String> newSuspects) {
-    return new AgentView(agent, members, newSuspects);
+    return new AgentView(agent, updated);
   }
 
   public Optional<MemberObservation> of(String member) {

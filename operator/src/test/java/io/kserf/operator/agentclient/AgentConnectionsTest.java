@@ -344,7 +344,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   @Test
   void aCheckThatEndsAfterItsAgentHasBecomeAnObserverKeepsTheView() {
     var a = start("a");
-    var polling = new ConnectionPolicy(() -> false);
+    var polling = new ConnectionPolicy();
     polling.setAgentCount(5_000);
     try (var files = new TlsFiles();
         var connection =

@@ -59,7 +59,7 @@ public final class FakeAgent implements AutoCloseable {
   private volatile Set<String> partlyReachable = Set.of();
   private final Set<String> answeredProbes = ConcurrentHashMap.newKeySet();
   private volatile Map<String, String> udpFailures = Map.of();
-  private volatile Map<String, String> suspects = Map.of();
+
   private volatile Map<String, Integer> keys = Map.of();
   private volatile Map<String, String> handlerFailures = Map.of();
   private volatile Function<RpcRequest.SyncHandlers, HandlerSync.Report> handlers =
@@ -370,8 +370,6 @@ public final class FakeAgent implements AutoCloseable {
                       Map.of(
                           "agent",
                           Map.of("name", name),
-                          "suspects",
-                          suspects,
                           "udp_failures",
                           udpFailures,
                           "handler_failures",
@@ -472,10 +470,6 @@ public final class FakeAgent implements AutoCloseable {
 
   public void reportsFailedScripts(Map<String, String> reasonByScript) {
     handlerFailures = reasonByScript;
-  }
-
-  public void suspects(String member) {
-    suspects = Map.of(member, "true");
   }
 
   /** Reports in its stats that datagrams to this member are lost. */

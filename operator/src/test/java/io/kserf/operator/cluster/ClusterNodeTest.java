@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.kserf.api.v1alpha1.LabelExpression;
 import io.kserf.api.v1alpha1.LabelExpression.Operator;
 import io.kserf.api.v1alpha1.LabelSelector;
@@ -60,6 +61,19 @@ class ClusterNodeTest {
     assertThat(select(NodePlacement.DEFAULT, List.of(notReady, PLAIN)))
         .extracting(ClusterNode::ready)
         .containsExactly(false, true);
+  }
+
+  @Test
+  void aNodeWithoutRoomForAnyPodRunsNoAgent() {
+    var virtual =
+        node(
+            "v",
+            "10.0.0.4",
+            node -> node.editStatus().addToAllocatable("pods", new Quantity("0")).endStatus());
+
+    assertThat(select(NodePlacement.DEFAULT, List.of(virtual, PLAIN)))
+        .extracting(ClusterNode::name)
+        .containsExactly("b");
   }
 
   @Test

@@ -166,6 +166,14 @@ class MemberListTest {
   }
 
   @Test
+  void theMemberOfADeadNodeStaysFailedAfterAllAgentsHaveRestarted() {
+    var dead = member("c", FAILED, EARLIER, null);
+
+    assertThat(MemberList.merge(List.of(dead), two(alive("a")), AGENTS, NOON).members())
+        .contains(dead);
+  }
+
+  @Test
   void oneAgentOfThreeCannotDropAMember() {
     var longAgo = member("vm", FAILED, EARLIER, null);
 

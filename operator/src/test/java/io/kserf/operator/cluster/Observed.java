@@ -55,7 +55,7 @@ final class Observed {
   }
 
   Observed node(String name, Map<String, String> labels) {
-    nodes.add(new ClusterNode(name, Optional.of(name), labels, List.of(), true));
+    nodes.add(new ClusterNode(name, Optional.of(name), labels, List.of(), true, true));
     pods.add(
         new AgentPod(
             "pod-" + name,
@@ -160,7 +160,8 @@ final class Observed {
     nodes.replaceAll(
         there ->
             there.name().equals(node)
-                ? new ClusterNode(node, there.address(), there.labels(), there.taints(), false)
+                ? new ClusterNode(
+                    node, there.address(), there.labels(), there.taints(), false, true)
                 : there);
     return this;
   }

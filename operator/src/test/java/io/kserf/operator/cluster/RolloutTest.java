@@ -145,6 +145,12 @@ class RolloutTest {
   }
 
   @Test
+  void anUpdateFinishesWhileANodeIsDown() {
+    assertThat(Rollout.from(gossipCluster("a1", "b1").down("a1").old("a1").now()).isComplete())
+        .isTrue();
+  }
+
+  @Test
   void anOperatorThatHasJustStartedReplacesNothingYet() {
     var observed =
         Observed.nodes().node("a1", zone("a")).of(updating(NOON, "a1")).old("a1").watchedFor(1);

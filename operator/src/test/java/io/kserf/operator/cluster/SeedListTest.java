@@ -56,7 +56,7 @@ class SeedListTest {
 
   @Test
   void anIpv6AddressIsBracketed() {
-    var node = new ClusterNode("a", Optional.of("fd00::1"), Map.of(), List.of(), true);
+    var node = new ClusterNode("a", Optional.of("fd00::1"), Map.of(), List.of(), true, true);
 
     assertThat(SeedList.of(SampleMembers.cluster(), List.of(node), List.of()))
         .containsExactly("[fd00::1]:7946");
@@ -64,7 +64,7 @@ class SeedListTest {
 
   @Test
   void aNodeWithoutAddressIsNoSeed() {
-    var node = new ClusterNode("a", Optional.empty(), Map.of(), List.of(), true);
+    var node = new ClusterNode("a", Optional.empty(), Map.of(), List.of(), true, true);
 
     assertThat(SeedList.of(SampleMembers.cluster(), List.of(node), List.of())).isEmpty();
   }
@@ -91,6 +91,7 @@ class SeedListTest {
                     Optional.of(name),
                     Map.of(ClusterNode.ZONE_LABEL, name.substring(0, 1)),
                     List.of(),
+                    true,
                     true))
         .toList();
   }

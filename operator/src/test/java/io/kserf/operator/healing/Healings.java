@@ -1,18 +1,25 @@
 package io.kserf.operator.healing;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.kserf.api.v1alpha1.Diagnosis;
 import io.kserf.api.v1alpha1.SerfHealing;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.SerfHealingSpec;
 import io.kserf.api.v1alpha1.SerfHealingSpecBuilder;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Policies and healings for tests. */
 public final class Healings {
@@ -37,6 +44,51 @@ public final class Healings {
         new ObjectMetaBuilder().withName("heal").withUid("heal").withGeneration(1L).build());
     policy.setSpec(serialization.convertValue(fields, SerfHealingPolicySpec.class));
     return policy;
+  }
+
+  /**
+   * A Ready node whose UID is its name, with this diagnosis and no sign of life since {@code
+   * awaySince}.
+   */
+  public static NodeHealth lost(String name, Diagnosis diagnosis, Instant awaySince) {
+    boolean isDown = diagnosis == Diagnosis.NODE_DOWN;
+    var isUnreachable = diagnosis == Diagnosis.UNREACHABLE;
+    var finding =
+        new NodeHealthEvaluator.Finding(
+            diagnosis, "evidence", isDown || isUnreachable, isDown, false);
+    return new NodeHealth(
+        node(name),
+        "10.0.0.1",
+        isUnreachable ? MemberState.UNREACHABLE : MemberState.FAILED,
+        finding,
+        Optional.of(awaySince).filter(_ -> isDown),
+        Optional.empty(),
+        false);
+  }
+
+  /** A Ready node whose UID is its name, and whose member is alive. */
+  public static NodeHealth alive(String name, Instant upSince) {
+    return new NodeHealth(
+        node(name),
+        "10.0.0.1",
+        MemberState.ALIVE,
+        NodeHealthEvaluator.Finding.of(Diagnosis.HEALTHY, ""),
+        Optional.empty(),
+        Optional.of(upSince),
+        false);
+  }
+
+  private static Node node(String name) {
+    return new NodeBuilder()
+        .withNewMetadata()
+        .withName(name)
+        .withUid(name)
+        .endMetadata()
+        .withNewSpec()
+        .endSpec()
+        .withNewStatus()
+        .endStatus()
+        .build();
   }
 
   /** A healing that has not started. The UID of its node is the node's name. */

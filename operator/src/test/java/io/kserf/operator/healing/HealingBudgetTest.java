@@ -1,0 +1,98 @@
+package io.kserf.operator.healing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kserf.api.v1alpha1.BlockedBy;
+import io.kserf.api.v1alpha1.Diagnosis;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingSpecBuilder;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class HealingBudgetTest {
+  private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+
+  private final NodeHealth down = Healings.lost("n0", Diagnosis.NODE_DOWN, NOW);
+  private final List<NodeHealth> nodes = new ArrayList<>(List.of(down));
+  private final List<SerfHealing> healings = new ArrayList<>();
+
+  private HealingBudget budget(String limits) {
+    return new HealingBudget(Healings.policy("limits: " + limits), nodes, healings, NOW);
+  }
+
+  private Optional<BlockedBy> blocker(String limits) {
+    return budget(limits).startBlocker(down, Optional.empty()).map(HealingBudget.Blocker::rule);
+  }
+
+  @Test
+  void aPercentageIsRoundedUp() {
+    IntStream.range(1, 6).forEach(i -> nodes.add(Healings.alive("n" + i, NOW)));
+
+    assertThat(budget("{maxUnhealthy: 20%}").maxUnhealthy()).isEqualTo(2);
+  }
+
+  @Test
+  void anUnreachableNodeCountsButACrashedAgentDoesNot() {
+    nodes.add(Healings.lost("n1", Diagnosis.AGENT_DOWN, NOW));
+    assertThat(blocker("{maxUnhealthy: 1}")).isEmpty();
+
+    nodes.add(Healings.lost("n2", Diagnosis.UNREACHABLE, NOW));
+    assertThat(blocker("{maxUnhealthy: 1}")).hasValue(BlockedBy.STORM);
+  }
+
+  @Test
+  void aNodeThatIsBackCountsUntilItsHealingIsOver() {
+    nodes.add(Healings.alive("n1", NOW));
+    healings.add(Healings.of(Healings.policy("{}"), "n1", NOW));
+
+    assertThat(blocker("{maxUnhealthy: 1}")).hasValue(BlockedBy.STORM);
+  }
+
+  @Test
+  void theLimitOfAZoneCountsOnlyThatZone() {
+    var other = Healings.lost("n1", Diagnosis.NODE_DOWN, NOW);
+    nodes.add(other);
+    assertThat(blocker("{maxUnhealthy: 5, maxUnhealthyPerZone: 1}")).hasValue(BlockedBy.ZONE_LIMIT);
+
+    other.node().getMetadata().setLabels(Map.of("topology.kubernetes.io/zone", "b"));
+    assertThat(blocker("{maxUnhealthy: 5, maxUnhealthyPerZone: 1}")).isEmpty();
+  }
+
+  @Test
+  void theStartRateCountsTheLastMinute() {
+    healings.add(Healings.of(Healings.policy("{}"), "n1", NOW.minusSeconds(61)));
+    assertThat(blocker("{maxStartsPerMinute: 1}")).isEmpty();
+
+    healings.add(Healings.of(Healings.policy("{}"), "n2", NOW.minusSeconds(59)));
+    assertThat(blocker("{maxStartsPerMinute: 1}")).hasValue(BlockedBy.START_RATE);
+  }
+
+  @Test
+  void aNodeIsNotHealedAgainWithinTheCooldown() {
+    var budget = budget("{cooldown: 5m}");
+
+    assertThat(budget.startBlocker(down, Optional.of(NOW.minusSeconds(299))))
+        .map(HealingBudget.Blocker::rule)
+        .hasValue(BlockedBy.COOLDOWN);
+    assertThat(budget.startBlocker(down, Optional.of(NOW.minusSeconds(300)))).isEmpty();
+  }
+
+  @Test
+  void aControlPlaneNodeWaitsForAnotherEvenOfAnotherPolicy() {
+    var otherPolicy = Healings.policy("{}");
+    otherPolicy.getMetadata().setUid("other");
+    var other = Healings.of(otherPolicy, "n1", NOW);
+    other.setSpec(SerfHealingSpecBuilder.builder(other.getSpec()).controlPlane(true).build());
+    healings.add(other);
+    assertThat(blocker("{}")).isEmpty();
+
+    down.node().getMetadata().setLabels(Map.of("node-role.kubernetes.io/control-plane", ""));
+    assertThat(blocker("{}")).hasValue(BlockedBy.CONTROL_PLANE);
+  }
+}

@@ -1,0 +1,250 @@
+package io.kserf.operator.healing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kserf.api.v1alpha1.BlockedBy;
+import io.kserf.api.v1alpha1.Diagnosis;
+import io.kserf.api.v1alpha1.HealingOutcome;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.SerfHealingStatus.StepStatus;
+import io.kserf.api.v1alpha1.StepState;
+import io.kserf.operator.healing.HealingPlanner.Diagnosed;
+import io.kserf.operator.healing.HealingPlanner.Verdict;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
+import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
+import io.kserf.operator.healing.steps.StepOutcome;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HealingPlannerTest {
+  private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
+  private static final String CORDON_THEN_EVICT =
+      "steps: [{cordon: {}}, {after: 30s, evict: {}}, {event: {name: lost}}]";
+  private static final String HOOK =
+      "{webhook: {url: 'https://example.org', secretRef: {name: s}}}";
+  private static final String FENCE =
+      "steps: [{after: 0s, fence: {methods: [%s, %s]}}, {outOfService: {}}]".formatted(HOOK, HOOK);
+
+  private SerfHealingPolicy policy = Healings.policy(CORDON_THEN_EVICT);
+  private SerfHealing healing = Healings.of(policy, "n1", START);
+  private Instant now = START;
+
+  /** The outcomes of the next attempts. All further attempts succeed. */
+  private final Deque<StepOutcome> outcomes = new ArrayDeque<>();
+
+  private void use(String spec) {
+    policy = Healings.policy(spec);
+    healing = Healings.of(policy, "n1", START);
+  }
+
+  private Verdict diagnosed(NodeHealth node) {
+    return new Diagnosed(policy.getSpec(), node, Optional.empty(), now);
+  }
+
+  private Verdict downSince(Instant since) {
+    return diagnosed(Healings.lost("n1", Diagnosis.NODE_DOWN, since));
+  }
+
+  private Verdict down(boolean isCertain, boolean isLeaseOverdue) {
+    return diagnosed(
+        NodeHealthBuilder.builder(Healings.lost("n1", Diagnosis.NODE_DOWN, START))
+            .finding(new Finding(Diagnosis.NODE_DOWN, "", true, isCertain, isLeaseOverdue))
+            .build());
+  }
+
+  /** Decides and acts until the planner has to wait, and returns the attempts. */
+  private List<String> run(Verdict verdict) {
+    var attempts = new ArrayList<String>();
+    while (HealingPlanner.isActive(healing)) {
+      var decision = new HealingPlanner(healing, now).decide(verdict);
+      healing.setStatus(decision.status());
+      if (decision.action().isPresent()) {
+        var action = decision.action().get();
+        attempts.add(action.operation() + " " + decision.status().currentStep());
+        var success =
+            StepOutcome.completed(
+                action.operation() == HealingPlanner.Operation.EXECUTE
+                    ? StepState.DONE
+                    : StepState.REVERTED);
+        decision =
+            new HealingPlanner(healing, now)
+                .after(action, Objects.requireNonNullElse(outcomes.poll(), success));
+        healing.setStatus(decision.status());
+      }
+      if (decision.nextIn().toMillis() > 1) {
+        break;
+      }
+    }
+    return attempts;
+  }
+
+  private List<StepState> states() {
+    return healing.getStatus().steps().stream().map(StepStatus::state).toList();
+  }
+
+  @Test
+  void aStepAndAllLaterStepsWaitForAfter() {
+    assertThat(run(downSince(START))).containsExactly("EXECUTE cordon");
+    now = START.plusSeconds(29);
+    assertThat(run(downSince(START))).isEmpty();
+    now = START.plusSeconds(30);
+    assertThat(run(downSince(START))).containsExactly("EXECUTE evict", "EXECUTE event lost");
+  }
+
+  @Test
+  void afterCountsFromTheLatestSignOfLife() {
+    now = START.plusSeconds(40);
+
+    assertThat(run(downSince(START.plusSeconds(20)))).containsExactly("EXECUTE cordon");
+  }
+
+  @Test
+  void evidenceFromBeforeAfterHasPassedDoesNotSuffice() {
+    now = START.plusSeconds(29);
+    var verdict = downSince(START);
+    now = START.plusSeconds(31);
+
+    assertThat(run(verdict)).containsExactly("EXECUTE cordon");
+  }
+
+  @Test
+  void noStepStartsOnOldEvidence() {
+    var verdict = downSince(START);
+    now = START.plusSeconds(6);
+
+    assertThat(run(verdict)).isEmpty();
+  }
+
+  @Test
+  void aStepThatCannotBeUndoneWaitsWhileAnswersMayOnlyBeLate() {
+    now = START.plusSeconds(60);
+
+    assertThat(run(down(false, false))).containsExactly("EXECUTE cordon");
+  }
+
+  @Test
+  void noStepRunsUnlessTheNodeIsDownAndNoLimitIsReached() {
+    var storm = new HealingBudget.Blocker(BlockedBy.STORM, "");
+
+    assertThat(run(new HealingPlanner.Unknown())).isEmpty();
+    assertThat(run(diagnosed(Healings.lost("n1", Diagnosis.PARTITIONED, START)))).isEmpty();
+    assertThat(
+            run(
+                new Diagnosed(
+                    policy.getSpec(),
+                    Healings.lost("n1", Diagnosis.NODE_DOWN, START),
+                    Optional.of(storm),
+                    now)))
+        .isEmpty();
+    assertThat(healing.getStatus().blockedBy()).isEqualTo(BlockedBy.STORM);
+  }
+
+  @Test
+  void stepsAreUndoneInReverseOrderOnceTheNodeIsStable() {
+    now = START.plusSeconds(30);
+    outcomes.add(StepOutcome.completed(StepState.ALREADY_PRESENT));
+    run(downSince(START));
+    var back = Healings.alive("n1", now);
+
+    now = now.plusSeconds(59);
+    assertThat(run(diagnosed(back))).isEmpty();
+    now = now.plusSeconds(1);
+    assertThat(run(diagnosed(back))).containsExactly("UNDO event lost", "UNDO evict");
+    assertThat(healing.getStatus().outcome()).isEqualTo(HealingOutcome.RECOVERED);
+  }
+
+  @Test
+  void aNodeThatIsLostWhileItsStepsAreUndoneGetsThemAgain() {
+    use("steps: [{cordon: {}}, {event: {name: lost}}]");
+    run(downSince(START));
+    now = START.plusSeconds(100);
+    outcomes.addAll(
+        List.of(StepOutcome.completed(StepState.REVERTED), new StepOutcome.Retry("refused")));
+    run(diagnosed(Healings.alive("n1", START)));
+
+    assertThat(run(downSince(now))).containsExactly("EXECUTE cordon", "EXECUTE event lost");
+  }
+
+  @Test
+  void aStepThatKeepsFailingIsGivenUpAtItsTimeoutAndTheNextStarts() {
+    use("steps: [{cordon: {}, timeout: 10s}, {event: {name: lost}}]");
+    outcomes.addAll(Collections.nCopies(2, new StepOutcome.Retry("refused")));
+    run(downSince(START));
+    assertThat(states()).containsExactly(StepState.RUNNING, StepState.PENDING);
+
+    now = START.plusSeconds(10);
+    run(downSince(START));
+    assertThat(states()).containsExactly(StepState.FAILED, StepState.DONE);
+  }
+
+  @Test
+  void volumesAreReleasedAfterAnyMethodOfTheFenceHasSucceeded() {
+    use(FENCE);
+    outcomes.add(StepOutcome.completed(StepState.FAILED));
+
+    assertThat(run(downSince(START)))
+        .containsExactly("EXECUTE fence", "EXECUTE fence", "EXECUTE outOfService");
+  }
+
+  @Test
+  void volumesAreNotReleasedIfTheFenceHasFailed() {
+    use(FENCE);
+    outcomes.addAll(Collections.nCopies(2, StepOutcome.completed(StepState.FAILED)));
+
+    assertThat(run(down(true, true))).containsExactly("EXECUTE fence", "EXECUTE fence");
+    assertThat(states()).containsExactly(StepState.FAILED, StepState.FAILED);
+  }
+
+  @Test
+  void aFenceIsRepeatedIfTheNodeHasShownASignOfLifeSince() {
+    use(FENCE);
+    outcomes.addAll(
+        List.of(StepOutcome.completed(StepState.DONE), new StepOutcome.Retry("refused")));
+    run(downSince(START));
+    now = START.plusSeconds(20);
+
+    assertThat(run(downSince(now))).containsExactly("EXECUTE fence", "EXECUTE outOfService");
+  }
+
+  @Test
+  void aRunningFenceIsStoppedAsSoonAsTheNodeIsBack() {
+    use(FENCE);
+    outcomes.add(new StepOutcome.Running("waiting"));
+    run(downSince(START));
+
+    assertThat(run(diagnosed(Healings.alive("n1", now)))).containsExactly("UNDO fence");
+  }
+
+  @Test
+  void aWebhookIsNoFenceSoVolumesWaitForTheLease() {
+    use("steps: [%s, {after: 0s, outOfService: {acceptDataLoss: true}}]".formatted(HOOK));
+
+    assertThat(run(down(true, false))).doesNotContain("EXECUTE outOfService");
+    assertThat(run(down(true, true))).containsExactly("EXECUTE outOfService");
+  }
+
+  @Test
+  void nothingIsUndoneOnANodeThatWasDeleted() {
+    run(downSince(START));
+
+    assertThat(run(new HealingPlanner.Ended(HealingOutcome.NODE_GONE))).isEmpty();
+    assertThat(healing.getStatus().outcome()).isEqualTo(HealingOutcome.NODE_GONE);
+  }
+
+  @Test
+  void modeObserveRecordsTheStepsWhenTheyAreDue() {
+    use("mode: Observe\n" + CORDON_THEN_EVICT);
+
+    assertThat(run(downSince(START))).isEmpty();
+    assertThat(states()).containsExactly(StepState.DRY_RUN, StepState.PENDING, StepState.PENDING);
+  }
+}

@@ -1,0 +1,138 @@
+package io.kserf.operator.healing.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kserf.api.v1alpha1.Diagnosis;
+import io.kserf.api.v1alpha1.HealingEvidence;
+import io.kserf.operator.agentclient.PortProbeResult;
+import io.kserf.operator.healing.Healings;
+import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class NodeHealthEvaluatorTest {
+  private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+  private static final PeerReport FAILED = new PeerReport("b", MemberState.FAILED);
+
+  /** A node that has just lost its power. */
+  private static NodeSnapshotBuilder dead() {
+    return NodeSnapshotBuilder.builder()
+        .zone("a")
+        .hasOtherZones(true)
+        .member(MemberState.FAILED)
+        .memberSince(NOW)
+        .peerReports(List.of(FAILED, FAILED))
+        .isReady(true)
+        .lease(renewed(8))
+        .port(probed(0, 3))
+        .awayFor(Duration.ZERO);
+  }
+
+  private static Optional<NodeSnapshot.Lease> renewed(int secondsAgo) {
+    return Optional.of(
+        new NodeSnapshot.Lease(NOW.minusSeconds(secondsAgo), true, Duration.ofSeconds(10)));
+  }
+
+  private static Optional<NodeSnapshot.Port> probed(int answered, int silentSeconds) {
+    return Optional.of(
+        new NodeSnapshot.Port(
+            new PortProbeResult(10250, 2, answered), Duration.ofSeconds(silentSeconds)));
+  }
+
+  private static Finding finding(String evidence, NodeSnapshotBuilder node) {
+    return new NodeHealthEvaluator(
+            Healings.policy("evidence: " + evidence).getSpec().evidence(), NOW, Optional.of(NOW))
+        .diagnose(node.build());
+  }
+
+  private static Diagnosis diagnosis(NodeSnapshotBuilder node) {
+    return finding("{}", node).diagnosis();
+  }
+
+  @Test
+  void theLongerThePortIsSilentTheMoreMayBeDone() {
+    assertThat(finding("{}", dead().port(probed(0, 1))))
+        .matches(Finding::isSilent)
+        .returns(Diagnosis.UNCONFIRMED, Finding::diagnosis);
+    assertThat(finding("{}", dead()))
+        .returns(Diagnosis.NODE_DOWN, Finding::diagnosis)
+        .returns(false, Finding::isCertain);
+    assertThat(finding("{}", dead().port(probed(0, 7))).isCertain()).isTrue();
+  }
+
+  @Test
+  void oneSignOfLifeOutweighsAllOtherEvidence() {
+    assertThat(diagnosis(dead().agentAnswers(true))).isEqualTo(Diagnosis.PARTITIONED);
+    assertThat(
+            diagnosis(
+                dead()
+                    .peerReports(List.of(FAILED, FAILED, new PeerReport("c", MemberState.ALIVE)))))
+        .isEqualTo(Diagnosis.PARTITIONED);
+    assertThat(diagnosis(dead().port(probed(1, 0)))).isEqualTo(Diagnosis.PARTITIONED);
+    assertThat(diagnosis(dead().port(probed(2, 0)))).isEqualTo(Diagnosis.AGENT_DOWN);
+    assertThat(diagnosis(dead().memberSince(NOW.minusSeconds(20)))).isEqualTo(Diagnosis.AGENT_DOWN);
+  }
+
+  @Test
+  void enoughAgentsMustAgreeAndNotOnlyThoseOfTheNodesZone() {
+    var neighbour = new PeerReport("a", MemberState.FAILED);
+
+    assertThat(diagnosis(dead().peerReports(List.of(FAILED)))).isEqualTo(Diagnosis.UNCONFIRMED);
+    assertThat(diagnosis(dead().peerReports(List.of(neighbour, neighbour))))
+        .isEqualTo(Diagnosis.UNCONFIRMED);
+  }
+
+  @Test
+  void anOverdueLeaseReplacesThePortButNotASecondNetwork() {
+    assertThat(diagnosis(dead().port(Optional.empty()))).isEqualTo(Diagnosis.UNCONFIRMED);
+    var overdue = dead().port(Optional.empty()).lease(renewed(14));
+    assertThat(diagnosis(overdue)).isEqualTo(Diagnosis.NODE_DOWN);
+    assertThat(finding("{addressTags: [storage]}", overdue).diagnosis())
+        .isEqualTo(Diagnosis.UNCONFIRMED);
+  }
+
+  @Test
+  void aLeaseThatWasNotReadIsNotOverdue() {
+    var evaluator = new NodeHealthEvaluator(HealingEvidence.DEFAULT, NOW, Optional.empty());
+
+    assertThat(
+            evaluator
+                .diagnose(dead().port(Optional.empty()).lease(renewed(60)).build())
+                .diagnosis())
+        .isEqualTo(Diagnosis.UNCONFIRMED);
+  }
+
+  @Test
+  void aPolicyCanRequireTheEvidenceOfKubernetes() {
+    assertThat(finding("{nodeLease: Stale}", dead()).diagnosis()).isEqualTo(Diagnosis.UNCONFIRMED);
+    assertThat(finding("{nodeLease: Stale}", dead().lease(renewed(14))).diagnosis())
+        .isEqualTo(Diagnosis.NODE_DOWN);
+    assertThat(finding("{nodeReady: NotTrue}", dead()).diagnosis())
+        .isEqualTo(Diagnosis.UNCONFIRMED);
+    assertThat(finding("{nodeReady: NotTrue}", dead().isReady(false)).diagnosis())
+        .isEqualTo(Diagnosis.NODE_DOWN);
+  }
+
+  @Test
+  void aNodeWhoseKernelAnswersIsDownOnceKubernetesHasGivenItUp() {
+    var hung = dead().port(probed(2, 0)).lease(renewed(60));
+
+    assertThat(diagnosis(hung)).isEqualTo(Diagnosis.AGENT_DOWN);
+    assertThat(diagnosis(hung.isReady(false))).isEqualTo(Diagnosis.NODE_DOWN);
+  }
+
+  @Test
+  void aNodeThatHasShutDownHasTimeToReboot() {
+    var off = dead().member(MemberState.ABSENT).peerReports(List.of()).port(Optional.empty());
+    assertThat(diagnosis(off)).isEqualTo(Diagnosis.HEALTHY);
+
+    off.lease(renewed(60)).isReady(false);
+    assertThat(diagnosis(off.awayFor(Duration.ofSeconds(299)))).isEqualTo(Diagnosis.REBOOTING);
+    assertThat(diagnosis(off.awayFor(Duration.ofSeconds(300)))).isEqualTo(Diagnosis.NODE_DOWN);
+  }
+}
