@@ -20,7 +20,7 @@ class RetryTest {
         classes.stream().filter(type -> type.isAssignableTo(Reconciler.class)).toList();
 
     assertThat(reconcilers)
-        .hasSize(5)
+        .hasSize(6)
         .allSatisfy(
             type -> {
               var retry = type.getAnnotationOfType(GradualRetry.class);

@@ -47,7 +47,7 @@ class SerfHandlerIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
   private final List<AutoCloseable> started = new ArrayList<>();
   private ClusterFixture cluster;
-  private Application shop;
+  private ReceivingApplication shop;
   private String node;
   private FakeAgent agent;
   private PodHandlers podHandlers;
@@ -58,7 +58,7 @@ class SerfHandlerIT {
     agent = cluster.clusterOfOne();
     node = agent.agent().name();
     restartAgent();
-    shop = new Application(cluster, "shop");
+    shop = new ReceivingApplication(cluster, "shop");
     started.add(shop);
   }
 
@@ -93,7 +93,7 @@ class SerfHandlerIT {
   @Test
   void aMessageOfANamespaceStaysThereAndOneOfTheClusterReachesAllNamespaces() {
     cluster.cluster(ALLOW_ALL);
-    var bank = new Application(cluster, "bank");
+    var bank = new ReceivingApplication(cluster, "bank");
     started.add(bank);
     var shopPod = readyApplication(shop);
     var bankPod = readyApplication(bank);
@@ -347,18 +347,19 @@ class SerfHandlerIT {
     }
   }
 
-  private FakePod readyApplication(Application application) {
+  private FakePod readyApplication(ReceivingApplication application) {
     var pod = application.pod("web-1", node);
     application.handler("port: http, timeout: 2m");
     application.awaitReachable(1);
     return pod;
   }
 
-  private static void event(Application application, String payload) {
+  private static void event(ReceivingApplication application, String payload) {
     application.create("SerfEvent", payload, "name: deploy, payload: " + payload);
   }
 
-  private static SerfEventStatus awaitPhase(Application application, String event, Phase phase) {
+  private static SerfEventStatus awaitPhase(
+      ReceivingApplication application, String event, Phase phase) {
     return application.namespace.awaitEvent(event, status -> status.phase() == phase);
   }
 }

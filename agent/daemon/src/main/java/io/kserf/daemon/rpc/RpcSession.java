@@ -215,9 +215,14 @@ final class RpcSession implements AutoCloseable {
     responseBatch.add(
         agent
             .userEvent(request.name(), request.payload(), request.coalesce())
-            .thenAccept(time -> lastLamportTime = time)
-            .handle((taken, e) -> e == null ? "" : String.valueOf(e.getMessage()))
-            .thenApply(error -> RpcEncoder.response(seq, error)));
+            .handle(
+                (lamportTime, e) -> {
+                  if (e != null) {
+                    return RpcEncoder.response(seq, String.valueOf(e.getMessage()));
+                  }
+                  lastLamportTime = lamportTime;
+                  return RpcEncoder.response(seq, "");
+                }));
   }
 
   private void members(long seq) throws InterruptedException {

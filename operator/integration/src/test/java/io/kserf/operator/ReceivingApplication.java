@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** An application in a namespace of its own, whose pods are HTTP servers on loopback. */
-final class Application implements AutoCloseable {
+final class ReceivingApplication implements AutoCloseable {
   final ClusterFixture namespace;
   private final String clusterRef;
   private final List<FakePod> servers = new ArrayList<>();
@@ -19,7 +19,7 @@ final class Application implements AutoCloseable {
    * @param cluster has the SerfCluster that the application refers to
    * @param name is appended to the name of the cluster's namespace
    */
-  Application(ClusterFixture cluster, String name) {
+  ReceivingApplication(ClusterFixture cluster, String name) {
     namespace = new ClusterFixture(cluster.api, cluster.namespace + "-" + name);
     clusterRef = "{namespace: %s, name: fleet}".formatted(cluster.namespace);
     namespace.apply(
