@@ -6,14 +6,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The outcomes of the last {@value #CAPACITY} events of one receiver. A SerfEvent reaches an agent
- * twice, in either order: by gossip, and from the operator, which repeats it until it has read the
- * outcome. Only the first copy is delivered. Thread-safe.
+ * The outcomes of the unfinished events of one receiver, whose queue is bounded, and of at least
+ * its last {@value #CAPACITY} finished events. A SerfEvent reaches an agent twice, in either order:
+ * by gossip, and from the operator, which repeats it until it has read the outcome. Only the first
+ * copy is delivered. Thread-safe.
  */
 final class DeliveryLog {
   static final int CAPACITY = 128;
 
-  /** By the id of the event; the entry that was used last comes last. */
+  /** By the id of the event; in the order of delivery. */
   private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
 
   /**
@@ -53,10 +54,20 @@ final class DeliveryLog {
   }
 
   private CompletableFuture<HandlerOutcome> put(String id, Entry entry) {
-    entries.putLast(id, entry);
-    if (entries.size() > CAPACITY) {
-      entries.pollFirstEntry();
+    Entry known = entries.put(id, entry);
+    if (known == null || !known.outcome.equals(entry.outcome)) {
+      entries.putLast(id, entry);
+      forgetOldestFinished();
     }
     return entry.outcome;
+  }
+
+  /** Forgets one event at most: many may finish before the operator has read their outcomes. */
+  private void forgetOldestFinished() {
+    var finished =
+        entries.entrySet().stream().filter(entry -> entry.getValue().outcome.isDone()).toList();
+    if (finished.size() > CAPACITY) {
+      entries.remove(finished.getFirst().getKey());
+    }
   }
 }

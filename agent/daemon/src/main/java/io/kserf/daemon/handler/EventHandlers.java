@@ -126,6 +126,11 @@ public final class EventHandlers {
    * handler fails.
    */
   CompletableFuture<HandlerOutcome> onOperator(ReceivedEvent received, String uid) {
+    if (!wants(received.event())) {
+      return CompletableFuture.completedFuture(
+          new HandlerOutcome.Failed(
+              "the agent has no script for this event yet: wait until the SerfCluster has updated its agents"));
+    }
     return deliveries.onOperator(received.id(), uid, () -> enqueue(received));
   }
 

@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers the events of one SerfHandler to one pod, one at a time and in order. Each endpoint has
@@ -45,6 +47,7 @@ final class PodEndpoint implements AutoCloseable {
 
   // All guarded by this.
   private final Deque<Waiting> queue = new ArrayDeque<>();
+  private @Nullable Waiting sending;
   private HandlerSync.Endpoint settings;
   private List<HandlerFilter> filters = List.of();
   private long waitingBytes;
@@ -72,8 +75,25 @@ final class PodEndpoint implements AutoCloseable {
     }
   }
 
-  private record Waiting(
-      Request request, long notBefore, CompletableFuture<HandlerOutcome> outcome) {}
+  private static final class Waiting {
+    final Request request;
+    final long notBefore;
+    final CompletableFuture<HandlerOutcome> outcome;
+
+    /** The request's deadline, until the operator sets the deadline of its own message. */
+    volatile long deadline;
+
+    Waiting(Request request, long notBefore, CompletableFuture<HandlerOutcome> outcome) {
+      this.request = request;
+      this.notBefore = notBefore;
+      this.outcome = outcome;
+      deadline = request.deadline;
+    }
+
+    long nanosLeft() {
+      return deadline - System.nanoTime();
+    }
+  }
 
   /**
    * @param onFailure gets the pod's name and each outcome that is not a success
@@ -129,7 +149,20 @@ final class PodEndpoint implements AutoCloseable {
   /** Returns the outcome of the operator's message with this UID. */
   CompletableFuture<HandlerOutcome> onOperator(Request request, String uid) {
     Duration delay = request.mayCoalesce() ? COALESCE_PERIOD : Duration.ZERO;
-    return deliveries.onOperator(request.received.id(), uid, () -> enqueue(request, delay));
+    var outcome = deliveries.onOperator(request.received.id(), uid, () -> enqueue(request, delay));
+    setDeadline(request, outcome);
+    return outcome;
+  }
+
+  /** Gossip carries no deadline, and the gossiped copy of a message often arrives first. */
+  private synchronized void setDeadline(
+      Request request, CompletableFuture<HandlerOutcome> outcome) {
+    Stream.concat(Stream.ofNullable(sending), queue.stream())
+        .filter(waiting -> waiting.outcome.equals(outcome))
+        .filter(waiting -> waiting.request.received.id().equals(request.received.id()))
+        .findFirst()
+        .ifPresent(waiting -> waiting.deadline = request.deadline);
+    notifyAll();
   }
 
   private synchronized CompletableFuture<HandlerOutcome> enqueue(Request request, Duration delay) {
@@ -172,7 +205,7 @@ final class PodEndpoint implements AutoCloseable {
       while (true) {
         Waiting next = take();
         try {
-          finish(next.outcome, send(next.request));
+          finish(next.outcome, send(next));
         } catch (RuntimeException e) {
           finish(next.outcome, new HandlerOutcome.Failed("internal error (" + e + ")"));
         }
@@ -188,12 +221,14 @@ final class PodEndpoint implements AutoCloseable {
           this, queue.isEmpty() ? Long.MAX_VALUE : queue.getFirst().notBefore - System.nanoTime());
     }
     waitingBytes -= queue.getFirst().request.body.length;
-    return queue.removeFirst();
+    sending = queue.removeFirst();
+    return sending;
   }
 
   /** A request that fails because the pod's container stops is sent again when the pod is back. */
-  private HandlerOutcome send(Request request) throws InterruptedException {
-    while (awaitPod(request.deadline)) {
+  private HandlerOutcome send(Waiting waiting) throws InterruptedException {
+    Request request = waiting.request;
+    while (awaitPod(waiting)) {
       long epoch = address.epoch();
       HandlerSync.Endpoint current = settings();
       Map<String, String> headers =
@@ -203,7 +238,11 @@ final class PodEndpoint implements AutoCloseable {
                   current.signingKey(), request.received.id(), Instant.now(), request.body);
       var hook = new Action.Webhook(uri, headers, Optional.empty(), Optional.empty());
       HandlerOutcome outcome =
-          webhooks.deliver(hook, request.body, current.timeout(), address::isConfirmed);
+          webhooks.deliver(
+              hook,
+              request.body,
+              current.timeout(),
+              () -> address.isConfirmed() && waiting.nanosLeft() > 0);
       if (outcome instanceof HandlerOutcome.Done(byte[] body)) {
         // One byte more than the limit shows that the answer was longer.
         int kept =
@@ -222,8 +261,8 @@ final class PodEndpoint implements AutoCloseable {
   }
 
   /** Waits until the pod can get a request. Returns false at the deadline. */
-  private synchronized boolean awaitPod(long deadline) throws InterruptedException {
-    for (long left = deadline - System.nanoTime(); left > 0; left = deadline - System.nanoTime()) {
+  private synchronized boolean awaitPod(Waiting waiting) throws InterruptedException {
+    for (long left = waiting.nanosLeft(); left > 0; left = waiting.nanosLeft()) {
       if (settings.isReady() && address.isConfirmed()) {
         return true;
       }

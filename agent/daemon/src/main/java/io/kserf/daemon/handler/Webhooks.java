@@ -79,7 +79,7 @@ final class Webhooks implements AutoCloseable {
    * most one byte more than {@link #MAX_ANSWER_BYTES}.
    *
    * @param timeout for everything; never zero
-   * @param mayConnect is asked before each attempt
+   * @param mayConnect is asked before each attempt; if it refuses, the last failure is the outcome
    */
   HandlerOutcome deliver(
       Action.Webhook hook, byte[] event, Duration timeout, BooleanSupplier mayConnect)
@@ -91,10 +91,8 @@ final class Webhooks implements AutoCloseable {
     } catch (TlsException e) {
       return new HandlerOutcome.Failed(String.valueOf(e.getMessage()));
     }
-    for (int attempt = 1; ; attempt++) {
-      if (!mayConnect.getAsBoolean()) {
-        return new HandlerOutcome.Failed("the address is no longer valid");
-      }
+    var failure = new HandlerOutcome.Failed("the event may no longer be sent");
+    for (int attempt = 1; mayConnect.getAsBoolean(); attempt++) {
       long remainingNanos = deadline - System.nanoTime();
       switch (attempt(client, hook, event, remainingNanos)) {
         case Try.Over(HandlerOutcome.TimedOut _) -> {
@@ -104,15 +102,18 @@ final class Webhooks implements AutoCloseable {
           return outcome;
         }
         case Try.Again(String why, int httpStatus, Duration requestedPause) -> {
+          failure =
+              new HandlerOutcome.Failed(
+                  "%s (given up after try %d)".formatted(why, attempt), httpStatus);
           long pause = Math.max(requestedPause.toMillis(), pauseMillis(attempt));
           if (attempt == MAX_ATTEMPTS || pause * NANOS_PER_MILLI >= deadline - System.nanoTime()) {
-            return new HandlerOutcome.Failed(
-                "%s (given up after try %d)".formatted(why, attempt), httpStatus);
+            return failure;
           }
           Thread.sleep(pause);
         }
       }
     }
+    return failure;
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -120,6 +121,55 @@ class PodHandlersTest {
     sync();
 
     await().untilAsserted(() -> assertThat(pod.payloads()).containsExactly("v1"));
+  }
+
+  @Test
+  void aLongQueueOfGossipedSerfEventsIsDeliveredOnce() {
+    var pod = pod("web");
+    table.get("web").isReady = false;
+    sync();
+    int count = DeliveryLog.CAPACITY + 10;
+    for (int time = 1; time <= count; time++) {
+      handlers.onEvent(user(time, "deploy", "v" + time));
+    }
+    table.get("web").isReady = true;
+
+    for (int time = 1; time <= count; time++) {
+      awaitResult(gossiped("uid-" + time, time, "v" + time), "web");
+    }
+
+    assertThat(pod.payloads()).doesNotHaveDuplicates().hasSize(count);
+  }
+
+  @Test
+  void theDeadlineOfASerfEventAlsoHoldsForItsGossipedCopy() {
+    var pod = pod("web");
+    table.get("web").isReady = false;
+    sync();
+    handlers.onEvent(user(1, "deploy", "v1"));
+    handlers.onEvent(user(2, "deploy", "v2"));
+    sync(
+        new HandlerSync.Delivery(gossiped("a", 1, "v1"), Duration.ZERO, List.of("web")),
+        new HandlerSync.Delivery(gossiped("b", 2, "v2"), Duration.ZERO, List.of("web")));
+
+    table.get("web").isReady = true;
+    awaitResult(gossiped("c", 3, "v3"), "web");
+
+    assertThat(pod.payloads()).containsExactly("v3");
+  }
+
+  @Test
+  void aRequestIsNotRepeatedAfterTheDeadline() {
+    var pod = pod("web").responds(500, "").hangs();
+    sync(new HandlerSync.Delivery(gossiped("a", 1, "v1"), LONG, List.of("web")));
+    await().until(() -> !pod.requests().isEmpty());
+    sync(new HandlerSync.Delivery(gossiped("a", 1, "v1"), Duration.ZERO, List.of("web")));
+    pod.wakes();
+
+    var result = awaitResult(gossiped("a", 1, "v1"), Duration.ZERO, "web");
+
+    assertThat(result.httpStatus()).isEqualTo(500);
+    assertThat(pod.requests()).hasSize(1);
   }
 
   @Test
@@ -238,6 +288,15 @@ class PodHandlersTest {
     assertThat(fixture.counted).containsEntry("agent.handler.failed", 1L);
   }
 
+  @Test
+  void anAgentThatDoesNotHaveTheScriptYetDoesNotReportASuccess() {
+    handlers = handlers("user:other=true");
+
+    var result = awaitResult(gossiped("a", 1, "v1"), HandlerSync.SCRIPTS);
+
+    assertThat(result.error()).contains("no script for this event");
+  }
+
   private PodHandlers handlers(String... scripts) {
     return new PodHandlers(
         "self",
@@ -295,10 +354,14 @@ class PodHandlersTest {
 
   private HandlerSync.Result awaitResult(
       HandlerSync.Message message, Duration timeLeft, String endpoint) {
-    var delivery = new HandlerSync.Delivery(message, timeLeft, List.of(endpoint));
+    long deadline = System.nanoTime() + timeLeft.toNanos();
+    Supplier<HandlerSync.Delivery> delivery =
+        () ->
+            new HandlerSync.Delivery(
+                message, Duration.ofNanos(deadline - System.nanoTime()), List.of(endpoint));
     return await()
         .pollInterval(Duration.ofMillis(10))
-        .until(() -> sync(delivery).results(), results -> !results.isEmpty())
+        .until(() -> sync(delivery.get()).results(), results -> !results.isEmpty())
         .getFirst();
   }
 
