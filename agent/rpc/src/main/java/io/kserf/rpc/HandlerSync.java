@@ -1,7 +1,9 @@
 package io.kserf.rpc;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The bodies of the command {@code sync-handlers}, an extension of Kserf. With this command the
@@ -22,7 +24,17 @@ public final class HandlerSync {
   /** How an agent's response to a gossiped query starts if it holds the answers of pods. */
   public static final String POD_ANSWERS_PREFIX = "{\"pods\":";
 
+  private static final Pattern POD_ANSWERS =
+      Pattern.compile(
+          Pattern.quote(POD_ANSWERS_PREFIX) + "\\{.*\\},\"failed\":\\d+,\"omitted\":\\d+\\}",
+          Pattern.DOTALL);
+
   private HandlerSync() {}
+
+  /** Whether a member's response to a query holds the answers of pods, and not that of a script. */
+  public static boolean isPodAnswers(byte[] response) {
+    return POD_ANSWERS.matcher(new String(response, StandardCharsets.ISO_8859_1)).matches();
+  }
 
   /**
    * A pod that one SerfHandler selects.

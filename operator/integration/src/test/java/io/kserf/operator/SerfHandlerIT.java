@@ -15,7 +15,6 @@ import io.kserf.daemon.handler.EventHandler;
 import io.kserf.daemon.handler.EventHandlers;
 import io.kserf.daemon.handler.PodHandlers;
 import io.kserf.operator.agentclient.FakeAgent;
-import io.kserf.rpc.HandlerSync;
 import io.kserf.rpc.RpcQueryRecord;
 import io.kserf.rpc.RpcRequest;
 import io.kserf.rpc.http.FakePod;
@@ -217,6 +216,19 @@ class SerfHandlerIT {
   }
 
   @Test
+  void aSelectorThatTheApiServerRejectsIsReported() {
+    cluster.cluster(ALLOW_ALL);
+
+    shop.create(
+        "SerfHandler",
+        "reload",
+        "events: [user], podSelector: {matchLabels: {example..com/app: web}}, http: {port: 80}");
+
+    assertThat(message(shop.awaitHandler("SelectorMalformed")))
+        .contains("example..com/app", "correct spec.podSelector");
+  }
+
+  @Test
   void aQueryListsTheAnswersByPodAndSaysWhenOneWasCut() {
     cluster.cluster(ALLOW_ALL);
     shop.pod("web-1", node).responds(200, "1.2.3");
@@ -226,7 +238,7 @@ class SerfHandlerIT {
     agent.answers(
         new RpcQueryRecord.Ack(node),
         new RpcQueryRecord.Response(
-            node, (HandlerSync.POD_ANSWERS_PREFIX + "{}}").getBytes(StandardCharsets.UTF_8)));
+            node, "{\"pods\":{},\"failed\":0,\"omitted\":2}".getBytes(StandardCharsets.UTF_8)));
 
     cluster.create("SerfQuery", "version", "name: version, timeout: 1m");
 

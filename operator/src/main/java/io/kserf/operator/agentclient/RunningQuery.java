@@ -3,7 +3,6 @@ package io.kserf.operator.agentclient;
 import io.kserf.rpc.HandlerSync;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcQueryRecord;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -109,9 +108,7 @@ public final class RunningQuery implements AutoCloseable {
 
   private synchronized void keep(String from, byte[] payload) {
     // The operator reads the answers of pods from their agents, where they are complete.
-    if (!answered.add(from)
-        || new String(payload, StandardCharsets.ISO_8859_1)
-            .startsWith(HandlerSync.POD_ANSWERS_PREFIX)) {
+    if (!answered.add(from) || HandlerSync.isPodAnswers(payload)) {
       return;
     }
     if (answers.size() >= MAX_ANSWERS || answerBytes + payload.length > MAX_ANSWER_BYTES) {

@@ -32,10 +32,7 @@ import org.jspecify.annotations.Nullable;
  * only makes the next poll happen sooner. Thread-safe.
  */
 public final class ClusterHandlers {
-  /**
-   * The most messages for one endpoint in a request, so that a pod that is stuck leaves room for
-   * others.
-   */
+  /** The most messages that a request repeats for one endpoint. */
   private static final int MAX_MESSAGES_PER_ENDPOINT = 32;
 
   private static final Duration MIN_PAUSE = Duration.ofMillis(10);
@@ -166,6 +163,7 @@ public final class ClusterHandlers {
     var interested =
         handlers.values().stream()
             .filter(registration -> registration.handler().wants(message))
+            .filter(registration -> sentAt.map(registration.handler()::existedAt).orElse(true))
             .toList();
     var targets = new ArrayList<Delivery.Target>();
     var notReady = new HashSet<String>();
@@ -259,21 +257,42 @@ public final class ClusterHandlers {
                 receiver -> receiver.endpoint(node.confirmedEpochs.getOrDefault(receiver.id(), 0L)))
             .toList();
 
-    var room = new HashMap<String, Integer>(Map.of(HandlerSync.SCRIPTS, MAX_MESSAGES_PER_ENDPOINT));
-    endpoints.forEach(endpoint -> room.put(endpoint.id(), MAX_MESSAGES_PER_ENDPOINT));
+    // If the messages do not fit, each endpoint gets fewer, so that stuck pods leave room for
+    // others.
+    var messages = messagesFor(name, endpoints, MAX_MESSAGES_PER_ENDPOINT);
+    for (int limit = MAX_MESSAGES_PER_ENDPOINT / 2;
+        limit > 0 && messages.size() > HandlerSync.MAX_ENTRIES;
+        limit /= 2) {
+      messages = messagesFor(name, endpoints, limit);
+    }
+    return new RpcRequest.SyncHandlers(
+        endpoints, messages.stream().limit(HandlerSync.MAX_ENTRIES).toList());
+  }
+
+  /**
+   * The oldest unfinished messages of each endpoint. A new gossiped message is sent regardless of
+   * the limit: otherwise gossip, which keeps no order, would decide its place in the pod's queue.
+   */
+  private List<HandlerSync.Delivery> messagesFor(
+      String name, List<HandlerSync.Endpoint> endpoints, int limit) {
+    var room = new HashMap<String, Integer>(Map.of(HandlerSync.SCRIPTS, limit));
+    endpoints.forEach(endpoint -> room.put(endpoint.id(), limit));
     var messages = new ArrayList<HandlerSync.Delivery>();
     var now = clock.instant();
     for (var delivery : deliveries) {
       var timeLeft = delivery.timeLeft(now);
-      if (timeLeft.isPositive() && messages.size() < HandlerSync.MAX_ENTRIES) {
-        var pending = delivery.pendingOn(name).filter(id -> room.getOrDefault(id, 0) > 0).toList();
+      boolean isNewGossip = delivery.message().namespace().isEmpty() && !delivery.hasTried(name);
+      var pending =
+          delivery
+              .pendingOn(name)
+              .filter(id -> room.get(id) instanceof Integer left && (left > 0 || isNewGossip))
+              .toList();
+      if (timeLeft.isPositive() && !pending.isEmpty()) {
         pending.forEach(id -> room.merge(id, -1, Integer::sum));
-        if (!pending.isEmpty()) {
-          messages.add(new HandlerSync.Delivery(delivery.message(), timeLeft, pending));
-        }
+        messages.add(new HandlerSync.Delivery(delivery.message(), timeLeft, pending));
       }
     }
-    return new RpcRequest.SyncHandlers(endpoints, messages);
+    return messages;
   }
 
   private synchronized void onReport(
@@ -341,10 +360,14 @@ public final class ClusterHandlers {
   /** While something is unfinished, the pause is a quarter of the time that it has taken so far. */
   private void scheduleNextPoll(String name, Node node) {
     var now = clock.instant();
-    boolean isDelivering =
-        deliveries.stream().anyMatch(delivery -> delivery.pendingOn(name).findAny().isPresent());
+    var timeLeft =
+        deliveries.stream()
+            .filter(delivery -> delivery.pendingOn(name).findAny().isPresent())
+            .map(delivery -> delivery.timeLeft(now))
+            .filter(Duration::isPositive)
+            .min(Comparator.naturalOrder());
     boolean isBusy =
-        isDelivering
+        timeLeft.isPresent()
             || node.receivers.values().stream()
                 .anyMatch(
                     receiver ->
@@ -358,9 +381,9 @@ public final class ClusterHandlers {
       return;
     }
     long longest =
-        isDelivering
-            ? MAX_PAUSE_WHILE_DELIVERING.toMillis()
-            : Math.max(IDLE_PAUSE.toMillis(), nodes.size() * 100L);
+        timeLeft
+            .map(ClusterHandlers::longestPauseMillis)
+            .orElse(Math.max(IDLE_PAUSE.toMillis(), nodes.size() * 100L));
     long pause =
         node.busySince
             .map(
@@ -371,6 +394,12 @@ public final class ClusterHandlers {
     node.nextPoll =
         new CompletableFuture<Boolean>().completeOnTimeout(true, pause, TimeUnit.MILLISECONDS);
     var _ = node.nextPoll.thenRun(() -> agents.poll(name));
+  }
+
+  /** A result that is not read before the deadline counts as a failure. */
+  static long longestPauseMillis(Duration untilDeadline) {
+    return Math.clamp(
+        untilDeadline.toMillis() / 2, MIN_PAUSE.toMillis(), MAX_PAUSE_WHILE_DELIVERING.toMillis());
   }
 
   private static boolean isConfirmed(Node node, Receiver receiver) {

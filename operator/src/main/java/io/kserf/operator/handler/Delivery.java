@@ -119,6 +119,11 @@ public final class Delivery implements AutoCloseable {
     return Duration.between(now, deadline);
   }
 
+  /** Whether the agent of a node has been asked to deliver. */
+  boolean hasTried(String node) {
+    return !nodesNotTried.contains(node);
+  }
+
   /** The ids of the endpoints on a node that have no result yet. */
   Stream<String> pendingOn(String node) {
     return plan.targets.getOrDefault(node, List.of()).stream()

@@ -8,6 +8,7 @@ import io.kserf.operator.Durations;
 import io.kserf.rpc.HandlerSync;
 import io.kserf.serf.HandlerFilter;
 import io.netty.util.NetUtil;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -40,6 +41,10 @@ record Receiver(String id, Handler handler, SelectedPod pod) {
       return (message.namespace().isEmpty()
               || id.getNamespace().equals(Optional.of(message.namespace())))
           && spec.events().stream().anyMatch(filter -> matches(filter, message));
+    }
+
+    boolean existedAt(Instant time) {
+      return !Instant.parse(createdAt).isAfter(time);
     }
 
     @Override

@@ -25,6 +25,7 @@ import io.kserf.operator.cluster.EventSources;
 import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.handler.ClusterHandlers.PodState;
 import jakarta.inject.Singleton;
+import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -68,7 +69,7 @@ public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
     try {
       status = register(handler, context.getClient());
     } catch (KubernetesClientException e) {
-      status = Optional.of(disable(handler, ApiServerErrors.missingRight(e).orElseThrow(() -> e)));
+      status = Optional.of(disable(handler, problemOf(e).orElseThrow(() -> e)));
     }
     if (EventSources.isDeleted(handler, context)) {
       podWatches().onResourceDeleted(handler);
@@ -117,6 +118,15 @@ public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
     return pods.isEmpty()
         ? Optional.empty()
         : Optional.of(statusOf(handler, registry.put(handler, signingKey, pods.get())));
+  }
+
+  /** Admission accepts some label keys that the API server rejects in a selector. */
+  private static Optional<Problem> problemOf(KubernetesClientException failure) {
+    return failure.getCode() == HttpURLConnection.HTTP_BAD_REQUEST
+        ? Optional.of(
+            Problem.permanent(
+                "SelectorMalformed", ApiServerErrors.of(failure) + "; correct spec.podSelector"))
+        : ApiServerErrors.missingRight(failure);
   }
 
   private SerfHandlerStatus disable(SerfHandler handler, Problem problem) {

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 /**
  * Orders the SerfEvents of one namespace and cluster: they are sent one after another, as they were
  * created. An event that is <i>stuck</i> for a reason of its own delays only later events of the
- * same name, and only until its deadline. Triggers an event when its turn has come. Thread-safe.
+ * same name, and only until its deadline. So does an event that <i>may be repeated</i>. Triggers an
+ * event when its turn has come. Thread-safe.
  */
 final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
     implements ResourceEventAware<SerfEvent> {
@@ -87,6 +88,7 @@ final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
                     BEHIND_SAME_NAME,
                     "SerfEvent %s has the same spec.name, was created before this one and cannot be sent yet: fix or delete it"
                         .formatted(ResourceNames.nameOf(first))))
+        .or(() -> behindRepeatable(event))
         .or(
             () ->
                 earlier.stream()
@@ -98,6 +100,26 @@ final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
                                 "Queued",
                                 "SerfEvent %s was created before this one and is sent first"
                                     .formatted(ResourceNames.nameOf(first)))));
+  }
+
+  /**
+   * A gossiped event with a target is sent again if its agent or the operator stops before the
+   * members have acknowledged it. The repeat would arrive after a later event.
+   */
+  private Optional<Problem> behindRepeatable(SerfEvent event) {
+    return othersUnfinished(event)
+        .filter(other -> haveSameName(other, event) && CREATION_ORDER.compare(other, event) < 0)
+        .filter(other -> !other.getSpec().target().matchesAll())
+        .filter(
+            other ->
+                EventStatusTransitions.statusOf(other).phase() == SerfEventStatus.Phase.SENDING)
+        .findFirst()
+        .map(
+            first ->
+                Problem.temporary(
+                    BEHIND_SAME_NAME,
+                    "SerfEvent %s has the same spec.name, was created before this one and waits for the acknowledgements of its members"
+                        .formatted(ResourceNames.nameOf(first))));
   }
 
   /** Triggers the events that waited for this event, which no longer has to be sent. */
@@ -131,6 +153,10 @@ final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
 
   /** Other events of the same namespace and cluster that are still to be sent. */
   private Stream<SerfEvent> othersWaiting(SerfEvent event) {
+    return othersUnfinished(event).filter(not(isSent));
+  }
+
+  private Stream<SerfEvent> othersUnfinished(SerfEvent event) {
     var cluster = event.getSpec().clusterRef().from(event);
     var now = clock.instant();
     return events
@@ -141,8 +167,7 @@ final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
         .filter(
             other -> !Objects.equals(other.getMetadata().getUid(), event.getMetadata().getUid()))
         .filter(other -> other.getMetadata().getDeletionTimestamp() == null)
-        .filter(other -> now.isBefore(MessageSender.deadlineOf(other)))
-        .filter(not(isSent));
+        .filter(other -> now.isBefore(MessageSender.deadlineOf(other)));
   }
 
   private boolean isStuck(SerfEvent event) {

@@ -3,11 +3,14 @@ package io.kserf.operator.agentclient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.api.v1alpha1.MemberSelector;
 import io.kserf.operator.agentclient.AgentSession.Receipt;
 import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcQueryRecord;
 import io.kserf.rpc.RpcRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -101,6 +104,28 @@ class AgentSessionTest extends AgentConnectionsFixture {
 
     assertThatThrownBy(() -> broadcast(cluster))
         .isInstanceOfSatisfying(RpcException.class, e -> assertThat(e.refused()).isFalse());
+  }
+
+  @Test
+  void onlyTheSummaryOfPodsIsLeftOutOfTheAnswersOfMembers() {
+    var a = start("a");
+    patientClusterOf(a);
+    awaitThat(() -> report("a").answers());
+    a.answers(
+        response("a", "{\"pods\":{\"shop/web\":\"v1\"},\"failed\":0,\"omitted\":0}"),
+        response("b", "{\"pods\":12}"));
+    var request = QueryRequest.query("load", new byte[0], MemberSelector.ALL, 0, Duration.ZERO);
+
+    try (var session = cluster.openSession();
+        var query = session.ask(request, Set.of("a", "b"))) {
+      awaitThat(() -> query.progress().answered().size() == 2);
+
+      assertThat(query.progress().answers()).containsOnlyKeys("b");
+    }
+  }
+
+  private static RpcQueryRecord response(String from, String text) {
+    return new RpcQueryRecord.Response(from, text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static Receipt broadcast(AgentConnections cluster) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.javaoperatorsdk.operator.api.reconciler.IndexedResourceCache;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.ClusterRef;
+import io.kserf.api.v1alpha1.MemberSelector;
 import io.kserf.api.v1alpha1.SerfEvent;
 import io.kserf.api.v1alpha1.SerfEventSpecBuilder;
 import io.kserf.operator.Problem;
@@ -15,6 +16,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -81,6 +83,24 @@ class EventOrderTest {
     sent.add(event("first", NOON, "100"));
 
     assertThat(eventOrder.blockedBy(event("second", NOON, "101"))).isEmpty();
+  }
+
+  @Test
+  void anEventWithATargetBlocksItsNameWhileItMayBeSentAgain() {
+    var first = event("first", NOON, "100");
+    first.setSpec(
+        SerfEventSpecBuilder.builder(first.getSpec())
+            .target(new MemberSelector(Map.of("role", "web"), List.of()))
+            .build());
+    first.setStatus(EventStatusTransitions.of(first, NOON).sending());
+    sent.add(first);
+    var sameName = event("first-again", NOON, "101");
+
+    sameName.setStatus(
+        EventStatusTransitions.of(sameName, NOON)
+            .waiting(eventOrder.blockedBy(sameName).orElseThrow()));
+
+    assertThat(eventOrder.blockedBy(event("second", NOON, "102"))).isEmpty();
   }
 
   @Test

@@ -1,0 +1,119 @@
+package io.kserf.operator.handler;
+
+import static io.kserf.operator.cluster.SampleMembers.NOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.api.v1alpha1.ClusterRef;
+import io.kserf.api.v1alpha1.LabelSelector;
+import io.kserf.api.v1alpha1.SerfHandlerSpec;
+import io.kserf.operator.agentclient.AgentReport;
+import io.kserf.rpc.HandlerSync;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The test acts as the agent of one node, whose pods never respond. */
+class ClusterHandlersTest {
+  private static final String NODE = "node-1";
+  private static final Instant EARLIER = NOON.minusSeconds(60);
+
+  private final ClusterHandlers handlers =
+      new ClusterHandlers(new NoAgents(), _ -> true, _ -> {}, Clock.fixed(NOON, ZoneOffset.UTC));
+
+  @Test
+  void manyStuckPodsLeaveRoomForTheEventOfAnotherPod() {
+    for (int i = 0; i < 10; i++) {
+      handler("stuck-" + i, EARLIER);
+      for (int version = 0; version < 40; version++) {
+        send("stuck-" + i, "stuck-%d-v%d".formatted(i, version));
+      }
+    }
+    handler("shop", EARLIER);
+
+    send("shop", "wanted");
+
+    assertThat(synchronize()).contains("wanted").hasSizeLessThanOrEqualTo(HandlerSync.MAX_ENTRIES);
+  }
+
+  @Test
+  void aGossipedEventIsHandedToTheAgentAtOnceHoweverManyEventsWait() {
+    handler("shop", EARLIER);
+
+    for (int version = 0; version < 50; version++) {
+      send("", "v" + version);
+
+      assertThat(synchronize()).endsWith("v" + version);
+    }
+  }
+
+  @Test
+  void theNextOperatorDoesNotSendAnEventToAHandlerThatWasCreatedAfterIt() {
+    handler("shop", NOON);
+
+    var plan = handlers.plan(message("", "v1"), _ -> true, List.of(), Optional.of(EARLIER));
+
+    assertThat(plan.hasReceivers()).isFalse();
+  }
+
+  @Test
+  void anAgentIsPolledAgainBeforeTheDeadline() {
+    assertThat(ClusterHandlers.longestPauseMillis(Duration.ofMinutes(5))).isEqualTo(2000);
+    assertThat(ClusterHandlers.longestPauseMillis(Duration.ofSeconds(1))).isEqualTo(500);
+  }
+
+  /** Adds a SerfHandler with one ready pod. */
+  private void handler(String namespace, Instant createdAt) {
+    var spec =
+        new SerfHandlerSpec(
+            ClusterRef.named("fleet"),
+            List.of("user"),
+            new LabelSelector(Map.of(), List.of()),
+            new SerfHandlerSpec.Http(new IntOrString(80), "/", "10s", null));
+    var pod =
+        new SelectedPod(
+            namespace, "web", namespace, NODE, "10.0.0.1", Map.of(), EARLIER, true, EARLIER, false);
+    var id = new ResourceID("reload", namespace);
+    handlers.put(new Receiver.Handler(id, namespace, createdAt.toString(), spec, ""), List.of(pod));
+  }
+
+  private void send(String namespace, String uid) {
+    var message = message(namespace, uid);
+    var plan = handlers.plan(message, _ -> true, List.of(), Optional.empty());
+    var _ = handlers.start(message, plan, NOON.plusSeconds(300), () -> {});
+  }
+
+  private static HandlerSync.Message message(String namespace, String uid) {
+    return new HandlerSync.Message(uid, false, namespace, "deploy", new byte[0], 0, false);
+  }
+
+  /** Returns the UIDs of the messages that the agent gets. */
+  private List<String> synchronize() {
+    var uids = new ArrayList<String>();
+    handlers.synchronize(
+        NODE,
+        true,
+        request -> {
+          request.deliveries().forEach(delivery -> uids.add(delivery.message().uid()));
+          return new HandlerSync.Report(List.of(), List.of());
+        });
+    return uids;
+  }
+
+  private static final class NoAgents implements ClusterHandlers.Agents {
+    @Override
+    public Optional<AgentReport> report(String node) {
+      return Optional.empty();
+    }
+
+    @Override
+    public void poll(String node) {}
+  }
+}
