@@ -780,7 +780,7 @@
       </build>
     </profile>
     <!--
-      Healing in every trouble, with the real engine in virtual time, and the table of docs/healing.md:
+      Healing under every fault, with the real engine in virtual time, and the table of docs/healing-matrix.md:
       ./mvnw -Phealing -pl operator/integration -am test [-Dhealing.seeds=1-1000]
     -->
     <profile>

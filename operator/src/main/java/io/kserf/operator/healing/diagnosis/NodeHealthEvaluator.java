@@ -25,7 +25,8 @@ public final class NodeHealthEvaluator {
   static final Duration MIN_SILENCE = Duration.ofSeconds(3);
 
   /**
-   * The same for steps that cannot be undone: more than a round trip with a delay of 3 s each way.
+   * The same for steps that cannot be undone, and after a false alarm: more than a round trip with
+   * a delay of 3 s each way.
    */
   static final Duration CERTAIN_SILENCE = Duration.ofSeconds(7);
 
@@ -79,7 +80,10 @@ public final class NodeHealthEvaluator {
 
   Finding diagnose(NodeSnapshot node) {
     return switch (node.member()) {
-      case ALIVE -> Finding.of(Diagnosis.HEALTHY, "its member is alive");
+      case ALIVE ->
+          node.fellSilentWithOthers()
+              ? Finding.of(Diagnosis.UNREACHABLE, "its agent has stopped answering the operator")
+              : Finding.of(Diagnosis.HEALTHY, "its member is alive");
       case UNREACHABLE ->
           new Finding(Diagnosis.UNREACHABLE, observers(node), isSilent(node), false, false);
       case FAILED -> diagnoseFailed(node);
@@ -197,15 +201,20 @@ public final class NodeHealthEvaluator {
    * addresses.
    */
   private Optional<String> missingSilence(NodeSnapshot node, boolean isLeaseOverdue) {
-    if (isPortSilentFor(node, MIN_SILENCE)) {
+    var silence = node.hadFalseAlarm() ? CERTAIN_SILENCE : MIN_SILENCE;
+    if (isPortSilentFor(node, silence)) {
       return Optional.empty();
     }
     if (!required.addressTags().isEmpty()) {
       return Optional.of("it is not known to be silent at all addresses of evidence.addressTags");
     }
-    return isLeaseOverdue
-        ? Optional.empty()
-        : Optional.of("its port is not known to be silent, and its Lease is not overdue yet");
+    if (!isLeaseOverdue) {
+      return Optional.of("its port is not known to be silent, and its Lease is not overdue yet");
+    }
+    // A slow link delays renewals too, so the probes get their time first.
+    return now.isBefore(node.memberSince().plus(silence))
+        ? Optional.of("its port is not known to be silent yet")
+        : Optional.empty();
   }
 
   private Optional<String> missingFromKubernetes(NodeSnapshot node, boolean isLeaseOverdue) {

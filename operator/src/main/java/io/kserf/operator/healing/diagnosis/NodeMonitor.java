@@ -49,6 +49,15 @@ public final class NodeMonitor {
   /** A node flaps if it fails twice within this time. A crash of its agent alone does not count. */
   private static final Duration FLAPPING_WINDOW = Duration.ofMinutes(10);
 
+  /** For so long after a false alarm, the link of a node is assumed to be slow or unreliable. */
+  private static final Duration FALSE_ALARM_MEMORY = Duration.ofMinutes(2);
+
+  /** Within this time, gossip reports a machine that has fallen silent. */
+  private static final Duration GOSSIP_DELAY = Duration.ofSeconds(10);
+
+  /** In larger clusters, only the agents of lost members are checked, to limit the load. */
+  private static final int MAX_AGENTS_TO_VERIFY = 100;
+
   /** So many Leases are always read one by one. */
   private static final int MIN_SINGLE_READS = 20;
 
@@ -107,6 +116,8 @@ public final class NodeMonitor {
     boolean ignoresMember;
     MemberState member = MemberState.ABSENT;
     Instant memberSince;
+    Instant lastAnswer = Instant.MIN;
+    Instant lastFalseAlarm = Instant.MIN;
     Instant lastFailure = Instant.MIN;
     Instant previousFailure = Instant.MIN;
     Optional<Instant> awaySince = Optional.empty();
@@ -166,11 +177,8 @@ public final class NodeMonitor {
             selected.stream().map(node -> node.getMetadata().getUid()).collect(Collectors.toSet()));
     var zones = all.stream().collect(Collectors.toMap(ResourceNames::nameOf, NodeHealth::zoneOf));
     var observed = observeMembers(selected, zones, agents.reports());
-    agents.verifyAlive(
-        observed.stream()
-            .filter(node -> node.history.member.isLost())
-            .map(Observed::name)
-            .toList());
+    var lost = observed.stream().filter(node -> node.history.member.isLost()).toList();
+    verifyAgents(lost, observed);
     portProbes.request(nodesToProbe(observed, all, policy.evidence()));
     var leasesReadAt = readLeases(observed);
 
@@ -195,6 +203,7 @@ public final class NodeMonitor {
     var nodes = new ArrayList<NodeHealth>();
     for (var node : observeMembers(selected, zones, reports)) {
       var history = node.history;
+      history.lastAnswer = answering.contains(node.name()) ? now : history.lastAnswer;
       var snapshot =
           new NodeSnapshot(
               NodeHealth.zoneOf(node.node),
@@ -206,7 +215,11 @@ public final class NodeMonitor {
               leaseOf(node),
               NodeHealth.isReady(node.node),
               portProbes.of(node.name()),
-              Duration.between(history.awaySince.orElse(now), now));
+              Duration.between(history.awaySince.orElse(now), now),
+              now.isBefore(history.lastFalseAlarm.plus(FALSE_ALARM_MEMORY)),
+              !lost.isEmpty()
+                  && !answering.contains(node.name())
+                  && now.isBefore(history.lastAnswer.plus(GOSSIP_DELAY)));
       var finding =
           insufficientData
               .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
@@ -214,6 +227,18 @@ public final class NodeMonitor {
       nodes.add(record(node, snapshot, finding, evaluator, now));
     }
     return new Findings(now, nodes, reports.size(), insufficientData);
+  }
+
+  /**
+   * If a member fails together with those that watch it, gossip reports it later than the others.
+   * So each new loss makes the operator check all agents, and it sees a storm before the first
+   * step.
+   */
+  private void verifyAgents(List<Observed> lost, List<Observed> all) {
+    boolean checksAll =
+        all.size() <= MAX_AGENTS_TO_VERIFY
+            && lost.stream().anyMatch(node -> !node.history.memberSince.isBefore(lastObservedAt));
+    agents.verifyAlive((checksAll ? all : lost).stream().map(Observed::name).toList());
   }
 
   private List<Observed> observeMembers(
@@ -253,6 +278,9 @@ public final class NodeMonitor {
     history.ignoresMember &= state != MemberState.ALIVE;
     if (history.ignoresMember) {
       return new Observed(node, history, List.of(), "");
+    }
+    if (history.member == MemberState.UNREACHABLE && state == MemberState.ALIVE) {
+      history.lastFalseAlarm = now;
     }
     if (state != history.member) {
       history.member = state;
@@ -395,6 +423,9 @@ public final class NodeMonitor {
       Instant now) {
     var history = node.history;
     var diagnosis = finding.diagnosis();
+    if (diagnosis == Diagnosis.AGENT_DOWN || diagnosis == Diagnosis.PARTITIONED) {
+      history.lastFalseAlarm = now;
+    }
     boolean isAway =
         diagnosis == Diagnosis.UNCONFIRMED
             || diagnosis == Diagnosis.REBOOTING

@@ -20,6 +20,9 @@ import java.util.Optional;
  * @param isReady false if its condition Ready is False or Unknown
  * @param port the latest probe of its machine; empty if there is none that counts
  * @param awayFor how long it has shown no sign of life, up to the previous diagnosis
+ * @param hadFalseAlarm whether its machine has lately answered although its member was lost
+ * @param fellSilentWithOthers whether its agent has just stopped answering the operator, while
+ *     other members are lost
  */
 @RecordBuilder
 public record NodeSnapshot(
@@ -32,7 +35,9 @@ public record NodeSnapshot(
     Optional<Lease> lease,
     boolean isReady,
     Optional<Port> port,
-    Duration awayFor) {
+    Duration awayFor,
+    boolean hadFalseAlarm,
+    boolean fellSilentWithOthers) {
 
   /** The state of a node's member. */
   public enum MemberState {

@@ -66,6 +66,20 @@ class NodeHealthEvaluatorTest {
   }
 
   @Test
+  void afterAFalseAlarmThePortMustBeSilentForLonger() {
+    assertThat(diagnosis(dead().hadFalseAlarm(true))).isEqualTo(Diagnosis.UNCONFIRMED);
+    assertThat(diagnosis(dead().hadFalseAlarm(true).port(probed(0, 7))))
+        .isEqualTo(Diagnosis.NODE_DOWN);
+  }
+
+  @Test
+  void anAgentThatFallsSilentWithOthersCountsAsUnreachableButKeepsItsTraffic() {
+    assertThat(finding("{}", dead().member(MemberState.ALIVE).fellSilentWithOthers(true)))
+        .returns(Diagnosis.UNREACHABLE, Finding::diagnosis)
+        .returns(false, Finding::isSilent);
+  }
+
+  @Test
   void oneSignOfLifeOutweighsAllOtherEvidence() {
     assertThat(diagnosis(dead().agentAnswers(true))).isEqualTo(Diagnosis.PARTITIONED);
     assertThat(
@@ -91,7 +105,8 @@ class NodeHealthEvaluatorTest {
   void anOverdueLeaseReplacesThePortButNotASecondNetwork() {
     assertThat(diagnosis(dead().port(Optional.empty()))).isEqualTo(Diagnosis.UNCONFIRMED);
     var overdue = dead().port(Optional.empty()).lease(renewed(14));
-    assertThat(diagnosis(overdue)).isEqualTo(Diagnosis.NODE_DOWN);
+    assertThat(diagnosis(overdue)).isEqualTo(Diagnosis.UNCONFIRMED);
+    assertThat(diagnosis(overdue.memberSince(NOW.minusSeconds(3)))).isEqualTo(Diagnosis.NODE_DOWN);
     assertThat(finding("{addressTags: [storage]}", overdue).diagnosis())
         .isEqualTo(Diagnosis.UNCONFIRMED);
   }

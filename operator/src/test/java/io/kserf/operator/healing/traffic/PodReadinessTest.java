@@ -8,6 +8,7 @@ import io.kserf.api.v1alpha1.Diagnosis;
 import io.kserf.operator.healing.Healings;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
+import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.traffic.PodReadiness.Scope;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -88,6 +89,16 @@ class PodReadinessTest {
     now = START.plusSeconds(60);
     observeAndFinish(flapping);
     assertThat(writes).endsWith(Scope.NONE);
+  }
+
+  @Test
+  void aNodeWhoseMachineAnswersBeforeItsMemberIsStillReleased() {
+    observeAndFinish(DOWN);
+    observeAndFinish(
+        NodeHealthBuilder.builder(DOWN).finding(Finding.of(Diagnosis.AGENT_DOWN, "")).build());
+    observeAndFinish(ALIVE);
+
+    assertThat(writes).containsExactly(Scope.INTERCHANGEABLE, Scope.NONE);
   }
 
   @Test
