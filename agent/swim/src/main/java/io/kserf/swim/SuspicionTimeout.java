@@ -54,7 +54,7 @@ final class SuspicionTimeout {
    */
   private final boolean wantsSecondAccuser;
 
-  /** The members that accuse the suspect, the first one included: at most {@code expected + 1}. */
+  /** The members that accuse the suspect, the first one included. Surplus ones are not kept. */
   private final List<String> accusers = new ArrayList<>();
 
   /** How many members must have found the port closed or silent: two in a cluster of three. */
