@@ -127,6 +127,7 @@
               <includes>
                 <include>io/kserf/operator/agentclient/Fake*.class</include>
                 <include>io/kserf/operator/certificates/OperatorTestAuthority*.class</include>
+                <include>io/kserf/operator/healing/steps/WebhookReceiver*.class</include>
               </includes>
             </configuration>
           </execution>

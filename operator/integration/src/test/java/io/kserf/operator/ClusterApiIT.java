@@ -38,7 +38,7 @@ class ClusterApiIT {
         """
             .formatted(healing.fixture.namespace));
     nameMachine();
-    healing.policy("heal", QUICK + ", evidence: {nodeLease: Stale}, steps: [{machine: {}}]");
+    healing.policy("heal", QUICK + ", steps: [{after: 0s, machine: {}}]");
 
     healing.die("d");
 
@@ -72,8 +72,8 @@ class ClusterApiIT {
     api.kubectl("delete", "machine", "m-d", "-n", healing.fixture.namespace, "--wait=false");
     healing.comeBack("d");
 
-    var history = healing.awaitEnd("heal", HealingOutcome.RECOVERED).history();
-    assertThat(history.getFirst().steps().getFirst())
+    var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).steps();
+    assertThat(steps.getFirst().detail())
         .contains("it stays cordoned: Machine m-d is being deleted");
     assertThat(healing.node("d").getSpec().getUnschedulable()).isTrue();
     patch("machine/m-d", "metadata: {finalizers: null}");

@@ -74,19 +74,25 @@ final class ClusterFixture implements AutoCloseable {
     create("SerfQuery", name, "name: load" + more);
   }
 
-  /** Creates a SerfHealingPolicy, which is in no namespace; see {@link #policyName}. */
+  /**
+   * Creates a SerfHealingPolicy, which is in no namespace; see {@link #policyName}. Unless the spec
+   * says otherwise, it is in mode Enforce and selects this test's nodes.
+   */
   void policy(String name, String spec) {
     apply(
         """
         apiVersion: kserf.io/v1alpha1
         kind: SerfHealingPolicy
         metadata: {name: %s}
-        spec: {clusterRef: {name: fleet, namespace: %s}, %s%s}
+        spec: {clusterRef: {name: fleet, namespace: %s}, %s%s%s}
         """
             .formatted(
                 policyName(name),
                 namespace,
                 spec.contains("mode: Observe") ? "" : "mode: Enforce, ",
+                spec.contains("nodeSelector:")
+                    ? ""
+                    : "nodeSelector: %s, ".formatted(fakeNodes.selector()),
                 spec));
   }
 

@@ -1,11 +1,14 @@
 package io.kserf.operator;
 
 import static io.kserf.operator.HealingFixture.QUICK;
+import static io.kserf.operator.HealingFixture.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
+import io.kserf.api.v1alpha1.BlockedBy;
+import io.kserf.api.v1alpha1.SerfHealing;
 import io.kserf.api.v1alpha1.StepState;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -19,61 +22,40 @@ class ControlPlaneIT {
   @RegisterExtension final HealingFixture one = new HealingFixture("one-");
   @RegisterExtension final HealingFixture other = new HealingFixture("other-");
 
-  private static void isOfTheControlPlane(HealingFixture cluster, String node) {
-    cluster.fixture.api.kubectl(
-        "label", "node", cluster.full(node), "node-role.kubernetes.io/control-plane=");
-  }
-
-  private static boolean waitsForTheControlPlane(SerfHealingPolicyStatus status) {
-    return status.pendingNodes().stream().anyMatch(of -> "ControlPlane".equals(of.blockedBy()));
-  }
-
   @Test
-  void oneNodeOfTheControlPlaneIsHealedAtATimeWhicheverOperatorDoesIt() {
-    isOfTheControlPlane(one, "c");
-    isOfTheControlPlane(other, "d");
-    one.policy("heal", POLICY);
-    other.policy("heal", POLICY);
+  void twoPoliciesNeverHealTwoControlPlaneNodesAtOnce() {
+    var both = List.of(one, other);
+    for (var cluster : both) {
+      cluster.fixture.api.kubectl(
+          "label", "node", cluster.full("d"), "node-role.kubernetes.io/control-plane=");
+      cluster.policy("heal", POLICY);
+    }
 
-    one.die("c");
-    one.awaitSteps("heal", StepState.DONE);
-    one.stopOperator();
-    other.die("d");
+    both.forEach(cluster -> cluster.die("d"));
 
-    // A slow API server is another reason to wait.
-    other.awaitPolicy(
-        "heal",
-        status ->
-            waitsForTheControlPlane(status)
-                && status.pendingNodes().getFirst().reason().contains(one.full("c"))
-                && status
-                    .pendingNodes()
-                    .getFirst()
-                    .reason()
-                    .contains(one.fixture.policyName("heal")));
-    assertThat(other.node("d").getSpec().getUnschedulable()).isNull();
+    await().atMost(SOON).until(() -> isCordoned(one) || isCordoned(other));
+    var first = isCordoned(one) ? one : other;
+    var second = first.equals(one) ? other : one;
+    await().atMost(SOON).until(() -> waitsForTheControlPlane(second));
+    assertThat(isCordoned(second)).isFalse();
 
-    one.startOperator();
-    one.comeBack("c");
-    one.awaitEnd("heal", HealingOutcome.RECOVERED);
-    other.awaitSteps("heal", StepState.DONE);
+    first.comeBack("d");
+    second.awaitSteps("heal", StepState.DONE);
+    assertThat(isCordoned(first)).isFalse();
   }
 
-  /** The policy has nothing to undo, so nothing delays its deletion. */
-  @Test
-  void aDeletedPolicyDoesNotBlockHealingsOfTheControlPlane() {
-    isOfTheControlPlane(one, "c");
-    isOfTheControlPlane(other, "d");
-    one.fixture.api.kubectl("cordon", one.full("c"));
-    one.policy("heal", POLICY);
-    other.policy("heal", POLICY);
-    one.die("c");
-    one.awaitSteps("heal", StepState.ALREADY_PRESENT);
-    other.die("d");
-    other.awaitPolicy("heal", ControlPlaneIT::waitsForTheControlPlane);
+  private static boolean isCordoned(HealingFixture cluster) {
+    return Boolean.TRUE.equals(cluster.node("d").getSpec().getUnschedulable());
+  }
 
-    one.fixture.api.kubectl("delete", "shp", one.fixture.policyName("heal"));
-
-    other.awaitSteps("heal", StepState.DONE);
+  /** If both policies have created a healing at the same time, one of the healings waits. */
+  private static boolean waitsForTheControlPlane(HealingFixture cluster) {
+    return cluster.status("heal").pendingNodes().stream()
+            .anyMatch(node -> node.blockedBy() == BlockedBy.CONTROL_PLANE)
+        || cluster
+            .healing("heal")
+            .map(SerfHealing::getStatus)
+            .filter(status -> status.blockedBy() == BlockedBy.CONTROL_PLANE)
+            .isPresent();
   }
 }

@@ -27,25 +27,23 @@ class HealingAnnouncementsIT {
     healing.die("d");
     healing.awaitSteps("heal", StepState.DONE);
     assertThat(healing.events())
-        .containsExactly("node-lost gone: %s 10.0.0.1".formatted(healing.full("d")));
+        .containsExactly(
+            "node-lost gone: %s %s".formatted(healing.full("d"), healing.address("d")));
 
     healing.comeBack("d");
-    var history = healing.awaitEnd("heal", HealingOutcome.RECOVERED).history();
+    healing.awaitEnd("heal", HealingOutcome.RECOVERED);
     assertThat(healing.events())
-        .contains("node-back gone: %s 10.0.0.1".formatted(healing.full("d")));
-    assertThat(history.getFirst().steps()).containsExactly("event node-lost: Reverted");
+        .contains("node-back gone: %s %s".formatted(healing.full("d"), healing.address("d")));
   }
 
   @Test
-  void theClusterHasTimeToReactBeforeANodeIsCordoned() {
-    healing.policy("heal", QUICK.replace("delay: 0s", "delay: 60s") + ", steps: [{cordon: {}}]");
+  void theClusterHasTimeToReactBeforeANodeIsCordonedAndLearnsIfItIsBackEarlier() {
+    healing.policy("heal", QUICK.replace("delay: 0s", "delay: 10m") + ", steps: [{cordon: {}}]");
+
     healing.die("d");
     awaitEvent("drain " + healing.full("d"));
+    healing.awaitStepDetail("heal", "the node is cordoned after 600 s");
     assertThat(healing.node("d").getSpec().getUnschedulable()).isNull();
-
-    healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
-    healing.awaitSteps("heal", StepState.DONE);
-    assertThat(healing.node("d").getSpec().getUnschedulable()).isTrue();
 
     healing.comeBack("d");
     healing.awaitEnd("heal", HealingOutcome.RECOVERED);
@@ -65,8 +63,8 @@ class HealingAnnouncementsIT {
     awaitEvent("undrain " + node);
 
     assertThat(healing.events()).containsExactlyInAnyOrder("drain " + node, "undrain " + node);
-    assertThat(healing.awaitPolicy("heal", status -> status.drainedNodes().isEmpty()).active())
-        .isEmpty();
+    healing.awaitPolicy("heal", status -> status.drainedNodes().isEmpty());
+    assertThat(healing.healings()).isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.kserf.operator;
 
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.api.v1alpha1.HealingOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Locale;
@@ -26,9 +27,9 @@ class HealingBenchmark {
   void fromTheAgentsReportToTheLastStep() {
     healing.policy(
         "heal",
-        "trigger: {duration: 0s}, recovery: {stableFor: 1s}, drain: {delay: 0s}, limits: {maxUnhealthy:"
-            + " 1, cooldown: 0s, maxStartsPerMinute: 10}, steps: [{event: {name: node-lost}},"
-            + " {taint: {key: kserf.io/unreachable, effect: NoExecute}}, {cordon: {}}]");
+        "recovery: {stableFor: 1s}, drain: {delay: 0s}, limits: {maxUnhealthy:"
+            + " 1, cooldown: 0s, maxStartsPerMinute: 60}, steps: [{event: {name: node-lost}},"
+            + " {taint: {key: kserf.io/unreachable, effect: NoSchedule}}, {cordon: {}}]");
     var took = new ArrayList<Double>();
     for (int i = 0; i < HEALINGS; i++) {
       took.add(healing());
@@ -55,7 +56,7 @@ class HealingBenchmark {
         .until(() -> Boolean.TRUE.equals(healing.node("d").getSpec().getUnschedulable()));
     double millis = (System.nanoTime() - reported) / 1e6;
     healing.comeBack("d");
-    healing.awaitPolicy("heal", status -> status.active().isEmpty());
+    healing.awaitEnd("heal", HealingOutcome.RECOVERED);
     return millis;
   }
 }

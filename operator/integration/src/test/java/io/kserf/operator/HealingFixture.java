@@ -1,6 +1,5 @@
 package io.kserf.operator;
 
-import static io.kserf.operator.agentclient.FakeAgent.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,20 +7,30 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.kserf.api.v1alpha1.BlockedBy;
 import io.kserf.api.v1alpha1.Condition;
 import io.kserf.api.v1alpha1.HealingOutcome;
+import io.kserf.api.v1alpha1.SerfHealing;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
+import io.kserf.api.v1alpha1.SerfHealingPolicyStatus.PendingNode;
+import io.kserf.api.v1alpha1.SerfHealingStatus;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.agentclient.FakeAgent;
 import io.kserf.rpc.RpcMember;
 import io.kserf.rpc.RpcRequest;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -31,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -45,10 +55,12 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
 
   /** Settings of a policy that acts as soon as possible. */
   static final String QUICK =
-      "trigger: {duration: 1s}, recovery: {stableFor: 1s}, drain: {delay: 0s},"
-          + " limits: {maxUnhealthy: 1, cooldown: 0s}";
+      "recovery: {stableFor: 1s}, drain: {delay: 0s}," + " limits: {maxUnhealthy: 1, cooldown: 0s}";
 
   private static final List<String> NAMES = List.of("a", "b", "c", "d");
+
+  /** In place of a member's status: it is alive, and unreachable. */
+  private static final String UNREACHABLE = "unreachable";
 
   /** A Lease that is renewed every 2 s. */
   private static final int LEASE_SECONDS = 8;
@@ -74,7 +86,7 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   public void beforeEach(ExtensionContext context) {
     operatorFixture.beforeEach(context);
     fixture = operatorFixture.clusterFixture();
-    NAMES.forEach(name -> fixture.fakeNodes.node(name, "z1"));
+    NAMES.forEach(this::createNode);
     fixture.cluster("");
     for (var name : NAMES) {
       agents.put(full(name), fixture.fakeNodes.agent(full(name)));
@@ -90,17 +102,49 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   public void afterEach(ExtensionContext context) {
     clock.close();
     if (fixture != null) {
-      deletePoliciesAndLeases();
+      deleteClusterScopedObjects();
     }
     operatorFixture.afterEach(context);
   }
 
-  private void deletePoliciesAndLeases() {
+  /** This API server has no garbage collector, and a test may have stopped its operator. */
+  private void deleteClusterScopedObjects() {
     policies().forEach(policy -> fixture.client.resource(policy).delete());
-    await("policies are gone").atMost(SOON).until(() -> policies().isEmpty());
+    for (var healing : healings()) {
+      fixture.client.resource(healing).delete();
+      try {
+        fixture
+            .client
+            .resource(healing)
+            .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
+      } catch (KubernetesClientException e) {
+        assertThat(e.getCode()).isEqualTo(HttpURLConnection.HTTP_NOT_FOUND);
+      }
+    }
     NAMES.forEach(
         name ->
             fixture.client.leases().inNamespace("kube-node-lease").withName(full(name)).delete());
+  }
+
+  /** The Node has the address of its member, beside the loopback address of its fake agent. */
+  void createNode(String name) {
+    fixture
+        .client
+        .nodes()
+        .withName(fixture.fakeNodes.node(name))
+        .subresource("status")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            """
+        {"status": {"addresses": [{"type": "InternalIP", "address": "127.0.0.1"}, {"type": "ExternalIP", "address": "%s"}]}}
+        """
+                .formatted(address(name)));
+  }
+
+  /** The address of a node's member. The nodes of other tests have other addresses. */
+  String address(String name) {
+    int hash = fixture.namespace.hashCode();
+    return "10.%d.%d.%d".formatted(hash >> 8 & 0xff, hash & 0xff, NAMES.indexOf(name) + 1);
   }
 
   private List<SerfHealingPolicy> policies() {
@@ -141,18 +185,13 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   }
 
   /**
-   * Agent and machine stop answering. The other agents suspect the member, and do not report it as
-   * failed yet.
+   * Agent and machine stop answering. The other agents report the member as unreachable, not as
+   * failed.
    */
-  void suspect(String name) {
+  void becomeUnreachable(String name) {
     agents.remove(full(name)).close();
-    agents
-        .values()
-        .forEach(
-            agent -> {
-              agent.reaches(agents.keySet().toArray(String[]::new));
-              agent.suspects(full(name));
-            });
+    agents.values().forEach(agent -> agent.reaches(agents.keySet().toArray(String[]::new)));
+    allAgentsSee(Set.of(full(name)), UNREACHABLE);
   }
 
   /** All agents reach a TCP port of all nodes. */
@@ -210,17 +249,35 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   private void allAgentsSee(Set<String> some, String status) {
     var members =
         NAMES.stream()
-            .map(this::full)
-            .map(name -> member(name, some.contains(name) ? status : "alive", Map.of()))
+            .map(name -> member(name, some.contains(full(name)) ? status : "alive"))
             .toArray(RpcMember[]::new);
     agents.values().forEach(agent -> agent.sees(members));
   }
 
-  /** Notes of the Kubernetes Events with this reason on policies of this test. */
+  private RpcMember member(String name, String status) {
+    boolean isUnreachable = status.equals(UNREACHABLE);
+    var ip = InetAddress.ofLiteral(address(name)).getAddress();
+    return new RpcMember(
+        full(name),
+        ip,
+        7946,
+        Map.of(),
+        isUnreachable ? "alive" : status,
+        "",
+        1,
+        5,
+        2,
+        2,
+        5,
+        4,
+        isUnreachable);
+  }
+
+  /** Notes of the Kubernetes Events with this reason on policies and healings of this test. */
   List<String> eventNotes(String reason) {
     return fixture.client.events().v1().events().inNamespace("default").list().getItems().stream()
         .filter(event -> reason.equals(event.getReason()))
-        .filter(event -> event.getRegarding().getKind().equals("SerfHealingPolicy"))
+        .filter(event -> event.getRegarding().getKind().startsWith("SerfHealing"))
         .filter(event -> event.getRegarding().getName().startsWith(fixture.namespace + "-"))
         .map(event -> event.getNote())
         .toList();
@@ -296,6 +353,16 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
         """);
   }
 
+  /** As the controller of Jobs does when its pods have failed too often. */
+  void fail(Job job) {
+    patchStatus(
+        "job/" + job.getMetadata().getName(),
+        """
+        {startTime: "2026-01-01T00:00:00Z", conditions: [\
+        {type: FailureTarget, status: "True"}, {type: Failed, status: "True"}]}\
+        """);
+  }
+
   boolean hasTaint(String name, String key) {
     return node(name).getSpec().getTaints().stream().anyMatch(of -> key.equals(of.getKey()));
   }
@@ -311,14 +378,6 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
     var annotations = node.getMetadata().getAnnotations();
     assertThat(annotations == null ? Set.<String>of() : annotations.keySet())
         .noneMatch(key -> key.startsWith("healing.kserf.io/"));
-  }
-
-  /** Waits for longer than a healing would take. */
-  void nothingHappens() {
-    await()
-        .during(Duration.ofSeconds(8))
-        .atMost(SOON)
-        .until(() -> status("heal").active().isEmpty() && status("heal").history().isEmpty());
   }
 
   SerfHealingPolicyStatus status(String name) {
@@ -338,33 +397,66 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
         status -> status.condition(type).map(Condition::reason).filter(reason::equals).isPresent());
   }
 
-  SerfHealingPolicyStatus awaitSteps(String name, StepState... states) {
+  /** Waits until a node is down and gets no healing for this reason. */
+  PendingNode awaitPending(String name, BlockedBy rule) {
     return awaitPolicy(
-        name,
+            name,
+            status -> status.pendingNodes().stream().anyMatch(node -> node.blockedBy() == rule))
+        .pendingNodes()
+        .getFirst();
+  }
+
+  /** The healings of all policies of this test, the oldest first. */
+  List<SerfHealing> healings() {
+    return fixture.client.resources(SerfHealing.class).list().getItems().stream()
+        .filter(healing -> healing.getSpec().clusterRef().namespace().equals(fixture.namespace))
+        .sorted(Comparator.comparing(healing -> healing.getSpec().startTime()))
+        .toList();
+  }
+
+  /** The latest healing of a policy. */
+  Optional<SerfHealing> healing(String policy) {
+    return healings().reversed().stream()
+        .filter(healing -> healing.getSpec().policy().name().equals(fixture.policyName(policy)))
+        .findFirst();
+  }
+
+  /**
+   * Waits for the status of a policy's latest healing. A failure shows the policy's status, too.
+   */
+  SerfHealingStatus awaitHealing(String policy, Predicate<SerfHealingStatus> wanted) {
+    try {
+      return await()
+          .atMost(SOON)
+          .until(
+              () -> healing(policy).map(SerfHealing::getStatus).orElse(SerfHealingStatus.empty()),
+              wanted);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(e.getMessage() + "; the policy has " + status(policy), e);
+    }
+  }
+
+  SerfHealingStatus awaitSteps(String policy, StepState... states) {
+    return awaitHealing(
+        policy,
         status ->
-            status.active().size() == 1
-                && status.active().getFirst().steps().stream()
-                    .map(SerfHealingPolicyStatus.StepStatus::state)
+            status.outcome() == null
+                && status.steps().stream()
+                    .map(SerfHealingStatus.StepStatus::state)
                     .toList()
                     .equals(Arrays.asList(states)));
   }
 
-  /** Waits until the detail of a step under way contains these words. */
-  void awaitStepDetail(String name, String words) {
-    awaitPolicy(
-        name,
+  /** Waits until the detail of a step contains these words. */
+  void awaitStepDetail(String policy, String words) {
+    awaitHealing(
+        policy,
         status ->
-            status.active().stream()
-                .flatMap(healing -> healing.steps().stream())
+            status.steps().stream()
                 .anyMatch(step -> step.detail() != null && step.detail().contains(words)));
   }
 
-  SerfHealingPolicyStatus awaitEnd(String name, HealingOutcome outcome) {
-    return awaitPolicy(
-        name,
-        status ->
-            status.active().isEmpty()
-                && status.history().size() == 1
-                && status.history().getFirst().outcome() == outcome);
+  SerfHealingStatus awaitEnd(String policy, HealingOutcome outcome) {
+    return awaitHealing(policy, status -> status.outcome() == outcome);
   }
 }

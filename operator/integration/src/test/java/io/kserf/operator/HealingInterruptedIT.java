@@ -6,23 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.api.v1alpha1.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.SerfHealingPolicyStatus.ActiveHealing;
-import io.kserf.api.v1alpha1.SerfHealingPolicyStatus.StepStatus;
-import io.kserf.api.v1alpha1.SerfHealingPolicyStatusBuilder;
+import io.kserf.api.v1alpha1.SerfHealingStatus.StepStatus;
+import io.kserf.api.v1alpha1.SerfHealingStatusBuilder;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.kube.Edits;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Healing when the operator is stopped, or loses its permissions, in the middle. */
+/** Healing when the operator is stopped in the middle, or lacks permissions. */
 @OwnOperator
 class HealingInterruptedIT {
   private static final String STEPS =
-      "steps: [{taint: {key: kserf.io/unreachable, effect: NoExecute}}, {event: {name: node-lost}},"
+      "steps: [{taint: {key: kserf.io/unreachable, effect: NoSchedule}}, {event: {name: node-lost}},"
           + " {cordon: {}}]";
 
   private static final StepState[] ALL_DONE =
@@ -69,18 +66,41 @@ class HealingInterruptedIT {
   }
 
   @Test
-  void aPolicyReportsMissingPermissions() {
-    var binding =
-        healing.fixture.client.rbac().clusterRoleBindings().withName("kserf-healing").get();
-    healing.fixture.client.resource(binding).delete();
-    try {
+  void withTheBasePermissionsAPolicyObservesAndOneThatEnforcesReportsWhatIsMissing() {
+    var api = healing.fixture.api;
+    var user = healing.fixture.namespace;
+    for (var role : List.of("kserf-operator", "kserf-operator-nodes")) {
+      api.kubectl(
+          "create",
+          "clusterrolebinding",
+          user + "-" + role,
+          "--clusterrole=" + role,
+          "--user=" + user);
+    }
+    api.kubectl(
+        "create",
+        "rolebinding",
+        user,
+        "-n",
+        "kube-node-lease",
+        "--role=kserf-node-leases",
+        "--user=" + user);
+    healing.stopOperator();
+
+    try (var _ = RunningOperator.start(() -> api.newClientOf(user), healing.fixture.namespace)) {
       healing.fixture.policy("heal", QUICK + ", " + STEPS);
-      var status = healing.awaitCondition("heal", "Ready", "Forbidden");
-      assertThat(status.condition("Ready").orElseThrow().message())
+      healing.policy("watch", QUICK + ", mode: Observe, " + STEPS);
+      healing.die("d");
+
+      assertThat(ClusterFixture.message(healing.awaitCondition("heal", "Ready", "Forbidden")))
           .contains("patch nodes", "kubectl apply -k deploy/healing");
-    } finally {
-      binding.getMetadata().setResourceVersion(null);
-      healing.fixture.client.resource(binding).create();
+      healing.awaitSteps("watch", StepState.DRY_RUN, StepState.DRY_RUN, StepState.DRY_RUN);
+      healing.awaitPolicy(
+          "watch", status -> status.notReadyNodes().equals(List.of(healing.full("d"))));
+      healing.comeBack("d");
+      healing.awaitEnd("watch", HealingOutcome.RECOVERED);
+      healing.awaitCondition("watch", "NodesReported", "AsExpected");
+      assertThat(healing.healings()).hasSize(1);
     }
   }
 
@@ -88,31 +108,20 @@ class HealingInterruptedIT {
    * Sets the status as an operator leaves it that dies before it records the result of the event.
    */
   private void forgetTheLastSteps() {
-    var policy = healing.fixture.healingPolicy("heal");
     // The stopped operator may still have had a request in flight.
-    Edits.retryOnConflict(() -> policy.editStatus(HealingInterruptedIT::withoutTheLastSteps));
-  }
-
-  private static SerfHealingPolicy withoutTheLastSteps(SerfHealingPolicy policy) {
-    var healing = policy.getStatus().active().getFirst();
-    var steps = new ArrayList<>(healing.steps());
-    steps.replaceAll(of -> new StepStatus(of.step(), StepState.PENDING, null, of.startTime()));
-    steps.set(0, healing.steps().getFirst());
-    steps.set(
-        1, new StepStatus(steps.get(1).step(), StepState.RUNNING, null, steps.get(1).startTime()));
-    var forgetful =
-        new ActiveHealing(
-            healing.node(),
-            healing.zone(),
-            healing.controlPlane(),
-            healing.failureTime(),
-            healing.startTime(),
-            healing.reason(),
-            steps);
-    policy.setStatus(
-        SerfHealingPolicyStatusBuilder.builder(policy.getStatus())
-            .active(List.of(forgetful))
-            .build());
-    return policy;
+    Edits.retryOnConflict(
+        () -> {
+          var current = healing.healing("heal").orElseThrow();
+          var steps = current.getStatus().steps();
+          var event = steps.get(1);
+          var forgotten =
+              List.of(
+                  steps.getFirst(),
+                  new StepStatus(event.name(), StepState.RUNNING, null, event.startTime(), null),
+                  new StepStatus(steps.getLast().name(), StepState.PENDING, null, null, null));
+          current.setStatus(
+              SerfHealingStatusBuilder.builder(current.getStatus()).steps(forgotten).build());
+          healing.fixture.client.resource(current).updateStatus();
+        });
   }
 }

@@ -14,12 +14,13 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.kserf.api.v1alpha1.HealingOutcome;
 import io.kserf.api.v1alpha1.StepState;
-import io.kserf.operator.healing.kubernetes.WebhookReceiver;
+import io.kserf.operator.healing.steps.WebhookReceiver;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -30,10 +31,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Steps of a healing that affect more than the node, at a real API server. */
 @Order(1)
 class HealingStepsIT {
-  private static final String OUT_OF_SERVICE = "{outOfService: {acceptDataLoss: true}}";
   private static final String JOB =
       "{job: {template: {spec: {restartPolicy: Never, containers: [{name: power, image:"
           + " example.org/off}]}}}}";
+
+  private static final Map<String, String> INTERCHANGEABLE =
+      Map.of("kserf.io/interchangeable", "true");
 
   /** More pods than the operator evicts in one attempt. */
   private static final int KEPT = 21;
@@ -43,7 +46,7 @@ class HealingStepsIT {
   /** The status says which pods stay: https://github.com/kubereboot/kured/issues/78 */
   @Test
   void podsAreEvictedWithinTheirBudgetsHoweverManyStayAndNotThoseOfDaemonSets() {
-    healing.policy("heal", QUICK + ", steps: [{cordon: {}}, {evict: {}}]");
+    healing.policy("heal", QUICK + ", steps: [{cordon: {}}, {after: 0s, evict: {}}]");
     healing.fixture.api.kubectl(
         "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
     IntStream.range(0, KEPT).forEach(i -> pod("kept-" + i, Map.of("app", "kept")));
@@ -82,17 +85,15 @@ class HealingStepsIT {
   @Test
   void aLostNodesPodsAreNotReadyUntilItIsBack() {
     healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
-    healing.policy("watch", QUICK + ", steps: [{cordon: {}}], mode: Observe");
     healing.fixture.api.kubectl(
         "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
-    readyPod("web");
+    readyPod("web", INTERCHANGEABLE);
 
     healing.die("d");
     await().atMost(SOON).until(() -> ready("web").equals("False SerfMemberFailed"));
     var lost = List.of(healing.full("d"));
     healing.awaitPolicy("heal", status -> status.notReadyNodes().equals(lost));
-    healing.awaitPolicy("watch", status -> status.notReadyNodes().equals(lost));
-    await().atMost(SOON).until(() -> healing.eventNotes("PodsNotReady").size() == 2);
+    await().atMost(SOON).until(() -> healing.eventNotes("PodsNotReady").size() == 1);
 
     healing.comeBack("d");
     healing.fixture.api.kubectl(
@@ -108,27 +109,16 @@ class HealingStepsIT {
   }
 
   @Test
-  void nodesHaveConditionSerfReachableEvenIfALimitForbidsSteps() {
+  void nodesHaveConditionSerfReachableAsLongAsAPolicySelectsThem() {
     healing.patchStatus(
         "node/" + healing.full("d"), "{conditions: [{type: SerfReachable, status: 'True'}]}");
-    healing.policy(
-        "heal",
-        "trigger: {duration: 0s}, limits: {cooldown: 10m}, recovery: {stableFor: 1s}, drain:"
-            + " {delay: 0s}, steps: [{cordon: {}}]");
+    healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
     awaitReachable("a", "True MemberAlive");
 
     healing.die("d");
     awaitReachable("d", "False NodeDown");
-    healing.awaitSteps("heal", StepState.DONE);
     healing.comeBack("d");
     awaitReachable("d", "True MemberAlive");
-    healing.awaitEnd("heal", HealingOutcome.RECOVERED);
-
-    healing.die("d");
-    healing.awaitPolicy(
-        "heal",
-        status -> status.pendingNodes().stream().anyMatch(of -> "Cooldown".equals(of.blockedBy())));
-    awaitReachable("d", "False NodeDown");
 
     var policy = healing.fixture.healingPolicy("heal");
     policy.delete();
@@ -148,21 +138,24 @@ class HealingStepsIT {
   }
 
   @Test
-  void aPolicyWithoutStepsReportsAsSoonAsAllAgentsSuspectAMember() {
+  void onlyInterchangeablePodsAreMarkedAsSoonAsTheirNodeIsUnreachable() {
     healing.openPorts();
-    healing.policy("heal", "trigger: {duration: 0s}");
+    healing.policy("heal", QUICK);
     healing.fixture.api.kubectl(
         "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
-    readyPod("web");
+    readyPod("web", INTERCHANGEABLE);
+    readyPod("database", Map.of());
     healing.awaitPortProbes();
 
-    healing.suspect("d");
+    healing.becomeUnreachable("d");
 
-    await().atMost(SOON).until(() -> ready("web").equals("False SerfMemberFailed"));
+    healing.awaitPolicy("heal", status -> !status.notReadyNodes().isEmpty());
+    assertThat(ready("web")).isEqualTo("False SerfMemberFailed");
+    assertThat(ready("database")).isEqualTo("True null");
   }
 
-  private void readyPod(String name) {
-    pod(name, Map.of());
+  private void readyPod(String name, Map<String, String> labels) {
+    pod(name, labels);
     healing
         .fixture
         .client
@@ -204,8 +197,11 @@ class HealingStepsIT {
   }
 
   @Test
-  void volumesAreReleasedOnlyAfterTheJobThatTurnsTheMachineOff() {
-    healing.policy("heal", QUICK + ", steps: [%s, %s]".formatted(JOB, OUT_OF_SERVICE));
+  void volumesAreReleasedOnlyAfterTheFenceHasTurnedTheMachineOff() {
+    healing.policy(
+        "heal",
+        QUICK
+            + ", steps: [{after: 0s, fence: {methods: [%s]}}, {outOfService: {}}]".formatted(JOB));
     healing.fixture.api.kubectl(
         "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
     boot("d", "first");
@@ -228,7 +224,8 @@ class HealingStepsIT {
     var pod = job.getSpec().getTemplate().getSpec();
     assertThat(pod.getContainers().getFirst().getEnv())
         .extracting(EnvVar::getName, EnvVar::getValue)
-        .contains(tuple("KSERF_NODE", healing.full("d")), tuple("KSERF_ADDRESS", "10.0.0.1"));
+        .contains(
+            tuple("KSERF_NODE", healing.full("d")), tuple("KSERF_ADDRESS", healing.address("d")));
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
 
     // This is what a kubelet reports first. Kubernetes completes the pod and the Job some seconds
@@ -270,24 +267,57 @@ class HealingStepsIT {
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isTrue();
     boot("d", "second");
     healing.patchStatus("node/" + healing.full("d"), "{volumesInUse: null}");
-    var history = healing.awaitEnd("heal", HealingOutcome.RECOVERED).history();
-    assertThat(history.getFirst().steps().getLast()).isEqualTo("outOfService: Reverted");
+    var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).steps();
+    assertThat(steps.getLast().detail()).isNull();
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
   }
 
   @Test
   void aMachineThatWasNotOffWhenItsVolumesWereReleasedIsReported() {
     boot("d", "first");
-    healing.policy(
-        "heal", QUICK + ", evidence: {nodeLease: Stale}, steps: [%s]".formatted(OUT_OF_SERVICE));
+    healing.policy("heal", QUICK + ", steps: [{after: 0s, outOfService: {acceptDataLoss: true}}]");
     healing.die("d");
     healing.awaitSteps("heal", StepState.DONE);
 
     healing.comeBack("d");
 
-    var history = healing.awaitEnd("heal", HealingOutcome.RECOVERED).history();
-    assertThat(history.getFirst().steps().getFirst())
-        .startsWith("outOfService: Reverted (the machine has not rebooted, so it was not off");
+    var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).steps();
+    assertThat(steps.getFirst().detail())
+        .startsWith("the machine has not rebooted, so it was not off");
+  }
+
+  @Test
+  void aFenceFallsBackToItsSecondMethodAndAPlainJobIsNoProofThatTheMachineIsOff() {
+    healing.policy(
+        "heal",
+        QUICK
+            + ", steps: [%1$s, {after: 0s, fence: {methods: [%1$s, %1$s]}}, {outOfService: {}}]"
+                .formatted(JOB));
+    healing.die("d");
+
+    healing.complete(awaitRunningJob());
+    healing.awaitSteps("heal", StepState.DONE, StepState.RUNNING, StepState.PENDING);
+    healing.fail(awaitRunningJob());
+    healing.fail(awaitRunningJob());
+
+    var steps =
+        healing.awaitSteps("heal", StepState.DONE, StepState.FAILED, StepState.FAILED).steps();
+    assertThat(steps.get(1).method()).isEqualTo(1);
+    assertThat(steps.getLast().detail()).contains("no fence has turned the machine off");
+    assertThat(jobs()).hasSize(3);
+    assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
+  }
+
+  private Job awaitRunningJob() {
+    return await()
+        .atMost(SOON)
+        .until(
+            () ->
+                jobs().stream()
+                    .filter(job -> job.getStatus().getConditions().isEmpty())
+                    .findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
   }
 
   private void boot(String node, String bootId) {
@@ -425,12 +455,12 @@ class HealingStepsIT {
             "command");
 
     healing.die("d");
-    var active =
+    var steps =
         healing
             .awaitSteps(
                 "heal", StepState.FAILED, StepState.FAILED, StepState.FAILED, StepState.DONE)
-            .active();
-    assertThat(active.getFirst().steps().getFirst().detail())
+            .steps();
+    assertThat(steps.getFirst().detail())
         .contains("given up after 1 s", "Secret none needs a key hmac");
     await().atMost(SOON).until(() -> healing.eventNotes("StepFailed").size() == 3);
     healing.comeBack("d");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Order(2)
 class HealingWhileThingsHangIT {
   private static final int STEPS = 6;
+  private static final String NO_NODES = "nodeSelector: {matchLabels: {pool: none}}";
 
   /** The preflight check of each hangs for half a minute, and they run one after another. */
   private static final String JOBS =
@@ -60,9 +61,7 @@ class HealingWhileThingsHangIT {
     try (var webhook = new HangingWebhook(healing.fixture, job, scope, "timeoutSeconds: 30")) {
       await().atMost(SOON).until(() -> webhook.waiting() == 0);
       int before = webhook.received();
-      healing.fixture.policy(
-          "slow",
-          QUICK + ", selector: {nodes: [%s]}, steps: [%s]".formatted(healing.full("a"), JOBS));
+      healing.fixture.policy("slow", NO_NODES + ", steps: [%s]".formatted(JOBS));
       await().atMost(SOON).until(() -> webhook.received() > before);
 
       healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
@@ -144,17 +143,13 @@ class HealingWhileThingsHangIT {
             .endMetadata()
             .build();
     var scope = "objectSelector: {matchLabels: {webhook: %s}}".formatted(healing.fixture.namespace);
-    // That they are not ready is known at once: with their Leases, the second node would be noticed
-    // hardly before the step of the first is done.
-    for (var name : List.of("c", "d")) {
-      healing.silenceKubelet(name);
-      healing.patchStatus(
-          "node/" + healing.full(name), "{conditions: [{type: Ready, status: 'False'}]}");
-    }
+    // Their Leases become overdue meanwhile. Otherwise the second node would be noticed hardly
+    // before the step of the first is done.
+    List.of("c", "d").forEach(healing::silenceKubelet);
     healing.policy(
         "heal",
         QUICK.replace("maxUnhealthy: 1", "maxUnhealthy: 2")
-            + ", evidence: {nodeLease: Ignore, nodeReady: NotTrue}, steps: [{cordon: {}}]");
+            + ", nodeCondition: {enabled: false}, steps: [{cordon: {}}]");
     healing.fixture.api.kubectl(
         "label", "node", healing.full("c"), "webhook=" + healing.fixture.namespace);
     // One second longer than the default timeout, after which the API server continues without an
@@ -184,9 +179,9 @@ class HealingWhileThingsHangIT {
             + " resources: [serfhealingpolicies/status]}";
     var validation = "{expression: \"!object.metadata.name.contains('-broken')\"}";
     try (var _ = new DenyPolicy(healing.fixture, "broken", rule, validation)) {
-      healing.fixture.policy("broken-first", QUICK + ", steps: [{cordon: {}}]");
+      healing.fixture.policy("broken-first", NO_NODES);
       await().atMost(SOON).until(() -> isRefused("broken-first"));
-      healing.fixture.policy("broken", QUICK + ", steps: [{cordon: {}}]");
+      healing.fixture.policy("broken", NO_NODES);
       healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
 
       healing.die("d");
@@ -230,7 +225,7 @@ class HealingWhileThingsHangIT {
       await().atMost(SOON).until(() -> webhook.waiting() > 0);
 
       healing.fixture.api.kubectl("delete", "shp", healing.fixture.policyName("heal"));
-      healing.fixture.policy("heal", spec);
+      healing.policy("heal", spec);
 
       healing.awaitSteps("heal", StepState.DONE);
     }

@@ -200,7 +200,7 @@ class PackagedOperatorIT {
       fixture.policy(
           "mistyped",
           "steps: [{job: {template: {spec: {restartPolicy: Never, containers: [{name: power,"
-              + " image: none, env: {PASSWORD: hunter2}}]}}}}, {machine: {}}]");
+              + " image: none, env: {PASSWORD: hunter2}}]}}}}, {after: 30s, machine: {}}]");
       await()
           .atMost(SOON)
           .untilAsserted(

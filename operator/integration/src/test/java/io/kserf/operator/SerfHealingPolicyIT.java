@@ -10,8 +10,10 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.kserf.api.v1alpha1.BlockedBy;
+import io.kserf.api.v1alpha1.Diagnosis;
 import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
+import io.kserf.api.v1alpha1.SerfHealing;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.kube.Edits;
 import java.time.Duration;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Order(1)
 class SerfHealingPolicyIT {
   private static final String STEPS =
-      "steps: [{taint: {key: kserf.io/unreachable, effect: NoExecute}}, {cordon: {}}]";
+      "steps: [{after: 0s, taint: {key: kserf.io/unreachable, effect: NoExecute}}, {cordon: {}}]";
 
   @RegisterExtension final HealingFixture healing = new HealingFixture();
 
@@ -39,8 +41,18 @@ class SerfHealingPolicyIT {
     assertThat(healing.kubectlNode("d", "{.spec.unschedulable}")).isEqualTo("true");
     assertThat(healing.kubectlNode("d", "{.spec.taints[?(@.key==\"" + TAINT + "\")].effect}"))
         .isEqualTo("NoExecute");
-    var active = healing.status("heal").active().getFirst();
-    assertThat(active.reason()).contains("agents say failed", "Lease is overdue");
+    var created = healing.healing("heal").orElseThrow();
+    var name = created.getMetadata().getName();
+    assertThat(created.getSpec().evidence())
+        .contains("agents report its member as failed", "Lease is overdue");
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () ->
+                assertThat(healing.fixture.api.kubectl("get", "serfhealings", name))
+                    .containsPattern("NAME +NODE +DIAGNOSIS +STEP +READY +REASON +AGE")
+                    .containsPattern(
+                        "%s +%s +NodeDown +True +Healed".formatted(name, healing.full("d"))));
     await().atMost(SOON).until(() -> healing.eventNotes("StepCompleted").size() == 2);
     assertThat(healing.eventNotes("HealingStarted")).hasSize(1);
 
@@ -55,6 +67,15 @@ class SerfHealingPolicyIT {
             said -> assertThat(said).contains("taint"));
     assertThat(healing.fixture.api.kubectl("get", "shp", healing.fixture.policyName("heal")))
         .contains("heal", "Enforce");
+    await("a finished healing can be deleted without an operator")
+        .atMost(SOON)
+        .until(() -> healing.healing("heal").orElseThrow().getFinalizers().isEmpty());
+    assertThat(healing.healings())
+        .singleElement()
+        .satisfies(
+            finished ->
+                assertThat(finished.getMetadata().getLabels())
+                    .containsKey(SerfHealing.FINISHED_LABEL));
   }
 
   /** https://github.com/DataDog/draino/pull/91 */
@@ -159,7 +180,7 @@ class SerfHealingPolicyIT {
   }
 
   @Test
-  void aDeadAgentOnALiveNodeGetsANewPodOnlyIfThePolicySaysSo() {
+  void aNodeWhoseKubeletOutlivesItsAgentIsNotHealed() {
     healing.policy("heal", QUICK + ", " + STEPS);
 
     healing.hangAgent("d");
@@ -167,20 +188,12 @@ class SerfHealingPolicyIT {
     healing.awaitPolicy(
         "heal",
         status ->
-            status.pendingNodes().stream().anyMatch(of -> of.diagnosis().equals("AgentDown")));
-    healing.nothingHappens();
-    assertThat(healing.fixture.fakeNodes.dying()).isEmpty();
-
-    healing.policy("heal", QUICK + ", agentRestartDelay: 2s, " + STEPS);
-
-    healing.awaitEnd("heal", HealingOutcome.AGENT_RESTARTED);
-    await().atMost(SOON).until(() -> healing.fixture.fakeNodes.dying().contains(healing.full("d")));
-    assertThat(healing.fixture.fakeNodes.dying()).hasSize(1);
-    healing.assertUntouched("d");
+            status.pendingNodes().stream().anyMatch(of -> of.diagnosis() == Diagnosis.AGENT_DOWN));
+    assertThat(healing.healings()).isEmpty();
   }
 
   @Test
-  void inAStormNothingIsDoneAndTheNumbersAreReported() {
+  void aStormIsReportedWithItsNumbers() {
     healing.policy("heal", QUICK + ", " + STEPS);
 
     healing.fallSilent("c", "d");
@@ -189,9 +202,18 @@ class SerfHealingPolicyIT {
     assertThat(status.condition("StormActive").orElseThrow().message())
         .contains("2 of 4 nodes are unhealthy, and at most 1 may be");
     assertThat(status.condition("HealingAllowed").orElseThrow().reason()).isEqualTo("Storm");
-    healing.nothingHappens();
-    healing.assertUntouched("c");
-    healing.assertUntouched("d");
+  }
+
+  @Test
+  void aPolicyThatCanNeverHealSaysWhy() {
+    healing.fixture.policy("nobody", "nodeSelector: {matchLabels: {pool: mistyped}}, " + STEPS);
+    healing.fixture.policy("few", "evidence: {minObservers: 4}, " + STEPS);
+
+    healing.awaitCondition("nobody", "Ready", "NoNodesSelected");
+    assertThat(ClusterFixture.message(healing.awaitCondition("few", "Ready", "TooFewAgents")))
+        .contains("healing needs at least 5");
+    assertThat(healing.fixture.api.kubectl("get", "shp", healing.fixture.policyName("nobody")))
+        .contains("NoNodesSelected");
   }
 
   @Test
@@ -201,10 +223,10 @@ class SerfHealingPolicyIT {
 
     healing.die("d");
 
-    awaitBlocked("Paused");
+    healing.awaitPending("heal", BlockedBy.PAUSED);
     healing.fixture.api.kubectl("taint", "node", healing.full("d"), "medik8s.io/drain:NoSchedule");
     healing.fixture.api.kubectl("annotate", "node", healing.full("d"), "kserf.io/paused-");
-    assertThat(awaitBlocked("Exempt").pendingNodes().getFirst().reason())
+    assertThat(healing.awaitPending("heal", BlockedBy.EXEMPT).reason())
         .contains("taint medik8s.io/drain");
     healing.assertUntouched("d");
     healing.fixture.api.kubectl("taint", "node", healing.full("d"), "medik8s.io/drain-");
@@ -213,24 +235,19 @@ class SerfHealingPolicyIT {
     // A node that is under maintenance when it is back stays cordoned.
     healing.fixture.api.kubectl("taint", "node", healing.full("d"), "medik8s.io/drain:NoSchedule");
     healing.comeBack("d");
-    var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).history().getFirst().steps();
-    assertThat(steps).anyMatch(step -> step.contains("it stays cordoned: taint medik8s.io/drain"));
+    var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).steps();
+    assertThat(steps.getLast().detail()).contains("it stays cordoned: taint medik8s.io/drain");
     assertThat(healing.node("d").getSpec().getUnschedulable()).isTrue();
     assertThat(healing.hasTaint("d", TAINT)).isFalse();
   }
 
-  private SerfHealingPolicyStatus awaitBlocked(String by) {
-    return healing.awaitPolicy(
-        "heal", status -> status.pendingNodes().stream().anyMatch(of -> by.equals(of.blockedBy())));
-  }
-
-  /** Policies are also reconciled every 30 s; with that alone the test would take far longer. */
+  /** Policies are also reconciled every 10 s; with that alone the test would take a minute. */
   @Test
   void pausingAndResumingAPolicyTakesEffectAtOnce() {
     healing.policy("heal", QUICK + ", " + STEPS);
 
     await()
-        .atMost(Duration.ofSeconds(90))
+        .atMost(Duration.ofSeconds(50))
         .untilAsserted(
             () -> {
               for (int i = 0; i < 3; i++) {
@@ -252,33 +269,37 @@ class SerfHealingPolicyIT {
   }
 
   @Test
-  @OwnOperator
-  void onlyAPolicyThatHasSomethingToUndoNeedsAnOperatorToBeDeleted() {
-    healing.policy("heal", QUICK + ", " + STEPS);
-    healing.policy("watch", QUICK + ", mode: Observe, " + STEPS);
+  void deletingAHealingUndoesItAndStartsTheCooldown() {
+    healing.policy("heal", QUICK.replace("cooldown: 0s", "cooldown: 10m") + ", " + STEPS);
     healing.die("d");
     healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
-    healing.awaitSteps("watch", StepState.DRY_RUN, StepState.DRY_RUN);
-    assertThat(finalizers("heal")).contains("serfhealingpolicies.kserf.io/finalizer");
-    assertThat(finalizers("watch")).isEmpty();
 
-    healing.comeBack("d");
-    healing.awaitEnd("heal", HealingOutcome.RECOVERED);
+    var name = healing.healing("heal").orElseThrow().getMetadata().getName();
+    healing.fixture.api.kubectl("delete", "serfhealing", name, "--timeout=60s");
 
-    await().atMost(SOON).until(() -> finalizers("heal").isEmpty());
-    healing.stopOperator();
-    healing.fixture.api.kubectl(
-        "delete",
-        "shp",
-        healing.fixture.policyName("heal"),
-        healing.fixture.policyName("watch"),
-        "--timeout=60s");
-    healing.startOperator();
+    healing.assertUntouched("d");
+    healing.awaitPending("heal", BlockedBy.COOLDOWN);
+    assertThat(healing.healings()).isEmpty();
   }
 
-  private String finalizers(String policy) {
-    return healing.fixture.find(
-        "serfhealingpolicy/" + healing.fixture.policyName(policy), "{.metadata.finalizers}");
+  /** The new Node even has the address of the failed member, and its Lease is overdue. */
+  @Test
+  void aNewNodeWithTheNameOfADeadOneIsNotTouched() {
+    healing.policy("heal", QUICK + ", " + STEPS);
+    healing.die("d");
+    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+
+    healing.fixture.client.nodes().withName(healing.full("d")).delete();
+    healing.createNode("d");
+
+    healing.awaitEnd("heal", HealingOutcome.NODE_GONE);
+    healing.awaitPolicy(
+        "heal",
+        status ->
+            status.pendingNodes().stream()
+                .anyMatch(of -> of.reason().contains("it has no member")));
+    assertThat(healing.healings()).hasSize(1);
+    healing.assertUntouched("d");
   }
 
   @Test
@@ -290,6 +311,7 @@ class SerfHealingPolicyIT {
     healing.fixture.api.kubectl(
         "delete", "shp", healing.fixture.policyName("heal"), "--timeout=60s");
 
+    healing.awaitEnd("heal", HealingOutcome.RELEASED);
     healing.assertUntouched("d");
     healing.policy("heal", QUICK + ", " + STEPS);
     healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
@@ -309,38 +331,7 @@ class SerfHealingPolicyIT {
 
     healing.comeBackAndLeave("d");
 
-    healing.awaitEnd("heal", HealingOutcome.RELEASED);
-    healing.assertUntouched("d");
-  }
-
-  @Test
-  void aPausedHealingIsReportedWithTheReason() {
-    healing.policy("heal", QUICK.replace("delay: 0s", "delay: 60s") + ", " + STEPS);
-    healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE, StepState.RUNNING);
-
-    healing.fixture.api.kubectl("annotate", "node", healing.full("d"), "kserf.io/paused=true");
-
-    healing.awaitPolicy(
-        "heal",
-        status ->
-            status.active().size() == 1
-                && status.pendingNodes().stream().anyMatch(of -> "Paused".equals(of.blockedBy())));
-    assertThat(healing.node("d").getSpec().getUnschedulable()).isNotEqualTo(Boolean.TRUE);
-  }
-
-  @Test
-  void ofTwoPoliciesTheSecondFindsWhatTheFirstHasDone() {
-    healing.policy("first", QUICK + ", " + "steps: [{cordon: {}}]");
-    healing.die("d");
-    healing.awaitSteps("first", StepState.DONE);
-
-    healing.policy("second", QUICK + ", " + "steps: [{cordon: {}}]");
-
-    healing.awaitSteps("second", StepState.ALREADY_PRESENT);
-    healing.comeBack("d");
-    healing.awaitEnd("first", HealingOutcome.RECOVERED);
-    healing.awaitEnd("second", HealingOutcome.RECOVERED);
+    healing.awaitEnd("heal", HealingOutcome.RECOVERED);
     healing.assertUntouched("d");
   }
 }

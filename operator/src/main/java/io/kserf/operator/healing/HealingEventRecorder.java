@@ -13,7 +13,6 @@ import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.Conditions;
 import io.kserf.operator.EventRecorder;
 import io.kserf.operator.Json;
-import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -39,7 +38,6 @@ final class HealingEventRecorder {
     var spec = healing.getSpec();
     if (before.steps().isEmpty()) {
       metrics.count("began", "node_down");
-      metrics.recordConfirmation(Duration.between(spec.failureTime(), spec.startTime()));
       record(healing, spec.node(), "HealingStarted", true, spec.evidence(), client);
     }
     for (int i = 0; i < after.steps().size(); i++) {
@@ -48,11 +46,7 @@ final class HealingEventRecorder {
         recordStep(healing, after.steps().get(i), client);
       }
     }
-    if (after.steps().stream().noneMatch(HealingPlanner::isToBeDone)
-        && (before.steps().isEmpty()
-            || before.steps().stream().anyMatch(HealingPlanner::isToBeDone))) {
-      metrics.recordDuration(Duration.between(spec.failureTime(), now));
-    }
+    metrics.recordTimes(healing, after, now);
     var message = after.condition(Conditions.READY).map(Condition::message).orElse("");
     if (after.blockedBy() != null
         && after.blockedBy() != before.blockedBy()

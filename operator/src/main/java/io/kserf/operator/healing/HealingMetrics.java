@@ -3,12 +3,15 @@ package io.kserf.operator.healing;
 import io.kserf.api.v1alpha1.BlockedBy;
 import io.kserf.api.v1alpha1.HealingOutcome;
 import io.kserf.api.v1alpha1.HealingStep;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingStatus;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.Json;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -60,12 +63,17 @@ final class HealingMetrics {
     counter(result, reason).increment();
   }
 
-  void recordConfirmation(Duration sinceFailure) {
-    confirmation.record(sinceFailure);
-  }
-
-  void recordDuration(Duration sinceFailure) {
-    duration.record(sinceFailure);
+  /** Records a time if the healing starts, or finishes its last step, with the new status. */
+  void recordTimes(SerfHealing healing, SerfHealingStatus after, Instant now) {
+    var spec = healing.getSpec();
+    var before = HealingPlanner.statusOf(healing).steps();
+    if (before.isEmpty()) {
+      confirmation.record(Duration.between(spec.failureTime(), spec.startTime()));
+    }
+    if (after.steps().stream().noneMatch(HealingPlanner::isToBeDone)
+        && (before.isEmpty() || before.stream().anyMatch(HealingPlanner::isToBeDone))) {
+      duration.record(Duration.between(spec.failureTime(), now));
+    }
   }
 
   private static Counter counter(String result, String reason) {

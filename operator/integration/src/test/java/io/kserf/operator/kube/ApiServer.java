@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -122,6 +123,13 @@ public final class ApiServer implements AutoCloseable {
   /** As {@link #newClient}, with the rights that the manifests give the operator and no others. */
   public KubernetesClient newOperatorClient() {
     return newOperatorClient(http -> {});
+  }
+
+  /** A client with the permissions of this user, which the caller closes. */
+  public KubernetesClient newClientOf(String user) {
+    return builder(
+            new ConfigBuilder(client().getConfiguration()).withImpersonateUsername(user).build())
+        .build();
   }
 
   /** A new proxy in front of this server. */

@@ -1,4 +1,4 @@
-package io.kserf.operator;
+package io.kserf.operator.healing.steps;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
