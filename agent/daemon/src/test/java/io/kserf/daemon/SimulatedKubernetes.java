@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /**
- * The SerfCluster of {@link SimulatedMembers}, another one, and their healing policies, as the
+ * The SerfCluster of {@link SimulatedMembers}, another one, and their policies and healings, as the
  * operator writes them: {@code kubernetes.json} in the test resources.
  */
 final class SimulatedKubernetes {

@@ -89,8 +89,8 @@ final class SimulatedMembers {
   }
 
   /** The same for an Event of the operator. */
-  void tellFromOperator(Duration ago, String reason, String policy, String note) {
-    addEvent(ago, Map.of("event", "operator", "reason", reason, "policy", policy, "note", note));
+  void tellFromOperator(Duration ago, String reason, String healing, String note) {
+    addEvent(ago, Map.of("event", "operator", "reason", reason, "healing", healing, "note", note));
   }
 
   private void addEvent(Duration ago, Map<String, Object> event) {

@@ -45,18 +45,17 @@ class UiKubernetesIT {
           assertThat(Browser.texts(browser, "#nodes > li:first-child :is(p, span)"))
               .containsExactly(
                   " web8 is being healed",
-                  "The member failed.",
-                  "it is gone: 5 of 5 agents say failed; its Lease is overdue, renewed 14 s ago",
+                  "The node stopped responding.",
+                  "5 of 5 agents report its member as failed; none of 5 agents can reach its port 10250",
                   "cordon: done",
-                  "call power.example.org: in progress (power.example.org answers 202: still in"
-                      + " progress)",
-                  "release its pods and volumes: not begun yet",
-                  "Services send its pods no requests.");
+                  "turn its machine off after 30s: in progress (power.example.org answers 202: still in progress)",
+                  "release its pods and volumes: not started yet",
+                  "Its pods are marked not ready.");
           assertThat(Browser.texts(browser, "#nodes > li:last-child :is(p, span)"))
               .containsExactly(
                   " web15 is not healed: only its agent has failed",
                   "The member failed.",
-                  "its kubelet has renewed the node's Lease since it failed");
+                  "its kubelet has renewed the node's Lease since its agent failed");
           assertThat(Browser.texts(browser, "#healing details li"))
               .singleElement()
               .asString()
@@ -77,8 +76,8 @@ class UiKubernetesIT {
           click(browser, "#members [data-member=web5] th");
           assertThat(Browser.texts(browser, "#plan"))
               .containsExactly(
-                  "If web5 fails for 5s and all evidence says that the node is down, policy heal does"
-                      + " this: cordon, then call power.example.org, then release its pods and"
+                  "If web5 fails and all evidence says that the node is down, policy heal does this:"
+                      + " cordon, then turn its machine off after 30s, then release its pods and"
                       + " volumes.");
           click(browser, "#members [data-member=web24] th");
           assertThat(Browser.texts(browser, "#plan")).as("not on Kubernetes").containsExactly("");
@@ -108,7 +107,15 @@ class UiKubernetesIT {
     cluster.put(7, "failed");
     cluster.publish();
     publish(
-        cluster, json.replace("\"trigger\"", "\"selector\": {\"nodes\": [\"web8\"]}, \"trigger\""));
+        cluster,
+        json.replace(
+            "\"nodeSelector\": {}",
+            """
+ "nodeSelector": {
+   "matchLabels": {"pool": "web"},
+   "matchExpressions": [{"key": "rack", "operator": "NotIn", "values": ["a", "b"]}]
+ }"""));
+
     onPage(
         browser,
         cluster,
@@ -116,8 +123,11 @@ class UiKubernetesIT {
           await().until(() -> Browser.texts(browser, "#nodes > li").size() == 2);
           assertThat(Browser.texts(browser, "#unlisted"))
               .containsExactly(
-                  "Not healed, because selected by no policy: web7."
+                  "Failed, and either selected by no policy or not in its status yet: web7."
                       + " Not healed, because outside this Kubernetes cluster: web24.");
+          click(browser, "#members [data-member=web5] th");
+          assertThat(Browser.texts(browser, "#plan").getFirst())
+              .startsWith("If web5 fails, its Node matches pool=web,rack notin (a,b), and all");
 
           String reference = "\"clusterRef\": {\"namespace\": \"kserf-system\", \"name\": ";
           publish(cluster, json.replace(reference + "\"fleet\"", reference + "\"other\""));
@@ -128,10 +138,9 @@ class UiKubernetesIT {
                           .startsWith(
                               "Not healed, because there is no healing policy for this cluster:"
                                   + " web7, web8, web15."));
-          click(browser, "#members [data-member=web5] th");
           assertThat(Browser.texts(browser, "#plan"))
               .containsExactly(
-                  "If web5 fails, its node is not healed: no healing policy selects it.");
+                  "If web5 fails, its node is not healed: this cluster has no healing policy.");
         });
   }
 
@@ -142,7 +151,7 @@ class UiKubernetesIT {
         clusterOnKubernetes(
             json.replace("\"AgentDown\"", "\"NodeDown\", \"blockedBy\": \"Storm\"")
                 .replace(
-                    "its kubelet has renewed the node's Lease since it failed",
+                    "its kubelet has renewed the node's Lease since its agent failed",
                     "6 of 23 nodes are unhealthy, and at most 5 may be")
                 .replace(
                     "\"HealingAllowed\", \"status\": \"True\"",
@@ -175,6 +184,19 @@ class UiKubernetesIT {
 
           publish(
               cluster,
+              json.replace("\"currentStep\"", "\"blockedBy\": \"Paused\", \"currentStep\"")
+                  .replace("\"reason\": \"Running\"", "\"reason\": \"Paused\"")
+                  .replaceFirst("step fence: [^\"]+", "the node is paused"));
+          await()
+              .untilAsserted(
+                  () ->
+                      assertThat(Browser.texts(browser, "#nodes > li:first-child :is(p, span)"))
+                          .contains(
+                              " web8 is being healed, but waits: healing is paused",
+                              "the node is paused"));
+
+          publish(
+              cluster,
               json.replace("\"Enforce\"", "\"Observe\"")
                   .replaceAll("\"state\": \"\\w+\"", "\"state\": \"DryRun\""));
           await()
@@ -184,7 +206,7 @@ class UiKubernetesIT {
                           .contains(
                               " web8 is down, but nothing is done: the policy only observes",
                               "cordon: not done (mode Observe)",
-                              "Services would send its pods no requests."));
+                              "Its pods would be marked not ready."));
         });
   }
 
@@ -219,8 +241,9 @@ class UiKubernetesIT {
     cluster.publishFrom("web1");
     publish(cluster, json);
     cluster.tellFromOperator(
-        Duration.ofSeconds(44), "StepCompleted", "heal", "node web8: cordon: Done");
-    cluster.tellFromOperator(Duration.ofSeconds(20), "StepCompleted", "heal-shop", "node shop1: …");
+        Duration.ofSeconds(44), "StepCompleted", "web8-1f3a9c", "node web8: cordon: Done");
+    cluster.tellFromOperator(
+        Duration.ofSeconds(20), "StepCompleted", "shop1-c41d08", "node shop1: …");
     cluster.tellFromOperator(
         Duration.ofMinutes(12), "MemberFailed", "", "member web15 (10.0.0.16:7946) failed");
     return cluster;

@@ -43,6 +43,7 @@ public record ClusterState(
    * @param name of its SerfCluster
    * @param clusters all SerfClusters that the user may see, as the API server sends them
    * @param policies all SerfHealingPolicies, as the API server sends them
+   * @param healings all SerfHealings, as the API server sends them
    * @param problems which of this cannot be read, in JSON form: {@code resource}, {@code since} and
    *     {@code reason}
    */
@@ -51,10 +52,12 @@ public record ClusterState(
       String name,
       List<Map<String, Object>> clusters,
       List<Map<String, Object>> policies,
+      List<Map<String, Object>> healings,
       List<Map<String, Object>> problems) {
     public SerfClusterView {
       clusters = List.copyOf(clusters);
       policies = List.copyOf(policies);
+      healings = List.copyOf(healings);
       problems = List.copyOf(problems);
     }
 
@@ -64,6 +67,7 @@ public record ClusterState(
       json.put("name", name);
       json.put("clusters", clusters);
       json.put("policies", policies);
+      json.put("healings", healings);
       json.put("problems", problems);
       return json;
     }

@@ -9,73 +9,75 @@ const BLOCKERS = {
   Exempt: 'another tool takes care of it',
   Storm: 'too many nodes are unhealthy',
   ZoneLimit: 'too many nodes of its zone are unhealthy',
-  ControlPlane: 'another node of the control plane is being healed',
+  ControlPlane: 'another control plane node is being healed',
   StartRate: 'too many healings began within a minute',
   Cooldown: 'it was healed a short while ago',
+  Observing: 'the policy only observes now',
 };
 
 /** Why a failed member does not mean that its node is down, by `diagnosis`. */
 const DIAGNOSES = {
-  Pending: 'it has failed only just now',
   Unconfirmed: 'not all evidence says that it is down',
+  Rebooting: 'it may be rebooting',
   AgentDown: 'only its agent has failed',
   Partitioned: 'some agents still reach it',
   NodeDown: 'the policy has no steps',
   InsufficientData: 'the operator cannot tell whether it is down',
 };
 
+/** The state of a SerfHealing, by the reason of its condition Ready. */
+const PROGRESS = {
+  Healed: 'is down, and all steps are done',
+  StepsFailed: 'is down, and not all steps succeeded',
+  Observed: 'is down, but nothing is done: the policy only observes',
+  Recovering: 'is back',
+  Undoing: 'is being released: the steps are being undone',
+};
+
 /**
- * The nodes of which the policy's status tells something, as texts.
+ * The nodes that a policy heals or lists in its status, as texts.
  *
+ * @param healings the policy's SerfHealings that have not ended
  * @return a list with the `name` of the node, the `status` of its member, a `summary`, and `lines` that each have a `text`, and a
  *     `time` and the `state` of a step if there is one
  */
-export function explain({spec, status = {}}, members) {
-  const {active = [], pendingNodes = [], notReadyNodes = []} = status;
-  const names = new Set([...active.map(({node}) => node), ...pendingNodes.map(({node}) => node), ...notReadyNodes]);
+export function explain({spec, status = {}}, healings, members) {
+  const {pendingNodes = [], notReadyNodes = []} = status;
+  const names = new Set([...healings.map(({spec: {node}}) => node.name), ...pendingNodes.map(({node}) => node), ...notReadyNodes]);
   return Array.from(names, (name) => {
     const member = members.get(name) ?? {name, status: 'gone'};
-    const healing = active.find(({node}) => node === name);
+    const healing = healings.find(({spec: {node}}) => node.name === name);
     const pending = pendingNodes.find(({node}) => node === name);
-    const lines = [];
-    const failureTime = healing?.failureTime ?? (member.status === 'failed' ? statusSince(member) : undefined);
-    if (failureTime) {
-      lines.push({time: failureTime, text: 'The member failed.'});
-    }
-    if (healing) {
-      lines.push({time: healing.startTime, text: healing.reason});
-      lines.push(...healing.steps.map((step) => ({time: step.startTime, text: stepText(step), state: step.state})));
-    }
-    if (pending) {
-      lines.push({time: pending.lastTransitionTime, text: pending.reason});
-    }
+    const {summary, lines} = healing ? explainHealing(healing) : explainPending(pending, member);
     if (notReadyNodes.includes(name)) {
-      lines.push({text: spec.mode === 'Enforce' ? 'Services send its pods no requests.' : 'Services would send its pods no requests.'});
+      lines.push({text: spec.mode === 'Enforce' ? 'Its pods are marked not ready.' : 'Its pods would be marked not ready.'});
     }
-    return {name, status: member.status, summary: summary(member, healing, pending, spec), lines};
+    return {name, status: member.status, summary, lines};
   });
 }
 
-function summary({status}, healing, pending, {recovery}) {
-  if (pending) {
-    const reason = BLOCKERS[pending.blockedBy] ?? DIAGNOSES[pending.diagnosis] ?? pending.diagnosis;
-    return `${healing ? 'is being healed, but waits' : 'is not healed'}: ${reason}`;
+function explainHealing({spec, status = {}}) {
+  const ready = status.conditions?.find(({type}) => type === 'Ready');
+  const lines = [
+    {time: spec.failureTime, text: 'The node stopped responding.'},
+    {time: spec.startTime, text: spec.evidence},
+    ...(status.steps ?? []).map((step, index) => ({time: step.startTime, text: stepText(spec.steps[index], step), state: step.state})),
+  ];
+  // The message says what the healing waits for. While a step runs, it only repeats that step's line.
+  if (ready?.status === 'False' && !['Running', 'Undoing'].includes(ready.reason)) {
+    lines.push({text: ready.message});
   }
-  if (!healing) {
-    return 'seems to be lost';
+  const blocker = BLOCKERS[status.blockedBy];
+  const progress = PROGRESS[ready?.reason] ?? (spec.mode === 'Enforce' ? 'is being healed' : PROGRESS.Observed);
+  return {summary: blocker ? `is being healed, but waits: ${blocker}` : progress, lines};
+}
+
+function explainPending(pending, member) {
+  const failureTime = member.status === 'failed' && statusSince(member);
+  const lines = failureTime ? [{time: failureTime, text: 'The member failed.'}] : [];
+  if (!pending) {
+    return {summary: 'seems to be lost', lines};
   }
-  const states = new Set(healing.steps.map(({state}) => state));
-  const has = (...some) => some.some((state) => states.has(state));
-  const isObserved = states.size === 1 && has('DryRun');
-  if (status === 'alive') {
-    const undone = has('Reverting', 'Reverted') ? 'are being undone' : `are undone when it has been alive for ${recovery?.stableFor ?? '1m'}`;
-    return isObserved ? 'is back' : `is back: the steps ${undone}`;
-  }
-  if (isObserved) {
-    return 'is down, but nothing is done: the policy only observes';
-  }
-  if (has('Pending', 'Running', 'Reverting', 'Reverted')) {
-    return 'is being healed';
-  }
-  return has('Failed') ? 'is down, and not all steps succeeded' : 'is down, and all steps are done';
+  lines.push({time: pending.lastTransitionTime, text: pending.reason});
+  return {summary: `is not healed: ${BLOCKERS[pending.blockedBy] ?? DIAGNOSES[pending.diagnosis] ?? pending.diagnosis}`, lines};
 }

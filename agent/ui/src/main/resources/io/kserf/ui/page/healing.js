@@ -1,6 +1,6 @@
 import {explain} from './diagnosis.js';
 import {html, namesText, signInText, timeElement} from './dom.js';
-import {arePoliciesKnown, isNode, policiesOf, problemsOf, selects} from './kubernetes.js';
+import {arePoliciesKnown, healingsOf, isNode, policiesOf, problemsOf, selectorText} from './kubernetes.js';
 
 /** More cannot be read at a glance. */
 const MAX_NODES = 20;
@@ -15,7 +15,6 @@ const OUTCOMES = {
   Recovered: 'is back',
   NodeGone: 'is gone: its Node was deleted',
   Released: 'is no longer covered by the policy',
-  AgentRestarted: 'has a new agent, as only that had failed',
 };
 
 let shown;
@@ -28,7 +27,8 @@ export function showHealing({kubernetes, members}, failed) {
     return;
   }
   const nodes = policies.flatMap((policy) =>
-    explain(policy, members).map((node) => (policies.length > 1 ? {...node, policy: policy.metadata.name} : node)));
+    explain(policy, healingsOf(policy, kubernetes).filter(({status}) => !status?.outcome), members)
+      .map((node) => (policies.length > 1 ? {...node, policy: policy.metadata.name} : node)));
   const listed = new Set(nodes.map(({name}) => name));
   const newest = {
     policies: policies.map((policy) => ({
@@ -41,7 +41,9 @@ export function showHealing({kubernetes, members}, failed) {
     more: nodes.length - MAX_NODES,
     unlisted: unlistedText(failed.filter(({name}) => !listed.has(name)), policies, kubernetes),
     past: policies
-      .flatMap(({status}) => status?.history ?? [])
+      .flatMap((policy) => healingsOf(policy, kubernetes))
+      .filter(({status}) => status?.outcome)
+      .map(({spec, status: {outcome, completionTime}}) => ({node: spec.node.name, outcome, completionTime}))
       .sort((a, b) => Date.parse(b.completionTime) - Date.parse(a.completionTime)),
   };
   // Only if need be: it would end the user's selection of text.
@@ -51,13 +53,14 @@ export function showHealing({kubernetes, members}, failed) {
   }
 }
 
-function numbers({spec: {limits = {}}, status}) {
+function numbers({spec: {limits = {}, nodeSelector}, status}) {
   if (!status?.nodes) {
     return 'the operator does not watch its nodes yet';
   }
   const {selected, unhealthy, limit} = status.nodes;
   return [
     `unhealthy nodes: ${unhealthy} of ${selected}, limit ${limit}`,
+    selectorText(nodeSelector) && `Node labels: ${selectorText(nodeSelector)}`,
     limits.maxUnhealthyPerZone && `limit in a zone: ${limits.maxUnhealthyPerZone}`,
     limits.maxStartsPerMinute && `new healings per minute: limit ${limits.maxStartsPerMinute}`,
     limits.cooldown && `pause before a node is healed again: ${limits.cooldown}`,
@@ -73,9 +76,9 @@ function unlistedText(failed, policies, kubernetes) {
     if (policies.length === 0) {
       return 'Not healed, because there is no healing policy for this cluster';
     }
-    return policies.some((policy) => selects(policy, member))
-      ? 'Failed, but not in the status of its policy yet, which lists at most 20 nodes'
-      : 'Not healed, because selected by no policy';
+    return policies.every(({spec}) => selectorText(spec.nodeSelector))
+      ? 'Failed, and either selected by no policy or not in its status yet'
+      : 'Failed, but not in the status of its policy yet, which lists at most 20 nodes';
   };
   const groups = Map.groupBy(failed, reason);
   return [...groups].map(([why, group]) => `${why}: ${namesText(group.map(({name}) => name))}.`).join(' ');

@@ -16,19 +16,24 @@ export function arePoliciesKnown(kubernetes) {
   return thisCluster(kubernetes) !== undefined && !kubernetes.problems.some(({resource}) => resource === 'SerfHealingPolicies');
 }
 
-/** Whether the policy's selector selects the member. */
-export function selects({spec: {selector: {nodes = [], tags = {}} = {}}}, member) {
-  return (nodes.length === 0 || nodes.includes(member.name))
-    && Object.entries(tags).every(([key, value]) => Object.hasOwn(member.tags, key) && matchesWhole(value, member.tags[key]));
+/** The SerfHealings of a policy, including those that have ended. */
+export function healingsOf({metadata}, {healings}) {
+  return healings.filter(({spec}) => spec.policy.name === metadata.name);
 }
 
-function matchesWhole(expression, text) {
-  try {
-    return new RegExp(`^(?:${expression})$`).test(text);
-  } catch {
-    // Go's syntax has more than JavaScript's.
-    return true;
-  }
+const OPERATORS = {
+  In: (key, values) => `${key} in (${values})`,
+  NotIn: (key, values) => `${key} notin (${values})`,
+  Exists: (key) => key,
+  DoesNotExist: (key) => `!${key}`,
+};
+
+/** A label selector in the syntax of `kubectl get -l`; empty if it selects everything. The page does not know the labels of Nodes. */
+export function selectorText({matchLabels = {}, matchExpressions = []} = {}) {
+  return [
+    ...Object.entries(matchLabels).map(([key, value]) => `${key}=${value}`),
+    ...matchExpressions.map(({key, operator, values}) => OPERATORS[operator]?.(key, values)),
+  ].join(',');
 }
 
 /** Whether the member runs on a node of this Kubernetes cluster, which then has its name. */

@@ -7,12 +7,13 @@ const ACTIONS = {
   job: () => 'run a Job',
   // The rest of the URL may hold a token.
   webhook: ({url}) => `call ${URL.parse(url)?.hostname}`,
+  fence: () => 'turn its machine off',
   outOfService: () => 'release its pods and volumes',
   machine: () => 'delete its Machine',
 };
 
 const STATES = {
-  Pending: 'not begun yet',
+  Pending: 'not started yet',
   Running: 'in progress',
   Done: 'done',
   AlreadyPresent: 'was there before, and stays',
@@ -22,11 +23,11 @@ const STATES = {
   DryRun: 'not done (mode Observe)',
 };
 
-export function actionText(step) {
-  const action = Object.keys(step).find((key) => key !== 'timeout');
-  return ACTIONS[action]?.(step[action]) ?? action;
+export function actionText({after, timeout, ...step}) {
+  const [action, settings] = Object.entries(step)[0];
+  return `${ACTIONS[action]?.(settings) ?? action}${after ? ` after ${after}` : ''}`;
 }
 
-export function stepText({step, state, detail}) {
+export function stepText(step, {state, detail}) {
   return `${actionText(step)}: ${STATES[state] ?? state}${detail ? ` (${detail})` : ''}`;
 }

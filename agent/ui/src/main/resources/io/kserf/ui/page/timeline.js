@@ -1,5 +1,5 @@
 import {html, namesText, timeElement} from './dom.js';
-import {policiesOf} from './kubernetes.js';
+import {healingsOf, policiesOf} from './kubernetes.js';
 import {oftenFailed} from './transitions.js';
 
 const list = document.querySelector('#timeline ol');
@@ -21,15 +21,17 @@ const KEY_QUERIES = {
 let shown;
 
 /**
- * The newest first, without those of policies for other clusters.
+ * The newest first, without those of policies and healings for other clusters.
  *
  * @param isShown whether the filter selects the member of this name; events that are about no member are always there
  */
 export function showTimeline({events, kubernetes}, isShown) {
   const ours = policiesOf(kubernetes);
-  const others = new Set(kubernetes?.policies.filter((policy) => !ours.includes(policy)).map(({metadata}) => metadata.name));
+  const others = kubernetes?.policies.filter((policy) => !ours.includes(policy)) ?? [];
+  const otherPolicies = new Set(others.map(({metadata}) => metadata.name));
+  const otherHealings = new Set(others.flatMap((policy) => healingsOf(policy, kubernetes)).map(({metadata}) => metadata.name));
   const entries = events
-    .filter(({policy}) => !others.has(policy))
+    .filter(({policy, healing}) => !otherPolicies.has(policy) && !otherHealings.has(healing))
     .map((event) => ({event, members: membersOf(event).filter(isShown)}))
     .filter(({event, members}) => members.length > 0 || membersOf(event).length === 0);
   const newest = entries.map(({event, members}) => `${event.time} ${members}`).join();

@@ -28,6 +28,7 @@ public final class OperatorFollower implements AutoCloseable {
   // Guarded by this.
   private final SortedMap<String, Map<String, Object>> clusters = new TreeMap<>();
   private final SortedMap<String, Map<String, Object>> policies = new TreeMap<>();
+  private final SortedMap<String, Map<String, Object>> healings = new TreeMap<>();
   private final SortedMap<String, Map<String, Object>> problems = new TreeMap<>();
 
   private OperatorFollower(String namespace, String cluster, ClusterFeed feed) {
@@ -59,6 +60,11 @@ public final class OperatorFollower implements AutoCloseable {
                 follower.new ObjectList("SerfHealingPolicies", follower.policies)),
             ResourceWatch.start(
                 kubectl,
+                List.of(API + "serfhealings"),
+                "",
+                follower.new ObjectList("SerfHealings", follower.healings)),
+            ResourceWatch.start(
+                kubectl,
                 List.of("/api/v1/events", "/api/v1/" + inNamespace + "events"),
                 OPERATORS_EVENTS,
                 follower.new EventList())));
@@ -77,6 +83,7 @@ public final class OperatorFollower implements AutoCloseable {
             cluster,
             List.copyOf(clusters.values()),
             List.copyOf(policies.values()),
+            List.copyOf(healings.values()),
             List.copyOf(problems.values()));
     feed.update(before -> before.withKubernetes(view));
   }
@@ -160,24 +167,25 @@ public final class OperatorFollower implements AutoCloseable {
 
     /**
      * Empty if it is about another cluster, or about a Node, which has the same Events as its
-     * policy.
+     * policy or healing.
      */
     private Optional<Map<String, Object>> toJson(Map<String, Object> event) {
       Map<String, Object> object = ResourceWatch.object(event.get("involvedObject"));
       boolean isPolicy = "SerfHealingPolicy".equals(object.get("kind"));
+      boolean isHealing = "SerfHealing".equals(object.get("kind"));
       boolean isCluster =
           "SerfCluster".equals(object.get("kind"))
               && namespace.equals(object.get("namespace"))
               && cluster.equals(object.get("name"));
-      if (!isPolicy && !isCluster) {
+      if (!isPolicy && !isHealing && !isCluster) {
         return Optional.empty();
       }
       Map<String, Object> json = new LinkedHashMap<>();
       json.put("time", timeOf(event).toString());
       json.put("event", "operator");
       json.put("reason", event.get("reason"));
-      if (isPolicy) {
-        json.put("policy", object.get("name"));
+      if (!isCluster) {
+        json.put(isPolicy ? "policy" : "healing", object.get("name"));
       }
       json.put("warning", "Warning".equals(event.get("type")));
       json.put("note", event.get("message"));

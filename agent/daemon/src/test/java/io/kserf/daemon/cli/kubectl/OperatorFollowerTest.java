@@ -49,7 +49,7 @@ class OperatorFollowerTest {
   private SerfClusterView view() {
     return feed.state()
         .kubernetes()
-        .orElse(new SerfClusterView("", "", List.of(), List.of(), List.of()));
+        .orElse(new SerfClusterView("", "", List.of(), List.of(), List.of(), List.of()));
   }
 
   private List<String> clusters() {
@@ -72,6 +72,29 @@ class OperatorFollowerTest {
           .singleElement(InstanceOfAssertFactories.map(String.class, Object.class))
           .containsEntry("resource", "SerfHealingPolicies")
           .containsEntry("reason", "Error from server (Forbidden): not these");
+    }
+  }
+
+  @Test
+  void healingsAndTheirEventsAreReportedWithoutTheCopiesOnTheNode() throws IOException {
+    String event =
+        """
+        echo '{"type":"ADDED","object":{"metadata":{"uid":"%s"},"reason":"HealingStarted",\
+        "eventTime":"2026-05-04T10:14:16Z","involvedObject":{"kind":"%1$s","name":"%s"}}}'""";
+    try (var _ =
+        follow(
+            """
+            */serfhealings*) %s; exec sleep 50 ;;
+            */events*) %s; %s; exec sleep 50 ;;"""
+                .formatted(
+                    cluster("ADDED", "web8-1f3a9c", 1),
+                    event.formatted("Node", "web8"),
+                    event.formatted("SerfHealing", "web8-1f3a9c")))) {
+      await().until(() -> view().healings().size() == 1 && !feed.state().events().isEmpty());
+
+      assertThat(feed.state().events())
+          .singleElement(InstanceOfAssertFactories.map(String.class, Object.class))
+          .containsEntry("healing", "web8-1f3a9c");
     }
   }
 
