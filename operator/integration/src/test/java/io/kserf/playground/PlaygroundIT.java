@@ -253,10 +253,14 @@ class PlaygroundIT {
     }
 
     assertThat(drill.join())
-        .contains("1 of 1 nodes that were turned off were noticed, healed and let go");
+        .contains("1 of 1 nodes that were turned off were detected, healed and released")
+        .containsPattern("node-\\d-\\w+ +node-\\d +Healthy +True +Recovered ");
     Matcher times = Pattern.compile("(node-\\d) +\\S+ s +\\S+ s +\\S+ s").matcher(drill.join());
     assertThat(times.find()).isTrue();
     awaitThat("an Event names the node", () -> events("MemberFailed").contains(times.group(1)));
+    assertThat(playground.kubectl("get", "serfhealings", "-o", "name"))
+        .as("they are deleted with their policy")
+        .isEmpty();
   }
 
   /** To take the picture in README.md anew, set {@code -Dkserf.ui.write=true}. */
@@ -267,6 +271,9 @@ class PlaygroundIT {
     awaitThat(
         "all steps are shown as done",
         () -> texts(browser, "#healing #nodes [data-state=Done]").size() == 3);
+    awaitThat(
+        "the timeline has the healing's Events",
+        () -> texts(browser, "#timeline li").toString().contains("HealingStarted"));
     Browser.writePicture(browser, "playground.webp");
     var failed = texts(browser, "#healing #nodes strong").getFirst();
     browser.findElement(By.id("filter")).sendKeys(failed);
