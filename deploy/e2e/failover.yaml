@@ -1,5 +1,5 @@
 # Two programs that count, one of them on a disk that is on one node at a time, and the policy that brings them to another node
-# when theirs is lost. Its Job stands for a power switch.
+# when theirs is lost. The Job of its fence stands in for a power switch.
 apiVersion: v1
 kind: PersistentVolume
 metadata: {name: database}
@@ -64,10 +64,13 @@ spec:
   clusterRef: {namespace: kserf-system, name: fleet}
   recovery: {stableFor: 5s}
   steps:
-    - job:
-        template:
-          spec:
-            restartPolicy: Never
-            containers: [{name: power, image: "localhost/kserf-e2e:1", imagePullPolicy: Never, args: [wait, 2s]}]
-    - outOfService: {acceptDataLoss: true}
+    - after: 5s
+      fence:
+        methods:
+          - job:
+              template:
+                spec:
+                  restartPolicy: Never
+                  containers: [{name: power, image: "localhost/kserf-e2e:1", imagePullPolicy: Never, args: [wait, 2s]}]
+    - outOfService: {}
   mode: Enforce

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.kserf.api.v1alpha1.HealingOutcome;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingStatus;
 import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,9 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Order(6)
 final class FailoverIT {
   private static final Path RESOURCES = Repository.path("deploy/e2e/failover.yaml");
-
-  /** Otherwise it says that the machine was not off. */
-  private static final String REBOOTED = "\"outOfService: Reverted\"";
 
   private final Fleet fleet;
   private String node;
@@ -73,13 +73,23 @@ final class FailoverIT {
     var end = fleet.times.after("power back");
     fleet.cluster.boot(node);
     end.expect("the node gets pods again", () -> disks().isEmpty() && !isOutOfService())
-        .expect("the healing has ended, after a reboot", () -> lastSteps().contains(REBOOTED))
+        .expect("the healing has ended", () -> healing().outcome() == HealingOutcome.RECOVERED)
         .await();
+    assertThat(healing().steps().getLast().detail())
+        .as("outOfService reports a machine that has not rebooted")
+        .isNull();
   }
 
-  private String lastSteps() {
-    return fleet.kubectl(
-        "get", "serfhealingpolicy", "failover", "--output=jsonpath={.status.history[0].steps}");
+  private SerfHealingStatus healing() {
+    return fleet
+        .api
+        .resources(SerfHealing.class)
+        .withField("spec.policy.name", "failover")
+        .withField("spec.node.name", node)
+        .list()
+        .getItems()
+        .getFirst()
+        .getStatus();
   }
 
   private boolean isScheduledElsewhere(String name) {

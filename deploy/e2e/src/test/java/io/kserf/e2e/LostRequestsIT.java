@@ -145,7 +145,7 @@ final class LostRequestsIT {
   @Order(3)
   void aNodeLosesItsPower() {
     int with = lostRequests("power cut, with Kserf", this::cutPower);
-    fleet.kubectl("delete", "serfhealingpolicies", "--all");
+    fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
     int without = lostRequests("power cut, without", this::cutPower);
 
     assertThat(with).isLessThan(without);

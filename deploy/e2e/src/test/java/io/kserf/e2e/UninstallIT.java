@@ -20,7 +20,7 @@ final class UninstallIT {
 
   @Test
   void nothingIsLeft() {
-    fleet.kubectl("delete", "serfhealingpolicies", "--all");
+    fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
     fleet.kubectl("delete", "serfclusters", "--all", "--all-namespaces");
     fleet.times.until("SerfCluster deleted, no agent left", () -> fleet.agents().isEmpty());
     fleet.uninstall();
