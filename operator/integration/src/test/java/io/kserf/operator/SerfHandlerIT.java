@@ -15,7 +15,6 @@ import io.kserf.daemon.handler.EventHandler;
 import io.kserf.daemon.handler.EventHandlers;
 import io.kserf.daemon.handler.PodHandlers;
 import io.kserf.operator.agentclient.FakeAgent;
-import io.kserf.rpc.HandlerSync;
 import io.kserf.rpc.RpcQueryRecord;
 import io.kserf.rpc.RpcRequest;
 import io.kserf.rpc.http.FakePod;
@@ -47,7 +46,7 @@ class SerfHandlerIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
   private final List<AutoCloseable> started = new ArrayList<>();
   private ClusterFixture cluster;
-  private Application shop;
+  private ReceivingApplication shop;
   private String node;
   private FakeAgent agent;
   private PodHandlers podHandlers;
@@ -58,7 +57,7 @@ class SerfHandlerIT {
     agent = cluster.clusterOfOne();
     node = agent.agent().name();
     restartAgent();
-    shop = new Application(cluster, "shop");
+    shop = new ReceivingApplication(cluster, "shop");
     started.add(shop);
   }
 
@@ -93,7 +92,7 @@ class SerfHandlerIT {
   @Test
   void aMessageOfANamespaceStaysThereAndOneOfTheClusterReachesAllNamespaces() {
     cluster.cluster(ALLOW_ALL);
-    var bank = new Application(cluster, "bank");
+    var bank = new ReceivingApplication(cluster, "bank");
     started.add(bank);
     var shopPod = readyApplication(shop);
     var bankPod = readyApplication(bank);
@@ -217,6 +216,19 @@ class SerfHandlerIT {
   }
 
   @Test
+  void aSelectorThatTheApiServerRejectsIsReported() {
+    cluster.cluster(ALLOW_ALL);
+
+    shop.create(
+        "SerfHandler",
+        "reload",
+        "events: [user], podSelector: {matchLabels: {example..com/app: web}}, http: {port: 80}");
+
+    assertThat(message(shop.awaitHandler("SelectorMalformed")))
+        .contains("example..com/app", "correct spec.podSelector");
+  }
+
+  @Test
   void aQueryListsTheAnswersByPodAndSaysWhenOneWasCut() {
     cluster.cluster(ALLOW_ALL);
     shop.pod("web-1", node).responds(200, "1.2.3");
@@ -226,7 +238,7 @@ class SerfHandlerIT {
     agent.answers(
         new RpcQueryRecord.Ack(node),
         new RpcQueryRecord.Response(
-            node, (HandlerSync.POD_ANSWERS_PREFIX + "{}}").getBytes(StandardCharsets.UTF_8)));
+            node, "{\"pods\":{},\"failed\":0,\"omitted\":2}".getBytes(StandardCharsets.UTF_8)));
 
     cluster.create("SerfQuery", "version", "name: version, timeout: 1m");
 
@@ -347,18 +359,19 @@ class SerfHandlerIT {
     }
   }
 
-  private FakePod readyApplication(Application application) {
+  private FakePod readyApplication(ReceivingApplication application) {
     var pod = application.pod("web-1", node);
     application.handler("port: http, timeout: 2m");
     application.awaitReachable(1);
     return pod;
   }
 
-  private static void event(Application application, String payload) {
+  private static void event(ReceivingApplication application, String payload) {
     application.create("SerfEvent", payload, "name: deploy, payload: " + payload);
   }
 
-  private static SerfEventStatus awaitPhase(Application application, String event, Phase phase) {
+  private static SerfEventStatus awaitPhase(
+      ReceivingApplication application, String event, Phase phase) {
     return application.namespace.awaitEvent(event, status -> status.phase() == phase);
   }
 }
