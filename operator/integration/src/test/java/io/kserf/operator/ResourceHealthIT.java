@@ -1,7 +1,5 @@
 package io.kserf.operator;
 
-import io.kserf.daemon.handler.Action;
-
 import static io.kserf.operator.agentclient.FakeAgent.alive;
 import static io.kserf.operator.agentclient.FakeAgent.member;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +14,7 @@ import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.kserf.binaries.GoProgram;
 import io.kserf.binaries.Repository;
+import io.kserf.daemon.handler.Action;
 import io.kserf.rpc.RpcQueryRecord;
 import io.kserf.rpc.RpcRequest;
 import java.io.IOException;
@@ -261,15 +260,16 @@ class ResourceHealthIT {
   }
 
   @Test
-void aPolicyIsReadyIfItCanHeal() {
-fixture.clusterOfOne();
-fixture.fakeNodes.agent(fixture.fakeNodes.node("b"));
-fixture.fakeNodes.agent(fixture.fakeNodes.node("c"));
-fixture.policy("works", "steps: []");
-fixture.policy("fails", "evidence: {addressTags: [storage]}");
+  void aPolicyIsReadyIfItCanHeal() {
+    fixture.clusterOfOne();
+    fixture.fakeNodes.agent(fixture.fakeNodes.node("b"));
+    fixture.fakeNodes.agent(fixture.fakeNodes.node("c"));
+    fixture.policy("works", "steps: []");
+    fixture.policy("fails", "evidence: {addressTags: [storage]}");
 
-awaitHealth("SerfHealingPolicy", fixture.policyName("works"), Health.READY, "");
-awaitHealth("SerfHealingPolicy", fixture.policyName("fails"), Health.FAILED, "nodeLabelsAsTags");
+    awaitHealth("SerfHealingPolicy", fixture.policyName("works"), Health.READY, "");
+    awaitHealth(
+        "SerfHealingPolicy", fixture.policyName("fails"), Health.FAILED, "nodeLabelsAsTags");
     fixture.healingPolicy("works").delete();
     fixture.healingPolicy("fails").delete();
   }

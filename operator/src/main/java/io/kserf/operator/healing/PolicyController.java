@@ -270,8 +270,7 @@ final class PolicyController {
         .toList();
   }
 
-  private Duration nextPoll(
-      List<NodeHealth> nodes, Map<String, SerfHealing> active, Instant now) {
+  private Duration nextPoll(List<NodeHealth> nodes, Map<String, SerfHealing> active, Instant now) {
     boolean isUrgent =
         nodes.stream()
             .anyMatch(

@@ -1,5 +1,4 @@
 package io.kserf.operator.healing;
-import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.fabric8.kubernetes.api.model.Node;
@@ -14,6 +13,7 @@ import io.kserf.api.v1alpha1.SerfHealingSpec;
 import io.kserf.api.v1alpha1.SerfHealingSpecBuilder;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

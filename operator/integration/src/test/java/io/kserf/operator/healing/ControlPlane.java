@@ -1,31 +1,32 @@
 package io.kserf.operator.healing;
 
-import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
-import java.util.function.Predicate;
-import io.kserf.api.v1alpha1.SerfHealing;
-
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
+import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
-import java.util.SequencedMap;
-import io.kserf.operator.healing.diagnosis.NodeHealth;
+import java.util.function.Predicate;
 
-/** The API server's objects, which survive its process, and Kubernetes' node lifecycle controller. */
+/**
+ * The API server's objects, which survive its process, and Kubernetes' node lifecycle controller.
+ */
 final class ControlPlane {
   private static final Duration NODE_MONITOR_PERIOD = Duration.ofSeconds(5);
   private static final Duration NODE_MONITOR_GRACE_PERIOD = Duration.ofSeconds(50);
@@ -96,7 +97,10 @@ final class ControlPlane {
     if (!NodeHealth.isReady(of(machine).node)) {
       setReady(machine, true);
     }
-    cluster.apiServer.process().push(SimulatedCluster.OPERATOR, Duration.ofMinutes(1), () -> onLease.accept(lease));
+    cluster
+        .apiServer
+        .process()
+        .push(SimulatedCluster.OPERATOR, Duration.ofMinutes(1), () -> onLease.accept(lease));
     return lease;
   }
 
@@ -117,12 +121,20 @@ final class ControlPlane {
     of(machine).lastHeartbeat = cluster.now();
     of(machine).node =
         new NodeBuilder()
-            .withNewMetadata().withName(machine.name).withUid(machine.uid)
+            .withNewMetadata()
+            .withName(machine.name)
+            .withUid(machine.uid)
             .withCreationTimestamp(machine.createdAt.truncatedTo(ChronoUnit.SECONDS).toString())
-            .addToLabels("topology.kubernetes.io/zone", machine.zone).endMetadata()
-            .withNewSpec().endSpec()
-            .withNewStatus().addNewAddress(machine.ip(), "InternalIP")
-            .addNewCondition().withType("Ready").withStatus(isReady ? "True" : "Unknown").endCondition()
+            .addToLabels("topology.kubernetes.io/zone", machine.zone)
+            .endMetadata()
+            .withNewSpec()
+            .endSpec()
+            .withNewStatus()
+            .addNewAddress(machine.ip(), "InternalIP")
+            .addNewCondition()
+            .withType("Ready")
+            .withStatus(isReady ? "True" : "Unknown")
+            .endCondition()
             .endStatus()
             .build();
     onChange.run();
@@ -130,11 +142,22 @@ final class ControlPlane {
 
   private static Pod pod(String ownerKind) {
     return new PodBuilder()
-        .withNewMetadata().addNewOwnerReference().withKind(ownerKind).endOwnerReference().endMetadata()
-        .withNewSpec().endSpec()
+        .withNewMetadata()
+        .addNewOwnerReference()
+        .withKind(ownerKind)
+        .endOwnerReference()
+        .endMetadata()
+        .withNewSpec()
+        .endSpec()
         .withNewStatus()
-        .addNewCondition().withType("Ready").withStatus("True").endCondition()
-        .addNewCondition().withType("ContainersReady").withStatus("True").endCondition()
+        .addNewCondition()
+        .withType("Ready")
+        .withStatus("True")
+        .endCondition()
+        .addNewCondition()
+        .withType("ContainersReady")
+        .withStatus("True")
+        .endCondition()
         .endStatus()
         .build();
   }

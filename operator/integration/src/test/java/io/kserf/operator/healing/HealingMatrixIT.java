@@ -1,22 +1,22 @@
 package io.kserf.operator.healing;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.swim.SwimConfig.Profile;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Every {@link Fault} in virtual time, with the real Serf engine and the operator's healing, judged
@@ -61,7 +61,8 @@ class HealingMatrixIT {
   @EnumSource
   @Execution(ExecutionMode.SAME_THREAD)
   void onlyMachinesThatAreAwayAreHealed(Fault fault) {
-    var range = System.getProperty("healing.seeds", fault.ordinal() + "-" + fault.ordinal()).split("-", 2);
+    var range =
+        System.getProperty("healing.seeds", fault.ordinal() + "-" + fault.ordinal()).split("-", 2);
     var results =
         LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[1]))
             .parallel()
@@ -69,11 +70,25 @@ class HealingMatrixIT {
             .toList();
     var counts =
         Stream.of(HealingOracle.Count.values())
-            .map(count -> results.stream().mapToInt(result -> result.counts().getOrDefault(count, 0)).sum())
+            .map(
+                count ->
+                    results.stream()
+                        .mapToInt(result -> result.counts().getOrDefault(count, 0))
+                        .sum())
             .map(String::valueOf)
             .collect(Collectors.joining(" | "));
-    var longest = results.stream().map(HealingOracle.Result::longestFalseAlarm).max(Comparator.naturalOrder()).orElseThrow();
-    System.out.printf(Locale.ROOT, "| %s | %d | %s | %.1f s |%n", fault.description, results.size(), counts, longest.toMillis() / 1000.0);
+    var longest =
+        results.stream()
+            .map(HealingOracle.Result::longestFalseAlarm)
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    System.out.printf(
+        Locale.ROOT,
+        "| %s | %d | %s | %.1f s |%n",
+        fault.description,
+        results.size(),
+        counts,
+        longest.toMillis() / 1000.0);
 
     assertThat(results.stream().flatMap(result -> result.violations().stream())).isEmpty();
   }
@@ -83,7 +98,11 @@ class HealingMatrixIT {
     var policy = POLICIES.get((int) (seed % POLICIES.size()));
     var oracle = new HealingOracle(cluster, policy, "%s, seed %d".formatted(fault, seed));
     cluster.in(WARM_UP, () -> fault.inject(cluster));
-    SimulatedOperator.run(cluster, policy, oracle, () -> cluster.sinceLastFault().compareTo(COOL_DOWN) > 0 && oracle.isSettled());
+    SimulatedOperator.run(
+        cluster,
+        policy,
+        oracle,
+        () -> cluster.sinceLastFault().compareTo(COOL_DOWN) > 0 && oracle.isSettled());
     return oracle.result();
   }
 }

@@ -1,27 +1,26 @@
 package io.kserf.operator.healing;
 
-import java.util.Collections;
-import java.util.Comparator;
-import io.kserf.operator.Durations;
-import io.kserf.operator.healing.diagnosis.NodeMonitor;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.kserf.api.v1alpha1.SerfHealing;
-import java.util.stream.Stream;
-
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.operator.Durations;
+import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.simulation.VirtualHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import io.fabric8.kubernetes.api.model.Pod;
-import java.util.EnumMap;
+import java.util.stream.Stream;
 
 /**
  * Judges the operator by the true state of a {@link SimulatedCluster}, which the operator cannot
@@ -30,7 +29,13 @@ import java.util.EnumMap;
 final class HealingOracle {
   /** What is counted in a run. */
   enum Count {
-    FALSE_ALARM, SLOW_RELEASE, WRONG_CORDON, WRONG_IRREVERSIBLE, WRONG_RELEASE_OF_VOLUMES, HEALED, MISSED
+    FALSE_ALARM,
+    SLOW_RELEASE,
+    WRONG_CORDON,
+    WRONG_IRREVERSIBLE,
+    WRONG_RELEASE_OF_VOLUMES,
+    HEALED,
+    MISSED
   }
 
   private static final Duration UNDONE_WITHIN = Duration.ofSeconds(150);
@@ -50,7 +55,9 @@ final class HealingOracle {
   private static final Duration CORDONED_WITHIN = Duration.ofSeconds(20);
   private static final Duration DETECTED_WITHIN = Duration.ofSeconds(60);
 
-  /** A machine counts towards the limit for this long after a fault, because it is not stable yet. */
+  /**
+   * A machine counts towards the limit for this long after a fault, because it is not stable yet.
+   */
   private static final Duration RECOVERY = Duration.ofSeconds(90);
 
   /**
@@ -97,7 +104,8 @@ final class HealingOracle {
     /** Whether the current absence, or one that has just ended, has lasted this long. */
     boolean wasAwayFor(Duration duration, Duration endedWithin) {
       return (isAway && isOlder(since, duration))
-          || absences.stream().anyMatch(absence -> absence.lasted(duration) && !isOlder(absence.end, endedWithin));
+          || absences.stream()
+              .anyMatch(absence -> absence.lasted(duration) && !isOlder(absence.end, endedWithin));
     }
   }
 
@@ -132,7 +140,9 @@ final class HealingOracle {
   }
 
   private long machinesReachedBy(VirtualHost<?> host) {
-    return cluster.machines.values().stream().filter(other -> cluster.areConnected(host, other.hosts.kubelet())).count();
+    return cluster.machines.values().stream()
+        .filter(other -> cluster.areConnected(host, other.hosts.kubelet()))
+        .count();
   }
 
   /** A machine that works in part, or that still reaches others. Its diagnosis may be ambiguous. */
@@ -158,8 +168,10 @@ final class HealingOracle {
           history.failures += history.isSudden && isOlder(history.since, MARKED_WITHIN) ? 1 : 0;
         }
         history.isSudden =
-            isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT) && !machine.hasLeft
-                && !(machine.isOn() && cluster.areConnected(machine.hosts.kernel(), cluster.apiServer));
+            isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
+                && !machine.hasLeft
+                && !(machine.isOn()
+                    && cluster.areConnected(machine.hosts.kernel(), cluster.apiServer));
         history.isAway = isAway;
         history.since = now;
         history.judged.clear();
@@ -168,8 +180,12 @@ final class HealingOracle {
       isClear &= !isDegraded;
       history.lastFault = isAway || isDegraded ? now : history.lastFault;
       history.lastWithoutAgent = machine.hasAgent() ? history.lastWithoutAgent : now;
-      history.lastHealed = cluster.controlPlane.of(machine).steps.isEmpty() || isAway ? history.lastHealed : now;
-      unhealthy += isOlder(history.lastFault, RECOVERY) && cluster.controlPlane.of(machine).steps.isEmpty() ? 0 : 1;
+      history.lastHealed =
+          cluster.controlPlane.of(machine).steps.isEmpty() || isAway ? history.lastHealed : now;
+      unhealthy +=
+          isOlder(history.lastFault, RECOVERY) && cluster.controlPlane.of(machine).steps.isEmpty()
+              ? 0
+              : 1;
     }
     if (!isClear || unhealthy > limit) {
       clearSince = now;
@@ -191,15 +207,24 @@ final class HealingOracle {
 
   private void requireHealing(SimulatedMachine machine, History history) {
     var objects = cluster.controlPlane.of(machine);
-    var detection = DETECTED_WITHIN.plus(machine.hasLeft ? Durations.parse(policy.evidence().rebootTimeout()) : Duration.ZERO);
-    require(machine, history.isSudden ? MARKED_WITHIN : detection, !ControlPlane.isReady(objects.replica), "still gets traffic");
-    if (history.lastHealed.plus(Durations.parse(policy.limits().cooldown())).isAfter(history.since) && objects.steps.isEmpty()) {
+    var detection =
+        DETECTED_WITHIN.plus(
+            machine.hasLeft ? Durations.parse(policy.evidence().rebootTimeout()) : Duration.ZERO);
+    require(
+        machine,
+        history.isSudden ? MARKED_WITHIN : detection,
+        !ControlPlane.isReady(objects.replica),
+        "still gets traffic");
+    if (history.lastHealed.plus(Durations.parse(policy.limits().cooldown())).isAfter(history.since)
+        && objects.steps.isEmpty()) {
       return;
     }
     var cordon = history.isSudden ? CORDONED_WITHIN : detection;
     require(machine, cordon, objects.steps.contains(0), "is not cordoned");
-    boolean isHealed = objects.steps.size() == policy.steps().size() && !ControlPlane.isReady(objects.database);
-    var deadline = cordon.plus(Collections.max(List.of(after(policy.steps().size() - 1), otherPodsAfter())));
+    boolean isHealed =
+        objects.steps.size() == policy.steps().size() && !ControlPlane.isReady(objects.database);
+    var deadline =
+        cordon.plus(Collections.max(List.of(after(policy.steps().size() - 1), otherPodsAfter())));
     if (require(machine, deadline, isHealed, "is not healed") && isHealed) {
       counts.merge(Count.HEALED, 1, Integer::sum);
     }
@@ -208,9 +233,14 @@ final class HealingOracle {
   private void requireRecovery(SimulatedMachine machine, History history) {
     boolean isReady = ControlPlane.isReady(cluster.controlPlane.of(machine).replica);
     history.lastNotReady = isReady ? history.lastNotReady : cluster.now();
-    require(machine, UNDONE_WITHIN, isReady && cluster.controlPlane.of(machine).steps.isEmpty(), "is back and not released");
+    require(
+        machine,
+        UNDONE_WITHIN,
+        isReady && cluster.controlPlane.of(machine).steps.isEmpty(),
+        "is back and not released");
     // Its kubelet marks the pods ready now and then, and the operator has to correct that.
-    if (history.failures > 1 && isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
+    if (history.failures > 1
+        && isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
         && !isOlder(history.since, Durations.parse(policy.recovery().stableFor()))
         && isOlder(history.lastNotReady, Duration.ofSeconds(3))) {
       require(machine, FAILURE_TIMEOUT, false, "flaps and has its traffic back");
@@ -218,18 +248,25 @@ final class HealingOracle {
   }
 
   /** Checks a condition once for each absence or presence, and returns whether it did so now. */
-  private boolean require(SimulatedMachine machine, Duration deadline, boolean holds, String otherwise) {
+  private boolean require(
+      SimulatedMachine machine, Duration deadline, boolean holds, String otherwise) {
     var history = historyOf(machine);
-    boolean isDue = isOlder(history.since, deadline) && isOlder(clearSince, deadline) && history.judged.add(otherwise);
+    boolean isDue =
+        isOlder(history.since, deadline)
+            && isOlder(clearSince, deadline)
+            && history.judged.add(otherwise);
     if (isDue && !holds) {
       report(Count.MISSED, machine, otherwise);
     }
     return isDue;
   }
 
-  /** Marked pods were a false alarm if they are ready again, and the machine was not away for long. */
+  /**
+   * Marked pods were a false alarm if they are ready again, and the machine was not away for long.
+   */
   private void countFalseAlarm(SimulatedMachine machine, History history) {
-    if (history.markedAt.isPresent() && ControlPlane.isReady(cluster.controlPlane.of(machine).replica)) {
+    if (history.markedAt.isPresent()
+        && ControlPlane.isReady(cluster.controlPlane.of(machine).replica)) {
       var markedAt = history.markedAt.get();
       history.markedAt = Optional.empty();
       if (!history.wasAwayFor(FAILURE_TIMEOUT, cluster.since(markedAt).plus(UNDONE_WITHIN))) {
@@ -240,9 +277,12 @@ final class HealingOracle {
     }
   }
 
-  /** The first agent that gets an answer from an unreachable member starts the one-second deadline. */
+  /**
+   * The first agent that gets an answer from an unreachable member starts the one-second deadline.
+   */
   private void onMembers(ClusterEvent.Members event) {
-    if (!(cluster.machines.get(event.members().getFirst().name()) instanceof SimulatedMachine machine)) {
+    if (!(cluster.machines.get(event.members().getFirst().name())
+        instanceof SimulatedMachine machine)) {
       return;
     }
     var history = historyOf(machine);
@@ -250,17 +290,23 @@ final class HealingOracle {
     switch (event.kind()) {
       case UNREACHABLE, FAILED -> history.lastUnreachable = answeredAt;
       case REACHABLE ->
-          cluster.in(Duration.ofSeconds(1), () -> {
-            if (!ControlPlane.isReady(cluster.controlPlane.of(machine).replica)
-                && !history.isAway && history.since.isBefore(answeredAt.plus(INTERVAL))
-                && history.lastUnreachable.isBefore(answeredAt)
-                && !history.wasAwayFor(FAILURE_TIMEOUT, UNDONE_WITHIN)
-                && cluster.operatorReachesApiServer()
-                && cluster.areConnected(machine.hosts.agent(), cluster.operatorHost)
-                && history.judged.add("slow release")) {
-              report(Count.SLOW_RELEASE, machine, "has answered a second ago, and its pods are not ready");
-            }
-          });
+          cluster.in(
+              Duration.ofSeconds(1),
+              () -> {
+                if (!ControlPlane.isReady(cluster.controlPlane.of(machine).replica)
+                    && !history.isAway
+                    && history.since.isBefore(answeredAt.plus(INTERVAL))
+                    && history.lastUnreachable.isBefore(answeredAt)
+                    && !history.wasAwayFor(FAILURE_TIMEOUT, UNDONE_WITHIN)
+                    && cluster.operatorReachesApiServer()
+                    && cluster.areConnected(machine.hosts.agent(), cluster.operatorHost)
+                    && history.judged.add("slow release")) {
+                  report(
+                      Count.SLOW_RELEASE,
+                      machine,
+                      "has answered a second ago, and its pods are not ready");
+                }
+              });
       default -> {}
     }
   }
@@ -280,14 +326,24 @@ final class HealingOracle {
   void onStep(SimulatedMachine machine, SerfHealing healing, int index) {
     lastStep = cluster.now();
     var step = policy.steps().get(index);
-    var count = step.outOfService() != null ? Count.WRONG_RELEASE_OF_VOLUMES : step.isIrreversible() ? Count.WRONG_IRREVERSIBLE : Count.WRONG_CORDON;
-    long silent = cluster.machines.values().stream().filter(this::isAway).map(this::historyOf)
-        .filter(other -> other.isAway && isOlder(other.since, FAILURE_TIMEOUT)).count();
-    long inHealing = cluster.machines.values().stream()
-        .filter(other -> other == machine || !cluster.controlPlane.of(other).steps.isEmpty()).count();
+    var count =
+        step.outOfService() != null
+            ? Count.WRONG_RELEASE_OF_VOLUMES
+            : step.isIrreversible() ? Count.WRONG_IRREVERSIBLE : Count.WRONG_CORDON;
+    long silent =
+        cluster.machines.values().stream()
+            .filter(this::isAway)
+            .map(this::historyOf)
+            .filter(other -> other.isAway && isOlder(other.since, FAILURE_TIMEOUT))
+            .count();
+    long inHealing =
+        cluster.machines.values().stream()
+            .filter(other -> other == machine || !cluster.controlPlane.of(other).steps.isEmpty())
+            .count();
     if (!machine.uid.equals(healing.getSpec().node().uid())) {
       report(count, machine, "is another machine, and gets step " + step.title());
-    } else if (!historyOf(machine).wasAwayFor(step.isIrreversible() ? after(index) : SHORT_OUTAGE, GRACE)) {
+    } else if (!historyOf(machine)
+        .wasAwayFor(step.isIrreversible() ? after(index) : SHORT_OUTAGE, GRACE)) {
       report(count, machine, "was not away for long enough, and gets step " + step.title());
     } else if (step.outOfService() != null && machine.isOn()) {
       report(count, machine, "is on, and loses its volumes");
@@ -305,17 +361,25 @@ final class HealingOracle {
     }
   }
 
-  /** Whether every machine that is not away has its traffic and no step, or the time for that is over. */
+  /**
+   * Whether every machine that is not away has its traffic and no step, or the time for that is
+   * over.
+   */
   boolean isSettled() {
-    return cluster.sinceLastFault().compareTo(UNDONE_WITHIN.plus(RECOVERY).plus(GRACE)) > 0 || cluster.machines.values().stream()
-        .filter(machine -> !historyOf(machine).isAway)
-        .map(cluster.controlPlane::of)
-        .allMatch(objects -> objects.steps.isEmpty() && ControlPlane.isReady(objects.replica));
+    return cluster.sinceLastFault().compareTo(UNDONE_WITHIN.plus(RECOVERY).plus(GRACE)) > 0
+        || cluster.machines.values().stream()
+            .filter(machine -> !historyOf(machine).isAway)
+            .map(cluster.controlPlane::of)
+            .allMatch(objects -> objects.steps.isEmpty() && ControlPlane.isReady(objects.replica));
   }
 
   private Duration after(int index) {
-    return policy.steps().stream().limit(index + 1L).flatMap(step -> Stream.ofNullable(step.after()))
-        .map(Durations::parse).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+    return policy.steps().stream()
+        .limit(index + 1L)
+        .flatMap(step -> Stream.ofNullable(step.after()))
+        .map(Durations::parse)
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
   }
 
   private Duration otherPodsAfter() {
@@ -327,6 +391,13 @@ final class HealingOracle {
     counts.merge(count, 1, Integer::sum);
     violations.add(
         "%s: at %s, %s %s (%s for %s; diagnosis: %s)"
-            .formatted(run, cluster.now(), machine.name, what, history.isAway ? "away" : "present", cluster.since(history.since), history.diagnosis));
+            .formatted(
+                run,
+                cluster.now(),
+                machine.name,
+                what,
+                history.isAway ? "away" : "present",
+                cluster.since(history.since),
+                history.diagnosis));
   }
 }

@@ -1,5 +1,7 @@
 package io.kserf.operator.healing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.swim.SwimConfig.Profile;
 import java.time.Duration;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * How long it takes from a power loss until the node is cordoned, with the real engine in virtual
@@ -26,17 +27,26 @@ class HealingSpeedBenchmark {
   }
 
   private static void measure(Profile profile, String nodeLease, Duration leaseDuration) {
-    var policy = Healings.policy("{evidence: {nodeLease: %s}, steps: [{cordon: {}}]}".formatted(nodeLease));
+    var policy =
+        Healings.policy("{evidence: {nodeLease: %s}, steps: [{cordon: {}}]}".formatted(nodeLease));
     var seconds =
         LongStream.rangeClosed(1, RUNS)
             .parallel()
-            .mapToDouble(seed -> secondsToCordon(new SimulatedCluster(seed, 10, profile, leaseDuration), policy))
+            .mapToDouble(
+                seed ->
+                    secondsToCordon(new SimulatedCluster(seed, 10, profile, leaseDuration), policy))
             .sorted()
             .toArray();
     System.out.printf(
         Locale.ROOT,
         "profile %s, nodeLease %s, Leases of %d s, %d runs: median %.1f s, p99 %.1f s, maximum %.1f s%n",
-        profile, nodeLease, leaseDuration.toSeconds(), RUNS, seconds[RUNS / 2], seconds[RUNS * 99 / 100], seconds[RUNS - 1]);
+        profile,
+        nodeLease,
+        leaseDuration.toSeconds(),
+        RUNS,
+        seconds[RUNS / 2],
+        seconds[RUNS * 99 / 100],
+        seconds[RUNS - 1]);
   }
 
   private static double secondsToCordon(SimulatedCluster cluster, SerfHealingPolicy policy) {
@@ -45,7 +55,11 @@ class HealingSpeedBenchmark {
     var delay = HealingMatrixIT.WARM_UP.plusMillis(cluster.random.nextInt(10_000));
     var lostAt = cluster.now().plus(delay);
     cluster.in(delay, machine::destroy);
-    SimulatedOperator.run(cluster, policy, oracle, () -> oracle.lastStep.isAfter(lostAt) || cluster.since(lostAt).toMinutes() > 1);
+    SimulatedOperator.run(
+        cluster,
+        policy,
+        oracle,
+        () -> oracle.lastStep.isAfter(lostAt) || cluster.since(lostAt).toMinutes() > 1);
     assertThat(oracle.lastStep).isAfter(lostAt);
     return Duration.between(lostAt, oracle.lastStep).toMillis() / 1000.0;
   }

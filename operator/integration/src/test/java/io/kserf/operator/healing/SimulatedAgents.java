@@ -1,13 +1,5 @@
 package io.kserf.operator.healing;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import io.kserf.operator.healing.diagnosis.NodeMonitor;
-import io.kserf.serf.SerfMember;
-import java.util.stream.Stream;
-
 import io.kserf.api.v1alpha1.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.ProtocolVersions;
 import io.kserf.operator.agentclient.AgentEndpoint;
@@ -15,20 +7,27 @@ import io.kserf.operator.agentclient.AgentReport;
 import io.kserf.operator.agentclient.AgentTimeouts;
 import io.kserf.operator.agentclient.ObserverSelection;
 import io.kserf.operator.agentclient.PortProbeResult;
+import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.MemberObservation;
 import io.kserf.rpc.RpcPortProbe;
+import io.kserf.serf.SerfMember;
 import io.kserf.swim.Timers.ScheduledTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The operator's connections to the agents, and their port probes. It does with timers what {@code
@@ -62,7 +61,10 @@ final class SimulatedAgents implements NodeMonitor.Agents {
     var machines = Set.copyOf(cluster.machines.values());
     if (!machines.equals(connections.keySet())) {
       connections.keySet().retainAll(machines);
-      cluster.machines.values().forEach(machine -> connections.computeIfAbsent(machine, Connection::new));
+      cluster
+          .machines
+          .values()
+          .forEach(machine -> connections.computeIfAbsent(machine, Connection::new));
       chooseObservers();
     }
   }
@@ -75,7 +77,8 @@ final class SimulatedAgents implements NodeMonitor.Agents {
   @Override
   public void verifyAlive(Collection<String> nodes) {
     connections.values().stream()
-        .filter(connection -> connection.report.answers() && nodes.contains(connection.machine.name))
+        .filter(
+            connection -> connection.report.answers() && nodes.contains(connection.machine.name))
         .forEach(Connection::verifyAlive);
   }
 
@@ -88,16 +91,26 @@ final class SimulatedAgents implements NodeMonitor.Agents {
             .toList();
     var names = probers.stream().map(prober -> prober.name).toList();
     var probes = new ArrayList<RpcPortProbe>();
-    var finish = once(() -> onResults.accept(PortProbeResult.count(10250, nodes, probes, Set.copyOf(nodes))));
+    var finish =
+        once(
+            () -> onResults.accept(PortProbeResult.count(10250, nodes, probes, Set.copyOf(nodes))));
     operator.after(PROBE_REQUEST_TIMEOUT, finish);
     for (var prober : probers) {
       Consumer<RpcPortProbe> reply =
-          probe -> prober.hosts.kubelet().process().push(SimulatedCluster.OPERATOR, PROBE_WAIT, () -> {
-            probes.add(probe);
-            if (probes.size() == probers.size()) {
-              finish.run();
-            }
-          });
+          probe ->
+              prober
+                  .hosts
+                  .kubelet()
+                  .process()
+                  .push(
+                      SimulatedCluster.OPERATOR,
+                      PROBE_WAIT,
+                      () -> {
+                        probes.add(probe);
+                        if (probes.size() == probers.size()) {
+                          finish.run();
+                        }
+                      });
       operator.push(
           prober.hosts.kubelet().address(),
           PROBE_REQUEST_TIMEOUT,
@@ -106,7 +119,8 @@ final class SimulatedAgents implements NodeMonitor.Agents {
   }
 
   /** An agent probes the addresses of its own member list, whichever machine has them now. */
-  private void probePorts(SimulatedMachine prober, List<String> nodes, Consumer<RpcPortProbe> reply) {
+  private void probePorts(
+      SimulatedMachine prober, List<String> nodes, Consumer<RpcPortProbe> reply) {
     if (!prober.hasAgent() || prober.isAgentFrozen()) {
       return;
     }
@@ -115,23 +129,38 @@ final class SimulatedAgents implements NodeMonitor.Agents {
     var members = membersOf(prober).filter(member -> nodes.contains(member.name())).toList();
     var answered = new HashSet<SerfMember>();
     var finish =
-        once(() -> {
-          prober.lateAnswers.values().removeIf(cluster.now()::isAfter);
-          var names = members.stream().collect(Collectors.partitioningBy(
-              member -> answered.contains(member) || prober.lateAnswers.containsKey(member.address().ipText()),
-              Collectors.mapping(SerfMember::name, Collectors.toList())));
-          reply.accept(new RpcPortProbe(names.getOrDefault(true, List.of()), List.of(), names.getOrDefault(false, List.of())));
-        });
+        once(
+            () -> {
+              prober.lateAnswers.values().removeIf(cluster.now()::isAfter);
+              var names =
+                  members.stream()
+                      .collect(
+                          Collectors.partitioningBy(
+                              member ->
+                                  answered.contains(member)
+                                      || prober.lateAnswers.containsKey(member.address().ipText()),
+                              Collectors.mapping(SerfMember::name, Collectors.toList())));
+              reply.accept(
+                  new RpcPortProbe(
+                      names.getOrDefault(true, List.of()),
+                      List.of(),
+                      names.getOrDefault(false, List.of())));
+            });
     kernel.after(PROBE_WAIT, finish);
     for (var member : members) {
-      kernel.connect(member.address().withPort(1), PROBE_PATIENCE, () -> {
-        answered.add(member);
-        if (cluster.since(start).compareTo(PROBE_WAIT) > 0) {
-          prober.lateAnswers.put(member.address().ipText(), cluster.now().plus(cluster.since(start)).plus(LATE_ANSWER_MARGIN));
-        } else if (answered.size() == members.size()) {
-          finish.run();
-        }
-      });
+      kernel.connect(
+          member.address().withPort(1),
+          PROBE_PATIENCE,
+          () -> {
+            answered.add(member);
+            if (cluster.since(start).compareTo(PROBE_WAIT) > 0) {
+              prober.lateAnswers.put(
+                  member.address().ipText(),
+                  cluster.now().plus(cluster.since(start)).plus(LATE_ANSWER_MARGIN));
+            } else if (answered.size() == members.size()) {
+              finish.run();
+            }
+          });
     }
   }
 
@@ -149,13 +178,20 @@ final class SimulatedAgents implements NodeMonitor.Agents {
   }
 
   private void onStreamEvent(SimulatedMachine agent) {
-    if (connections.get(agent) instanceof Connection connection && (connection.isObserver || !agent.hasAgent())) {
-      agent.hosts.kubelet().process().push(SimulatedCluster.OPERATOR, TIMEOUTS.call(), connection::wake);
+    if (connections.get(agent) instanceof Connection connection
+        && (connection.isObserver || !agent.hasAgent())) {
+      agent
+          .hosts
+          .kubelet()
+          .process()
+          .push(SimulatedCluster.OPERATOR, TIMEOUTS.call(), connection::wake);
     }
   }
 
   private void chooseObservers() {
-    var chosen = ObserverSelection.choose(connections.values().stream().map(Connection::asCandidate).toList());
+    var chosen =
+        ObserverSelection.choose(
+            connections.values().stream().map(Connection::asCandidate).toList());
     for (var connection : connections.values()) {
       if (connection.isObserver != chosen.contains(connection.machine.name)) {
         connection.isObserver = !connection.isObserver;
@@ -176,11 +212,18 @@ final class SimulatedAgents implements NodeMonitor.Agents {
 
     Connection(SimulatedMachine machine) {
       this.machine = machine;
-      report = new AgentReport(new AgentEndpoint(machine.name, machine.ip(), "", false), false, Instant.EPOCH, null, null);
+      report =
+          new AgentReport(
+              new AgentEndpoint(machine.name, machine.ip(), "", false),
+              false,
+              Instant.EPOCH,
+              null,
+              null);
     }
 
     ObserverSelection.Candidate asCandidate() {
-      return new ObserverSelection.Candidate(machine.name, machine.zone, report.answers(), report.view() != null);
+      return new ObserverSelection.Candidate(
+          machine.name, machine.zone, report.answers(), report.view() != null);
     }
 
     void wake() {
@@ -198,24 +241,34 @@ final class SimulatedAgents implements NodeMonitor.Agents {
     private void request() {
       isWoken = false;
       isRequesting = true;
-      call(TIMEOUTS.call(), isObserver, answer -> {
-        isRequesting = false;
-        requestIn(isWoken ? TIMEOUTS.debounce() : answer.answers() ? TIMEOUTS.refresh() : backoff);
-        backoff = answer.answers() ? TIMEOUTS.backoffMin() : Collections.min(List.of(backoff.multipliedBy(2), TIMEOUTS.backoffMax()));
-        update(answer);
-      });
+      call(
+          TIMEOUTS.call(),
+          isObserver,
+          answer -> {
+            isRequesting = false;
+            requestIn(
+                isWoken ? TIMEOUTS.debounce() : answer.answers() ? TIMEOUTS.refresh() : backoff);
+            backoff =
+                answer.answers()
+                    ? TIMEOUTS.backoffMin()
+                    : Collections.min(List.of(backoff.multipliedBy(2), TIMEOUTS.backoffMax()));
+            update(answer);
+          });
     }
 
     void verifyAlive() {
       if (!isVerifying) {
         isVerifying = true;
-        call(TIMEOUTS.verifyAlive(), false, answer -> {
-          isVerifying = false;
-          if (!answer.answers()) {
-            wake();
-            update(answer);
-          }
-        });
+        call(
+            TIMEOUTS.verifyAlive(),
+            false,
+            answer -> {
+              isVerifying = false;
+              if (!answer.answers()) {
+                wake();
+                update(answer);
+              }
+            });
       }
     }
 
@@ -224,8 +277,14 @@ final class SimulatedAgents implements NodeMonitor.Agents {
       operator.call(
           machine.hosts.kubelet().address(),
           timeout,
-          () -> !machine.hasAgent() ? Optional.of(silent) : machine.isAgentFrozen() ? Optional.empty()
-              : Optional.of(new AgentReport(report.agent(), true, Instant.EPOCH, null, withView ? view() : null)),
+          () ->
+              !machine.hasAgent()
+                  ? Optional.of(silent)
+                  : machine.isAgentFrozen()
+                      ? Optional.empty()
+                      : Optional.of(
+                          new AgentReport(
+                              report.agent(), true, Instant.EPOCH, null, withView ? view() : null)),
           answer -> done.accept(answer.orElse(silent)));
     }
 
@@ -233,8 +292,16 @@ final class SimulatedAgents implements NodeMonitor.Agents {
       return AgentView.of(
           machine.name,
           membersOf(machine)
-              .map(member -> new MemberObservation(member.name(), member.address().toString(),
-                  ObservedMemberStatus.valueOf(member.status().name()), null, Map.of(), PROTOCOL, member.isUnreachable()))
+              .map(
+                  member ->
+                      new MemberObservation(
+                          member.name(),
+                          member.address().toString(),
+                          ObservedMemberStatus.valueOf(member.status().name()),
+                          null,
+                          Map.of(),
+                          PROTOCOL,
+                          member.isUnreachable()))
               .toList());
     }
 

@@ -1,24 +1,23 @@
 package io.kserf.operator.healing;
 
-import java.util.function.BiConsumer;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import io.kserf.simulation.VirtualNetwork;
-
 import io.kserf.serf.ClusterEvent;
 import io.kserf.simulation.VirtualHost;
+import io.kserf.simulation.VirtualNetwork;
 import io.kserf.swim.Address;
 import io.kserf.swim.SwimConfig.Profile;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.SequencedMap;
+import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * A Kubernetes cluster in virtual time: machines with the real Serf engine and a kubelet each, an
@@ -42,7 +41,8 @@ final class SimulatedCluster {
   final SequencedMap<String, SimulatedMachine> machines = new LinkedHashMap<>();
 
   /** Receives each change of a member at an agent, with the agent's machine. */
-  final List<BiConsumer<SimulatedMachine, ClusterEvent.Members>> memberListeners = new ArrayList<>();
+  final List<BiConsumer<SimulatedMachine, ClusterEvent.Members>> memberListeners =
+      new ArrayList<>();
 
   /** Receives each machine whose agent has exited, which closes its RPC connections. */
   Consumer<SimulatedMachine> onAgentExit = _ -> {};
@@ -83,7 +83,9 @@ final class SimulatedCluster {
     return "10.0.0." + (machineCount + 1);
   }
 
-  /** Registers a Node for a new machine, which is still off. Its address may be a dead machine's. */
+  /**
+   * Registers a Node for a new machine, which is still off. Its address may be a dead machine's.
+   */
   SimulatedMachine add(String name, String ip, String zone) {
     var hosts =
         hostsByIp.computeIfAbsent(
@@ -92,7 +94,8 @@ final class SimulatedCluster {
                 new SimulatedMachine.Hosts(
                     host(Address.parse(ip + ":1")),
                     host(Address.parse(ip + ":10250")),
-                    network.host(ip, Address.parse(ip + ":7946"), host -> machineAt(ip).newAgent(host))));
+                    network.host(
+                        ip, Address.parse(ip + ":7946"), host -> machineAt(ip).newAgent(host))));
     var machine = new SimulatedMachine(this, name, "uid-" + machineCount++, zone, hosts);
     machinesByIp.put(ip, machine);
     machines.put(name, machine);
@@ -133,7 +136,15 @@ final class SimulatedCluster {
   }
 
   void every(Duration interval, Runnable task) {
-    var _ = network.time().after(interval.toNanos(), () -> { task.run(); every(interval, task); });
+    var _ =
+        network
+            .time()
+            .after(
+                interval.toNanos(),
+                () -> {
+                  task.run();
+                  every(interval, task);
+                });
   }
 
   boolean areConnected(VirtualHost<?> one, VirtualHost<?> other) {
@@ -141,6 +152,8 @@ final class SimulatedCluster {
   }
 
   boolean operatorReachesApiServer() {
-    return apiServer.isRunning() && operatorHost.isRunning() && areConnected(operatorHost, apiServer);
+    return apiServer.isRunning()
+        && operatorHost.isRunning()
+        && areConnected(operatorHost, apiServer);
   }
 }

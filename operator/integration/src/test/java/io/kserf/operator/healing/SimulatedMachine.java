@@ -1,21 +1,20 @@
 package io.kserf.operator.healing;
 
-import java.util.Collections;
-import io.kserf.swim.Keyring;
+import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfEngineConfig;
 import io.kserf.serf.snapshot.Snapshot;
-
-import io.kserf.serf.ClusterEvent;
 import io.kserf.simulation.HostServices;
 import io.kserf.simulation.SerfProcess;
 import io.kserf.simulation.VirtualHost;
 import io.kserf.swim.CompletionHandler;
 import io.kserf.swim.JoinTarget;
+import io.kserf.swim.Keyring;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.WireOptions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +61,9 @@ final class SimulatedMachine {
    * @param kubelet also carries the RPC of the agent
    */
   record Hosts(
-      VirtualHost<SimulatedProcess> kernel, VirtualHost<SimulatedProcess> kubelet, VirtualHost<SerfProcess> agent) {
+      VirtualHost<SimulatedProcess> kernel,
+      VirtualHost<SimulatedProcess> kubelet,
+      VirtualHost<SerfProcess> agent) {
     List<VirtualHost<?>> all() {
       return List.of(kernel, kubelet, agent);
     }
@@ -126,8 +127,13 @@ final class SimulatedMachine {
         RENEW_TIMEOUT,
         () -> Optional.of(cluster.controlPlane.renew(this)),
         renewed -> {
-          var next = renewed.isPresent() ? MIN_BACKOFF : Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
-          kubelet.after(renewed.isPresent() ? cluster.leaseDuration.dividedBy(4) : backoff, () -> renewLease(kubelet, next));
+          var next =
+              renewed.isPresent()
+                  ? MIN_BACKOFF
+                  : Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
+          kubelet.after(
+              renewed.isPresent() ? cluster.leaseDuration.dividedBy(4) : backoff,
+              () -> renewLease(kubelet, next));
         });
   }
 
@@ -136,7 +142,8 @@ final class SimulatedMachine {
     return new SerfProcess(
         host,
         SerfEngineConfig.library(Map.of()),
-        SwimConfig.of(cluster.profile, name, host.address()).withWireOptions(WireOptions.SERF.withCompression(false)),
+        SwimConfig.of(cluster.profile, name, host.address())
+            .withWireOptions(WireOptions.SERF.withCompression(false)),
         new Keyring(List.of()),
         Snapshot.none(),
         false,
@@ -166,7 +173,6 @@ final class SimulatedMachine {
         .toList();
   }
 
-
   void killAgent() {
     if (hasAgent()) {
       hosts.agent.crash();
@@ -181,20 +187,24 @@ final class SimulatedMachine {
       return;
     }
     hasLeft = true;
-    hosts.agent.process().serf().leave(
-        new CompletionHandler<>() {
-          @Override
-          public void succeeded(Void nothing) {
-            killAgent();
-            onExit.run();
-          }
+    hosts
+        .agent
+        .process()
+        .serf()
+        .leave(
+            new CompletionHandler<>() {
+              @Override
+              public void succeeded(Void nothing) {
+                killAgent();
+                onExit.run();
+              }
 
-          @Override
-          public void failed(SwimException cause) {
-            killAgent();
-            onExit.run();
-          }
-        });
+              @Override
+              public void failed(SwimException cause) {
+                killAgent();
+                onExit.run();
+              }
+            });
   }
 
   void freezeAgent(Duration duration) {

@@ -1,24 +1,22 @@
 package io.kserf.operator.healing;
 
-import java.util.function.BooleanSupplier;
-import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
-import io.kserf.operator.healing.diagnosis.NodeMonitor;
-import io.kserf.operator.healing.traffic.PodReadiness;
-import io.kserf.operator.healing.traffic.PodReadinessMarker;
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.operator.healing.steps.StepOutcome;
-import io.kserf.operator.healing.steps.StepRequest;
-import java.util.stream.Stream;
-
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.kserf.api.v1alpha1.HealingOutcome;
+import io.kserf.api.v1alpha1.SerfHealing;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.ResourceNames;
+import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
+import io.kserf.operator.healing.diagnosis.NodeMonitor;
+import io.kserf.operator.healing.steps.StepOutcome;
+import io.kserf.operator.healing.steps.StepRequest;
+import io.kserf.operator.healing.traffic.PodReadiness;
+import io.kserf.operator.healing.traffic.PodReadinessMarker;
 import io.kserf.swim.Timers.ScheduledTask;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,9 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.time.Clock;
+import java.util.stream.Stream;
 
 /**
  * One operator process: the production code that diagnoses, marks pods and plans steps, with
@@ -64,9 +63,16 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
   }
 
   /** Runs the operator, and a new one after each crash, until the condition holds. */
-  static void run(SimulatedCluster cluster, SerfHealingPolicy policy, HealingOracle oracle, BooleanSupplier isOver) {
+  static void run(
+      SimulatedCluster cluster,
+      SerfHealingPolicy policy,
+      HealingOracle oracle,
+      BooleanSupplier isOver) {
     while (!isOver.getAsBoolean()) {
-      if (cluster.network.time().runUntil(cluster::operatorReachesApiServer, Duration.ofSeconds(1))) {
+      if (cluster
+          .network
+          .time()
+          .runUntil(cluster::operatorReachesApiServer, Duration.ofSeconds(1))) {
         var operator = new SimulatedOperator(cluster, policy, oracle);
         while (operator.isAlive() && !isOver.getAsBoolean()) {
           var pause = operator.reconcilePolicy();
@@ -77,13 +83,16 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
     }
   }
 
-  private SimulatedOperator(SimulatedCluster cluster, SerfHealingPolicy policy, HealingOracle oracle) {
+  private SimulatedOperator(
+      SimulatedCluster cluster, SerfHealingPolicy policy, HealingOracle oracle) {
     this.cluster = cluster;
     this.policy = policy;
     this.oracle = oracle;
     controlPlane = cluster.controlPlane;
     process = cluster.operatorHost.process();
-    clock = new MonotonicClock(() -> cluster.now().plus(cluster.operatorClockError), cluster.network.time()::nowNanos);
+    clock =
+        new MonotonicClock(
+            () -> cluster.now().plus(cluster.operatorClockError), cluster.network.time()::nowNanos);
     Runnable trigger = () -> isTriggered = true;
     leases = new NodeLeaseTracker(UNUSED_CLIENT, clock);
     agents = new SimulatedAgents(cluster, process, trigger);
@@ -103,7 +112,9 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
     return cluster.operatorHost.isRunning() && cluster.operatorHost.process() == process;
   }
 
-  /** Does what {@link SerfHealingPolicyReconciler} does, and returns the pause until the next time. */
+  /**
+   * Does what {@link SerfHealingPolicyReconciler} does, and returns the pause until the next time.
+   */
   private Duration reconcilePolicy() {
     isTriggered = false;
     if (cluster.operatorReachesApiServer()) {
@@ -116,7 +127,10 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
       oracle.onFindings(result.findings());
       verdicts.publish(policy, Optional.of(result.verdicts()), healings);
       for (var healing : result.toCreate()) {
-        await(() -> Optional.ofNullable(controlPlane.healings.putIfAbsent(ResourceNames.nameOf(healing), healing)));
+        await(
+            () ->
+                Optional.ofNullable(
+                    controlPlane.healings.putIfAbsent(ResourceNames.nameOf(healing), healing)));
         controller.onCreated(healing);
       }
       controlPlane.healings.keySet().forEach(this::workerOf);
@@ -139,8 +153,14 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
   private <T> T await(Supplier<T> request) {
     var answers = new ArrayList<Optional<T>>();
     request(request, answers::add);
-    cluster.network.time().runUntil(() -> !answers.isEmpty() || !isAlive(), TIMEOUT.multipliedBy(2));
-    return answers.stream().flatMap(Optional::stream).findFirst().orElseThrow(NoAnswerException::new);
+    cluster
+        .network
+        .time()
+        .runUntil(() -> !answers.isEmpty() || !isAlive(), TIMEOUT.multipliedBy(2));
+    return answers.stream()
+        .flatMap(Optional::stream)
+        .findFirst()
+        .orElseThrow(NoAnswerException::new);
   }
 
   @Override
@@ -159,7 +179,8 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
         () -> {
           if (cluster.machines.get(node) instanceof SimulatedMachine machine) {
             for (var pod : PodReadinessMarker.toChange(controlPlane.of(machine).pods(), scope)) {
-              ControlPlane.setReady(pod, scope == PodReadiness.Scope.NONE, PodReadinessMarker.REASON);
+              ControlPlane.setReady(
+                  pod, scope == PodReadiness.Scope.NONE, PodReadinessMarker.REASON);
               oracle.onPodWritten(machine, pod);
             }
           }
@@ -169,7 +190,9 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
   }
 
   private HealingWorker workerOf(String healing) {
-    return workers.computeIfAbsent(healing, name -> new HealingWorker(Objects.requireNonNull(controlPlane.healings.get(name))));
+    return workers.computeIfAbsent(
+        healing,
+        name -> new HealingWorker(Objects.requireNonNull(controlPlane.healings.get(name))));
   }
 
   /** Does what {@link SerfHealingReconciler} does for one healing. */
@@ -203,12 +226,23 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
       isBusy = true;
       isDirty = false;
       var node = healing.getSpec().node();
-      boolean isGone = !(cluster.machines.get(node.name()) instanceof SimulatedMachine machine && machine.uid.equals(node.uid()));
+      boolean isGone =
+          !(cluster.machines.get(node.name()) instanceof SimulatedMachine machine
+              && machine.uid.equals(node.uid()));
       var verdict = verdicts.of(healing);
       var decision =
           new HealingPlanner(healing, clock.instant())
-              .decide(verdict instanceof HealingPlanner.Ended && isGone ? new HealingPlanner.Ended(HealingOutcome.NODE_GONE) : verdict);
-      writeStatus(decision, () -> decision.action().ifPresentOrElse(action -> attempt(action, verdict), () -> reconcileIn(decision.nextIn())));
+              .decide(
+                  verdict instanceof HealingPlanner.Ended && isGone
+                      ? new HealingPlanner.Ended(HealingOutcome.NODE_GONE)
+                      : verdict);
+      writeStatus(
+          decision,
+          () ->
+              decision
+                  .action()
+                  .ifPresentOrElse(
+                      action -> attempt(action, verdict), () -> reconcileIn(decision.nextIn())));
     }
 
     private void attempt(HealingPlanner.Action action, HealingPlanner.Verdict verdict) {
@@ -222,14 +256,17 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
           && diagnosed.observedAt().plus(StepRequest.OUTDATED_AFTER).isBefore(clock.instant())) {
         finish.accept(StepRequest.OUTDATED);
       } else {
-        request(() -> apply(action), outcome -> finish.accept(outcome.orElse(new StepOutcome.Retry("no answer"))));
+        request(
+            () -> apply(action),
+            outcome -> finish.accept(outcome.orElse(new StepOutcome.Retry("no answer"))));
       }
     }
 
     private StepOutcome apply(HealingPlanner.Action action) {
       boolean isExecuted = action.operation() == HealingPlanner.Operation.EXECUTE;
       if (action.operation() != HealingPlanner.Operation.CANCEL
-          && cluster.machines.get(healing.getSpec().node().name()) instanceof SimulatedMachine machine) {
+          && cluster.machines.get(healing.getSpec().node().name())
+              instanceof SimulatedMachine machine) {
         if (isExecuted) {
           oracle.onStep(machine, healing, action.step());
           controlPlane.of(machine).steps.add(action.step());

@@ -1,11 +1,9 @@
 package io.kserf.operator.healing;
 
-import io.kserf.swim.Timers.ScheduledTask;
-
 import io.kserf.simulation.HostProcess;
 import io.kserf.simulation.HostServices;
 import io.kserf.swim.Address;
-import io.kserf.swim.Timers;
+import io.kserf.swim.Timers.ScheduledTask;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -61,7 +59,6 @@ final class SimulatedProcess implements HostProcess {
     this.wire = wire;
   }
 
-
   /**
    * @param request is executed at the receiver; returns an empty value if it is never answered
    * @param done receives the answer, or an empty value after the timeout
@@ -73,12 +70,24 @@ final class SimulatedProcess implements HostProcess {
 
   /** Opens a connection, whose first segment is repeated later than others. */
   void connect(Address to, Duration timeout, Runnable onAnswer) {
-    call(to, timeout, Duration.ofSeconds(1), () -> Optional.of(onAnswer), answer -> answer.ifPresent(Runnable::run));
+    call(
+        to,
+        timeout,
+        Duration.ofSeconds(1),
+        () -> Optional.of(onAnswer),
+        answer -> answer.ifPresent(Runnable::run));
   }
 
   /** Sends a message that needs no answer. */
   void push(Address to, Duration timeout, Runnable onArrival) {
-    call(to, timeout, () -> { onArrival.run(); return Optional.of(true); }, _ -> {});
+    call(
+        to,
+        timeout,
+        () -> {
+          onArrival.run();
+          return Optional.of(true);
+        },
+        _ -> {});
   }
 
   ScheduledTask after(Duration delay, Runnable task) {
@@ -86,15 +95,20 @@ final class SimulatedProcess implements HostProcess {
   }
 
   private <T> void call(
-      Address to, Duration timeout, Duration resend, Supplier<Optional<T>> request, Consumer<Optional<T>> done) {
+      Address to,
+      Duration timeout,
+      Duration resend,
+      Supplier<Optional<T>> request,
+      Consumer<Optional<T>> done) {
     long number = wire.next++;
     wire.calls.put(number, new Call<>(request, done));
-    after(timeout,
-            () -> {
-              if (wire.calls.remove(number) != null) {
-                done.accept(Optional.empty());
-              }
-            });
+    after(
+        timeout,
+        () -> {
+          if (wire.calls.remove(number) != null) {
+            done.accept(Optional.empty());
+          }
+        });
     send(to, number, resend);
   }
 
@@ -102,8 +116,9 @@ final class SimulatedProcess implements HostProcess {
     if (wire.calls.containsKey(number)) {
       host.network().send(to, datagram(REQUEST, number));
       var next = pause.multipliedBy(2);
-      after(pause,
-              () -> send(to, number, next.compareTo(LONGEST_RESEND) < 0 ? next : LONGEST_RESEND));
+      after(
+          pause,
+          () -> send(to, number, next.compareTo(LONGEST_RESEND) < 0 ? next : LONGEST_RESEND));
     }
   }
 

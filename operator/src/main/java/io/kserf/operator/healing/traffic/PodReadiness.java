@@ -6,7 +6,6 @@ import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
 import io.kserf.operator.Durations;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
-import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -27,8 +26,8 @@ import java.util.stream.Collectors;
  *       for some seconds.
  *   <li>Other pods wait for {@code otherPodsAfter} or a fence, because their operators may fail
  *       over.
- *   <li>Pods are ready again as soon as the member or the kubelet is back. If the node flaps, they wait for {@code
- *       recovery.stableFor}.
+ *   <li>Pods are ready again as soon as the member or the kubelet is back. If the node flaps, they
+ *       wait for {@code recovery.stableFor}.
  * </ul>
  */
 public final class PodReadiness {
@@ -125,7 +124,8 @@ public final class PodReadiness {
             isHeld || !NodeHealth.isReady(node.node()) ? Scope.INTERCHANGEABLE : Scope.NONE;
       } else if (node.diagnosis() == Diagnosis.AGENT_DOWN
           || node.diagnosis() == Diagnosis.PARTITIONED) {
-        // The machine answers, so its kubelet corrects the pods. The node is not forgotten: a member
+        // The machine answers, so its kubelet corrects the pods. The node is not forgotten: a
+        // member
         // that returns is seen in this state for a moment, and its pods must be released or held.
         state.mayBeOverwritten = true;
         continue;
