@@ -98,6 +98,7 @@ final class HealingOracle {
     Instant lastHealed = Instant.EPOCH;
     Instant lastNotReady = Instant.EPOCH;
     Instant lastAction = Instant.EPOCH;
+    Instant lastFailureEnd = Instant.EPOCH;
     Instant lastUnreachable = Instant.EPOCH;
     Optional<Instant> markedAt = Optional.empty();
     String diagnosis = "";
@@ -166,7 +167,10 @@ final class HealingOracle {
       if (isAway != history.isAway) {
         if (history.isAway) {
           history.absences.add(new Absence(history.since, now));
-          history.failures += history.isSudden && isOlder(history.since, MARKED_WITHIN) ? 1 : 0;
+          if (history.isSudden && isOlder(history.since, MARKED_WITHIN)) {
+            history.failures++;
+            history.lastFailureEnd = now;
+          }
         }
         history.isSudden =
             isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
@@ -214,9 +218,9 @@ final class HealingOracle {
     var detection =
         DETECTED_WITHIN.plus(
             machine.hasLeft ? Durations.parse(policy.evidence().rebootTimeout()) : Duration.ZERO);
-    require(
-        machine,
-        history.isSudden ? MARKED_WITHIN : detection,
+    // In a rack, members die together with the members that watch them, and are detected later.
+    var marking = limit > 2 ? CORDONED_WITHIN : MARKED_WITHIN;
+    require(machine, history.isSudden ? marking : detection,
         !ControlPlane.isReady(objects.replica),
         "still gets traffic");
     if (history.lastHealed.plus(Durations.parse(policy.limits().cooldown())).isAfter(history.since)
@@ -247,7 +251,7 @@ final class HealingOracle {
     // Its kubelet marks the pods ready now and then, and the operator has to correct that.
     if (history.failures > 1
         && isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
-        && !isOlder(history.since, Durations.parse(policy.recovery().stableFor()))
+        && !isOlder(history.lastFailureEnd, Durations.parse(policy.recovery().stableFor()))
         && isOlder(history.lastNotReady, Duration.ofSeconds(3))) {
       require(machine, FAILURE_TIMEOUT, false, "flaps and has its traffic back");
     }
