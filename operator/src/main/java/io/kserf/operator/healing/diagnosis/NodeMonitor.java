@@ -194,6 +194,9 @@ public final class NodeMonitor {
         Optional.of(
                 "the operator reaches %d of %d agents".formatted(answering.size(), reports.size()))
             .filter(_ -> answering.size() * 2 <= reports.size());
+    if (insufficientData.isPresent()) {
+      portProbes.clear(); // The agents that probed may be the ones that are cut off.
+    }
     if (now.isAfter(lastObservedAt.plus(MAX_GAP))) {
       historyByUid.values().forEach(history -> history.awaySince = Optional.empty());
     }

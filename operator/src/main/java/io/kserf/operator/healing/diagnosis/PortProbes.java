@@ -81,6 +81,11 @@ final class PortProbes {
         });
   }
 
+  /** Discards all results, so that silence is measured from the next probe. */
+  synchronized void clear() {
+    probes.clear();
+  }
+
   /** The latest probe of a node; empty if there is no recent one. */
   synchronized Optional<NodeSnapshot.Port> of(String node) {
     return fresh(node, clock.instant())
