@@ -100,7 +100,7 @@ public final class NodeHealthEvaluator {
       return Finding.of(Diagnosis.PARTITIONED, observers(node) + ", and others reach it");
     }
     boolean isOverdue = isLeaseOverdue(node);
-    if (hasOutlivedAgent(node) && !isOverdue) {
+    if (hasOutlivedAgent(node) && !isOverdue && !isSilentSinceRenewal(node)) {
       return Finding.of(
           Diagnosis.AGENT_DOWN, "its kubelet has renewed the node's Lease since its agent failed");
     }
@@ -254,6 +254,15 @@ public final class NodeHealthEvaluator {
         .isPresent();
   }
 
+  /** A renewal says nothing about a machine whose port has fallen silent after it. */
+  private boolean isSilentSinceRenewal(NodeSnapshot node) {
+    return isPortSilentFor(node, Duration.ZERO)
+        && node.port()
+            .map(port -> now.minus(port.silentFor()))
+            .flatMap(since -> node.lease().filter(lease -> !lease.renewedAfter(since)))
+            .isPresent();
+  }
+
   /**
    * Overdue only if the Lease was read after its renewal was due: otherwise it may have been
    * renewed since.
@@ -272,6 +281,7 @@ public final class NodeHealthEvaluator {
   boolean isKubeletAlive(NodeSnapshot node) {
     return node.isReady()
         && hasOutlivedAgent(node)
+        && !isSilentSinceRenewal(node)
         && node.lease().filter(lease -> !isLate(lease, now)).isPresent();
   }
 

@@ -89,7 +89,13 @@ class NodeHealthEvaluatorTest {
         .isEqualTo(Diagnosis.PARTITIONED);
     assertThat(diagnosis(dead().port(probed(1, 0)))).isEqualTo(Diagnosis.PARTITIONED);
     assertThat(diagnosis(dead().port(probed(2, 0)))).isEqualTo(Diagnosis.AGENT_DOWN);
-    assertThat(diagnosis(dead().memberSince(NOW.minusSeconds(20)))).isEqualTo(Diagnosis.AGENT_DOWN);
+    assertThat(diagnosis(dead().memberSince(NOW.minusSeconds(20)).port(probed(0, 18))))
+        .isEqualTo(Diagnosis.AGENT_DOWN);
+  }
+
+  @Test
+  void aRenewalBeforeThePortFellSilentIsNoSignOfLife() {
+    assertThat(diagnosis(dead().memberSince(NOW.minusSeconds(20)))).isEqualTo(Diagnosis.NODE_DOWN);
   }
 
   @Test
