@@ -114,6 +114,7 @@ public final class NodeMonitor {
   private static final class History {
     final Instant firstSeen;
     boolean ignoresMember;
+    boolean isFailureCounted;
     MemberState member = MemberState.ABSENT;
     Instant memberSince;
     Instant lastAnswer = Instant.MIN;
@@ -456,11 +457,11 @@ public final class NodeMonitor {
                 .findFirst()
                 .orElse("")
             : node.address;
-    if (history.member == MemberState.FAILED
-        && finding.isSilent()
-        && history.lastFailure.isBefore(history.memberSince)) {
+    history.isFailureCounted &= !isUp;
+    if (history.member == MemberState.FAILED && finding.isSilent() && !history.isFailureCounted) {
+      history.isFailureCounted = true;
       history.previousFailure = history.lastFailure;
-      history.lastFailure = history.memberSince;
+      history.lastFailure = now;
     }
     boolean isFlapping =
         history.previousFailure.plus(FLAPPING_WINDOW).isAfter(history.lastFailure)
