@@ -229,16 +229,16 @@ spec:
               rule: "[has(self.payload), has(self.payloadBase64), has(self.payloadFrom)].filter(given,\
                 \ given).size() <= 1"
             - message: "name and payload may have 512 bytes together: shorten the\
-                \ payload, or send a reference to it"
+                \ payload, or send a version or a URL instead"
               rule: "bytes(self.name).size() + (has(self.payload) ? bytes(self.payload).size()\
                 \ : 0) + (has(self.payloadBase64) ? size(self.payloadBase64) / 4 *\
                 \ 3 - (self.payloadBase64.endsWith('==') ? 2 : self.payloadBase64.endsWith('=')\
                 \ ? 1 : 0) : 0) <= 512"
             - message: "an event with its target may have 1024 bytes, since it travels\
                 \ as a query: name members by a tag and not one by one"
-              rule: "bytes(self.name).size() + (has(self.payload) ? bytes(self.payload).size()\
-                \ : 0) + (has(self.payloadBase64) ? size(self.payloadBase64) / 4 *\
-                \ 3 - (self.payloadBase64.endsWith('==') ? 2 : self.payloadBase64.endsWith('=')\
+              rule: "!has(self.target) || bytes(self.name).size() + (has(self.payload)\
+                \ ? bytes(self.payload).size() : 0) + (has(self.payloadBase64) ? size(self.payloadBase64)\
+                \ / 4 * 3 - (self.payloadBase64.endsWith('==') ? 2 : self.payloadBase64.endsWith('=')\
                 \ ? 1 : 0) : 0) + (has(self.target) && has(self.target.nodes) ? self.target.nodes.map(node,\
                 \ bytes(node).size() + 1).sum() : 0) + (has(self.target) && has(self.target.tags)\
                 \ ? self.target.tags.map(tag, bytes(tag).size() + bytes(self.target.tags[tag]).size()).sum()\

@@ -273,11 +273,11 @@ spec:
                 format: "int32"
                 type: "integer"
               conditions:
-                description: "Ready: the query has ended; if not, the reason says\
-                  \ why. Delivered: the query was meant for at least one pod, and\
-                  \ all have answered. Reconciling: the operator is not finished,\
-                  \ or waits for something. Stalled: it cannot finish until you change\
-                  \ something."
+                description: "Ready: the query has ended, and no handler has failed;\
+                  \ if not, the reason says why. Delivered: the query was meant for\
+                  \ at least one pod, and all have answered. Reconciling: the operator\
+                  \ is not finished, or waits for something. Stalled: it cannot finish\
+                  \ until you change something."
                 items:
                   properties:
                     lastTransitionTime:

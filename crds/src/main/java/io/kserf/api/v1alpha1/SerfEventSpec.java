@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = MessageSpec.SIZE + " <= 512",
     message =
-        "name and payload may have 512 bytes together: shorten the payload, or send a reference to"
-            + " it")
+        "name and payload may have 512 bytes together: shorten the payload, or send a version or"
+            + " a URL instead")
 @ValidationRule(
-    value = MessageSpec.SIZE + MessageSpec.FILTER_SIZE + " <= 1024",
+    value = "!has(self.target) || " + MessageSpec.SIZE + MessageSpec.FILTER_SIZE + " <= 1024",
     message =
         "an event with its target may have 1024 bytes, since it travels as a query: name members by"
             + " a tag and not one by one")

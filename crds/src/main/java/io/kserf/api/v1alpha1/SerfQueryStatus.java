@@ -47,7 +47,7 @@ public record SerfQueryStatus(
             "True if responses are missing from the list or were cut. The list holds 100 responses and 32 KiB, and a response has at most 1024 bytes.")
         @Nullable Boolean truncated,
     @JsonPropertyDescription(
-            "Ready: the query has ended; if not, the reason says why. Delivered: the query was meant for at least one pod, and all have answered."
+            "Ready: the query has ended, and no handler has failed; if not, the reason says why. Delivered: the query was meant for at least one pod, and all have answered."
                 + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)

@@ -127,7 +127,7 @@ class SerfHandlerIT {
     shop.create("SerfQuery", "version", "name: version");
     shop.create("SerfService", "nodes", "ports: [{name: http, port: 80}]");
     assertThat(message(shop.awaitHandler("NamespaceNotAllowed")))
-        .endsWith("add the namespace to spec.allowedNamespaces");
+        .contains("spec.allowedNamespaces");
     shop.namespace.awaitEvent("v1", now -> reason(now).equals("NamespaceNotAllowed"));
     shop.namespace.awaitQuery("version", now -> reason(now).equals("NamespaceNotAllowed"));
     shop.namespace.awaitService("nodes", now -> reason(now).equals("NamespaceNotAllowed"));
@@ -179,6 +179,10 @@ class SerfHandlerIT {
     assertThat(message(shop.awaitHandler("HandlerFailed")))
         .startsWith("1 of 3 pods are affected, such as broken: status 500");
     await().atMost(SOON).until(() -> !shop.namespace.eventNotes("HandlerFailed").isEmpty());
+
+    shop.create("SerfQuery", "version", "name: version, timeout: 2s");
+    var query = shop.namespace.awaitQuery("version", now -> reason(now).equals("HandlerFailed"));
+    assertThat(query.condition("Ready").orElseThrow().isTrue()).isFalse();
   }
 
   @Test

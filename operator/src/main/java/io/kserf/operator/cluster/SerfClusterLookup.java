@@ -52,7 +52,7 @@ public final class SerfClusterLookup {
     return new Unusable(
         Problem.permanent(
             NOT_ALLOWED,
-            "SerfCluster %s does not allow namespace %s: ask its administrator to add the namespace to spec.allowedNamespaces"
+            "SerfCluster %s does not allow namespace %s: ask its administrator to set spec.allowedNamespaces.from to All or Selector"
                 .formatted(ResourceNames.pathOf(cluster.get()), namespace)));
   }
 

@@ -109,10 +109,15 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
                 Optional.of("some responses were cut or left out").filter(_ -> isTruncated))
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; "));
-    var conditions =
-        isOver
-            ? conditions().setReady(reason(progress, verdict), message)
-            : conditions().setNotReady(Problem.temporary("Asking", message));
+    var conditions = conditions();
+    if (!isOver) {
+      conditions.setNotReady(Problem.temporary("Asking", message));
+    } else if (verdict.reason().equals(HANDLER_FAILED)
+        || (verdict.reason().equals(NO_HANDLER) && progress.members().isEmpty())) {
+      conditions.setNotReady(Problem.permanent(verdict.reason(), message));
+    } else {
+      conditions.setReady(reason(progress, verdict), message);
+    }
     return status
         .truncated(isTruncated ? true : null)
         .conditions(verdict.addTo(conditions))
@@ -165,10 +170,6 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
 
   /** A member without a handler for the query never responds. */
   private static String reason(SentMessages.Progress progress, Verdict verdict) {
-    if (verdict.reason().equals(HANDLER_FAILED)
-        || (verdict.reason().equals(NO_HANDLER) && progress.members().isEmpty())) {
-      return verdict.reason();
-    }
     if (progress.members().stream().allMatch(members -> members.unanswered().isEmpty())) {
       return "AllResponded";
     }
