@@ -10,9 +10,9 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
+import io.kserf.api.v1alpha1.BlockedBy;
 import io.kserf.api.v1alpha1.StepState;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -143,15 +143,16 @@ class HealingWhileThingsHangIT {
             .endMetadata()
             .build();
     var scope = "objectSelector: {matchLabels: {webhook: %s}}".formatted(healing.fixture.namespace);
-    // Their Leases become overdue meanwhile. Otherwise the second node would be noticed hardly
-    // before the step of the first is done.
-    List.of("c", "d").forEach(healing::silenceKubelet);
     healing.policy(
         "heal",
         QUICK.replace("maxUnhealthy: 1", "maxUnhealthy: 2")
             + ", nodeCondition: {enabled: false}, steps: [{cordon: {}}]");
     healing.fixture.api.kubectl(
         "label", "node", healing.full("c"), "webhook=" + healing.fixture.namespace);
+    // The second node is already down, so that its healing can start while the first step hangs.
+    healing.fixture.api.kubectl("annotate", "node", healing.full("d"), "kserf.io/paused=true");
+    healing.die("d");
+    healing.awaitPending("heal", BlockedBy.PAUSED);
     // One second longer than the default timeout, after which the API server continues without an
     // answer.
     try (var webhook =
@@ -159,12 +160,15 @@ class HealingWhileThingsHangIT {
             healing.fixture, node, scope, "timeoutSeconds: 11\n    failurePolicy: Ignore")) {
       healing.die("c");
       await().atMost(SOON).until(() -> webhook.waiting() > 0);
-      healing.die("d");
+      healing.fixture.api.kubectl("annotate", "node", healing.full("d"), "kserf.io/paused-");
 
       await().atMost(SOON).until(() -> isCordoned("d"));
       assertThat(isCordoned("c")).isFalse();
       await().atMost(SOON).until(() -> isCordoned("c"));
     }
+    assertThat(ClusterFixture.reason(healing.status("heal")))
+        .as("the agents of dead nodes still count, although their pods are gone")
+        .isEqualTo("Active");
   }
 
   private boolean isCordoned(String name) {

@@ -137,7 +137,12 @@ final class PolicyStatusFactory {
               "no node matches spec.nodeSelector: compare it with kubectl get nodes --show-labels"));
     }
     int needed = Math.max(3, policy.getSpec().evidence().minObservers() + 1);
-    return findings.agents() >= needed
+    // The pod of a dead node's agent may have been deleted, but its member is still listed.
+    long members =
+        findings.nodes().stream()
+            .filter(node -> node.member() != NodeSnapshot.MemberState.ABSENT)
+            .count();
+    return Math.max(findings.agents(), members) >= needed
         ? Optional.empty()
         : Optional.of(
             Problem.temporary(
