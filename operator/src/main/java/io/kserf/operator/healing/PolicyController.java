@@ -177,7 +177,7 @@ final class PolicyController {
         toCreate,
         expired(spec, own, now),
         active.size() + toCreate.size(),
-        nextPoll(relevant, active, now));
+        nextPoll(findings.nodes(), active, now));
   }
 
   private static boolean isSuspect(NodeHealth node) {
@@ -270,10 +270,9 @@ final class PolicyController {
         .toList();
   }
 
-  private Duration nextPoll(
-      List<NodeHealth> relevant, Map<String, SerfHealing> active, Instant now) {
+  private Duration nextPoll(List<NodeHealth> nodes, Map<String, SerfHealing> active, Instant now) {
     boolean isUrgent =
-        relevant.stream()
+        nodes.stream()
             .anyMatch(
                 node ->
                     node.awaySince().isPresent()
@@ -285,7 +284,7 @@ final class PolicyController {
       return URGENT_POLL;
     }
     return active.isEmpty()
-            && relevant.stream().noneMatch(PolicyController::isSuspect)
+            && nodes.stream().noneMatch(PolicyController::isSuspect)
             && podReadiness.markedNodes().isEmpty()
         ? IDLE_POLL
         : POLL;
