@@ -243,7 +243,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
           .ifPresent(why -> report.accept("PodsNotMarked", why));
       policies()
           .conditions
-          .problem(node.name())
+          .problem(policy, node.name())
           .ifPresent(why -> report.accept("ConditionNotWritten", why));
     }
     state.writeProblems().retainAll(Set.copyOf(lines));

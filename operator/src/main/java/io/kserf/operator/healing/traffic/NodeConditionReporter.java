@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.Diagnosis;
@@ -158,9 +157,12 @@ public final class NodeConditionReporter {
         .forEach(node -> start(node, Report.NONE));
   }
 
-  /** Why the condition of a node could not be written at the last attempt. */
-  public Optional<String> problem(String node) {
-    return Optional.ofNullable(problems.get(node));
+  /**
+   * Why the condition of a node could not be written at the last attempt; empty for a policy that
+   * writes no conditions.
+   */
+  public Optional<String> problem(SerfHealingPolicy policy, String node) {
+    return Optional.ofNullable(problems.get(node)).filter(_ -> reports(policy));
   }
 
   private static boolean reports(SerfHealingPolicy policy) {
@@ -205,7 +207,7 @@ public final class NodeConditionReporter {
       }
       problems.remove(name);
       return;
-    } catch (KubernetesClientException e) {
+    } catch (RuntimeException e) { // Also if the client is closed, because the operator stops.
       problems.put(name, "condition SerfReachable cannot be written: " + ApiServerErrors.of(e));
     } finally {
       permits.release(needed);
