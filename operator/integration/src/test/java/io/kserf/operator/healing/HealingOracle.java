@@ -97,6 +97,8 @@ final class HealingOracle {
     Instant lastWithoutAgent = Instant.EPOCH;
     Instant lastHealed = Instant.EPOCH;
     Instant lastNotReady = Instant.EPOCH;
+    Instant lastAction = Instant.EPOCH;
+    Instant lastFailureEnd = Instant.EPOCH;
     Instant lastUnreachable = Instant.EPOCH;
     Optional<Instant> markedAt = Optional.empty();
     String diagnosis = "";
@@ -165,7 +167,10 @@ final class HealingOracle {
       if (isAway != history.isAway) {
         if (history.isAway) {
           history.absences.add(new Absence(history.since, now));
-          history.failures += history.isSudden && isOlder(history.since, MARKED_WITHIN) ? 1 : 0;
+          if (history.isSudden && isOlder(history.since, MARKED_WITHIN)) {
+            history.failures++;
+            history.lastFailureEnd = now;
+          }
         }
         history.isSudden =
             isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
@@ -196,6 +201,9 @@ final class HealingOracle {
         history.isSudden = false;
         history.failures = 0;
       }
+      // An address that another machine takes over at once is never silent.
+      history.isSudden &=
+          cluster.machineAt(machine.ip()) == machine || isOlder(history.since, FAILURE_TIMEOUT);
       countFalseAlarm(machine, history);
       if (history.isAway) {
         requireHealing(machine, history);
@@ -210,9 +218,9 @@ final class HealingOracle {
     var detection =
         DETECTED_WITHIN.plus(
             machine.hasLeft ? Durations.parse(policy.evidence().rebootTimeout()) : Duration.ZERO);
-    require(
-        machine,
-        history.isSudden ? MARKED_WITHIN : detection,
+    // In a rack, members die together with the members that watch them, and are detected later.
+    var marking = limit > 2 ? CORDONED_WITHIN : MARKED_WITHIN;
+    require(machine, history.isSudden ? marking : detection,
         !ControlPlane.isReady(objects.replica),
         "still gets traffic");
     if (history.lastHealed.plus(Durations.parse(policy.limits().cooldown())).isAfter(history.since)
@@ -233,15 +241,17 @@ final class HealingOracle {
   private void requireRecovery(SimulatedMachine machine, History history) {
     boolean isReady = ControlPlane.isReady(cluster.controlPlane.of(machine).replica);
     history.lastNotReady = isReady ? history.lastNotReady : cluster.now();
-    require(
-        machine,
-        UNDONE_WITHIN,
-        isReady && cluster.controlPlane.of(machine).steps.isEmpty(),
-        "is back and not released");
+    if (isOlder(history.lastAction, UNDONE_WITHIN)) {
+      require(
+          machine,
+          UNDONE_WITHIN,
+          isReady && cluster.controlPlane.of(machine).steps.isEmpty(),
+          "is back and not released");
+    }
     // Its kubelet marks the pods ready now and then, and the operator has to correct that.
     if (history.failures > 1
         && isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
-        && !isOlder(history.since, Durations.parse(policy.recovery().stableFor()))
+        && !isOlder(history.lastFailureEnd, Durations.parse(policy.recovery().stableFor()))
         && isOlder(history.lastNotReady, Duration.ofSeconds(3))) {
       require(machine, FAILURE_TIMEOUT, false, "flaps and has its traffic back");
     }
@@ -325,6 +335,7 @@ final class HealingOracle {
 
   void onStep(SimulatedMachine machine, SerfHealing healing, int index) {
     lastStep = cluster.now();
+    historyOf(machine).lastAction = lastStep;
     var step = policy.steps().get(index);
     var count =
         step.outOfService() != null

@@ -114,14 +114,15 @@ public final class PodReadiness {
             isLongGone || fenced.contains(node.uid()) ? Scope.ALL : Scope.INTERCHANGEABLE;
       } else if (state == null) {
         continue;
+      } else if (mayMark
+          && node.isFlapping()
+          && node.diagnosis() != Diagnosis.INSUFFICIENT_DATA
+          && !node.isUpFor(Durations.parse(spec.recovery().stableFor()), now)) {
+        isHeld = true;
+        state.wanted = Scope.INTERCHANGEABLE;
       } else if (node.upSince().isPresent()) {
-        isHeld =
-            mayMark
-                && node.isFlapping()
-                && !node.isUpFor(Durations.parse(spec.recovery().stableFor()), now);
         // The status of the pods is outdated until their kubelet reaches the API server.
-        state.wanted =
-            isHeld || !NodeHealth.isReady(node.node()) ? Scope.INTERCHANGEABLE : Scope.NONE;
+        state.wanted = NodeHealth.isReady(node.node()) ? Scope.NONE : Scope.INTERCHANGEABLE;
       } else if (node.diagnosis() == Diagnosis.AGENT_DOWN
           || node.diagnosis() == Diagnosis.PARTITIONED) {
         // The machine answers, so its kubelet corrects the pods. The node is not forgotten: a
