@@ -1,5 +1,6 @@
 package io.kserf.operator.healing;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
@@ -16,14 +17,18 @@ import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInbound
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import io.kserf.api.v1alpha1.HealingOutcome;
 import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.SerfHealingSpec;
 import io.kserf.api.v1alpha1.SerfHealingStatus;
 import io.kserf.api.v1alpha1.StepState;
+import io.kserf.operator.Conditions;
 import io.kserf.operator.Json;
 import io.kserf.operator.OperatorSettings;
 import io.kserf.operator.RequestTimeout;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.StatusPatcher;
+import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.healing.HealingPlanner.Decision;
 import io.kserf.operator.healing.HealingPlanner.Diagnosed;
 import io.kserf.operator.healing.HealingPlanner.Ended;
@@ -124,17 +129,32 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   }
 
   /**
-   * Only the API server can confirm that a Node is gone: a watch that is late must not end a
-   * healing.
+   * Only the API server can confirm that a healing has to end: a watch may be late or incomplete.
    */
   private static Verdict howItEnds(SerfHealing healing, Context<SerfHealing> context) {
     var node = context.getClient().nodes().withName(healing.getSpec().node().name()).get();
     if (node == null || !node.getMetadata().getUid().equals(healing.getSpec().node().uid())) {
       return new Ended(HealingOutcome.NODE_GONE);
     }
-    return NodeExemption.isPaused(node) && !healing.isMarkedForDeletion()
-        ? new HealingPlanner.Unknown()
-        : new Ended(HealingOutcome.RELEASED);
+    boolean continues =
+        !healing.isMarkedForDeletion()
+            && (NodeExemption.isPaused(node)
+                || isCovered(node, healing.getSpec().policy(), context));
+    return continues ? new HealingPlanner.Unknown() : new Ended(HealingOutcome.RELEASED);
+  }
+
+  private static boolean isCovered(
+      Node node, SerfHealingSpec.ObjectRef policyRef, Context<SerfHealing> context) {
+    var policy =
+        context.getClient().resources(SerfHealingPolicy.class).withName(policyRef.name()).get();
+    return policy != null
+        && policy.getMetadata().getUid().equals(policyRef.uid())
+        && !policy.isMarkedForDeletion()
+        && policy.getSpec().nodeSelector().matches(node.getMetadata().getLabels())
+        && PolicyStatusFactory.statusOf(policy)
+            .condition(Conditions.READY)
+            .filter(ready -> ready.reason().equals(SerfClusterLookup.NOT_FOUND))
+            .isEmpty();
   }
 
   private Decision advance(SerfHealing healing, Verdict verdict, Context<SerfHealing> context) {
@@ -183,14 +203,26 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
             .withoutLabel(SerfHealing.FINISHED_LABEL)
             .list()
             .getItems();
-    return HealingBudget.controlPlaneBlocker(
-            spec.node().name(), spec.mode(), others.stream().filter(HealingPlanner::hasStarted))
-        .map(
-            blocker ->
-                new HealingPlanner(started, clock.instant())
-                    .yieldTo(
-                        blocker,
-                        Duration.ofMillis(ThreadLocalRandom.current().nextLong(2_000, 10_000))));
+    var blocker =
+        HealingBudget.controlPlaneBlocker(
+            spec.node().name(), spec.mode(), others.stream().filter(HealingPlanner::hasStarted));
+    if (blocker.isEmpty()) {
+      return Optional.empty();
+    }
+    var pause = Duration.ofMillis(ThreadLocalRandom.current().nextLong(2_000, 10_000));
+    // An operator that has crashed may have executed the step already.
+    if (HealingPlanner.hasStarted(before)) {
+      var undone =
+          attempt(
+              started,
+              new HealingPlanner.Action(HealingPlanner.Operation.UNDO, 0),
+              new HealingPlanner.Unknown(),
+              context);
+      if (undone.status().steps().getFirst().state() != StepState.REVERTED) {
+        return Optional.of(new Decision(started.getStatus(), Optional.empty(), pause));
+      }
+    }
+    return Optional.of(new HealingPlanner(started, clock.instant()).yieldTo(blocker.get(), pause));
   }
 
   private Decision attempt(

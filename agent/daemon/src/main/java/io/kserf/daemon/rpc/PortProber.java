@@ -2,24 +2,26 @@ package io.kserf.daemon.rpc;
 
 import io.kserf.rpc.RpcPortProbe;
 import io.kserf.serf.SerfMember;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,9 +64,9 @@ final class PortProber {
   /**
    * @param addressTags tags with further addresses of a member's machine; if one is missing, the
    *     machine never counts as silent
+   * @throws UncheckedIOException if this machine cannot open sockets
    */
-  RpcPortProbe probe(List<SerfMember> members, int port, List<String> addressTags)
-      throws InterruptedException {
+  RpcPortProbe probe(List<SerfMember> members, int port, List<String> addressTags) {
     Map<SerfMember, List<InetSocketAddress>> addresses = new LinkedHashMap<>();
     members.forEach(member -> addresses.put(member, addresses(member, port, addressTags)));
     var answeringAddresses = answering(addresses.values().stream().flatMap(List::stream).toList());
@@ -110,42 +112,111 @@ final class PortProber {
     }
   }
 
-  private Set<InetSocketAddress> answering(List<InetSocketAddress> addresses)
-      throws InterruptedException {
-    var answering = ConcurrentHashMap.<InetSocketAddress>newKeySet();
-    var unfinished = new CountDownLatch(addresses.size());
-    var isOver = new AtomicBoolean();
+  /** The kernel makes the connections, so an agent that is short of CPU time misses no answer. */
+  private Set<InetSocketAddress> answering(List<InetSocketAddress> addresses) {
+    var answering = new HashSet<InetSocketAddress>();
+    var connections = new Connections();
     long start = nanoTime.getAsLong();
-    for (InetSocketAddress address : addresses) {
-      Thread.startVirtualThread(
-          () -> {
-            if (answers(address)) {
-              answering.add(address);
-              if (isOver.get()) {
-                long at = nanoTime.getAsLong();
-                lateAnswers.put(address, at + (at - start) + LATE_ANSWER_MARGIN.toNanos());
-              }
-            }
-            unfinished.countDown();
-          });
+    try {
+      addresses.forEach(address -> connections.start(address, answering::add));
+      connections.await(WAIT, answering::add);
+    } finally {
+      Thread.startVirtualThread(() -> awaitLateAnswers(connections, start));
     }
-    var _ = unfinished.await(WAIT.toMillis(), TimeUnit.MILLISECONDS);
-    isOver.set(true);
     long now = nanoTime.getAsLong();
     lateAnswers.values().removeIf(until -> now - until > 0);
-    return addresses.stream()
-        .filter(address -> answering.contains(address) || lateAnswers.containsKey(address))
-        .collect(Collectors.toSet());
+    addresses.stream().filter(lateAnswers::containsKey).forEach(answering::add);
+    return answering;
   }
 
-  private static boolean answers(InetSocketAddress address) {
-    try (var socket = new Socket()) {
-      socket.connect(address, (int) PATIENCE.toMillis());
-      return true;
-    } catch (ConnectException refused) {
-      return true;
-    } catch (IOException silent) {
-      return false;
+  private void awaitLateAnswers(Connections connections, long start) {
+    try (connections) {
+      connections.await(
+          PATIENCE.minus(WAIT),
+          address -> {
+            long at = nanoTime.getAsLong();
+            lateAnswers.put(address, at + (at - start) + LATE_ANSWER_MARGIN.toNanos());
+          });
+    }
+  }
+
+  /**
+   * Connection attempts that have not ended. Local errors are thrown as {@link
+   * UncheckedIOException}: they are no silence.
+   */
+  private static final class Connections implements AutoCloseable {
+    private final Selector selector = unchecked(Selector::open);
+    private final Set<SocketChannel> pending = new HashSet<>();
+
+    private interface Io<T> {
+      T call() throws IOException;
+    }
+
+    void start(InetSocketAddress address, Consumer<InetSocketAddress> onAnswer) {
+      var channel = unchecked(SocketChannel::open);
+      pending.add(channel);
+      unchecked(
+          () ->
+              channel
+                  .configureBlocking(false)
+                  .register(selector, SelectionKey.OP_CONNECT, address));
+      advance(channel, () -> channel.connect(address), () -> onAnswer.accept(address));
+    }
+
+    void await(Duration duration, Consumer<InetSocketAddress> onAnswer) {
+      Consumer<SelectionKey> finish =
+          key -> {
+            var channel = (SocketChannel) key.channel();
+            advance(
+                channel,
+                channel::finishConnect,
+                () -> onAnswer.accept((InetSocketAddress) key.attachment()));
+          };
+      long deadline = System.nanoTime() + duration.toNanos();
+      for (long left = duration.toMillis();
+          left > 0 && !pending.isEmpty() && !Thread.currentThread().isInterrupted();
+          left = (deadline - System.nanoTime()) / 1_000_000) {
+        long timeout = left;
+        unchecked(() -> selector.select(finish, timeout));
+      }
+      unchecked(() -> selector.selectNow(finish));
+    }
+
+    private void advance(SocketChannel channel, Io<Boolean> connect, Runnable onAnswer) {
+      try {
+        if (!connect.call()) {
+          return;
+        }
+        onAnswer.run();
+      } catch (ConnectException refused) {
+        onAnswer.run();
+      } catch (IOException unreachable) {
+        // A router or this kernel has answered instead of the machine.
+      }
+      pending.remove(channel);
+      close(channel);
+    }
+
+    @Override
+    public void close() {
+      close(selector);
+      pending.forEach(Connections::close);
+    }
+
+    private static void close(Closeable resource) {
+      unchecked(
+          () -> {
+            resource.close();
+            return resource;
+          });
+    }
+
+    private static <T> T unchecked(Io<T> io) {
+      try {
+        return io.call();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 }

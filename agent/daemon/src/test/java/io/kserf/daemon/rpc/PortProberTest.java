@@ -3,6 +3,7 @@ package io.kserf.daemon.rpc;
 import static io.kserf.serf.MemberStatus.ALIVE;
 import static io.kserf.serf.MemberStatus.FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kserf.rpc.RpcPortProbe;
 import io.kserf.serf.FailureCause;
@@ -62,8 +63,7 @@ class PortProberTest {
   }
 
   private void assertProbe(
-      MemberStatus status, int port, List<String> answering, List<String> silent)
-      throws InterruptedException {
+      MemberStatus status, int port, List<String> answering, List<String> silent) {
     assertThat(prober.probe(member(status), port, List.of()))
         .isEqualTo(new RpcPortProbe(answering, List.of(), silent));
   }
@@ -92,6 +92,26 @@ class PortProberTest {
 
       assertProbe(FAILED, open.getLocalPort(), List.of(), List.of("a"));
       assertProbe(FAILED, neverOpen.getLocalPort(), List.of(), List.of());
+    }
+  }
+
+  @Test
+  void aLateAnswerCountsForTheNextRequests() throws Exception {
+    try (var open = listen()) {
+      int port = open.getLocalPort();
+      silence(open);
+      assertProbe(FAILED, port, List.of(), List.of());
+      // The last socket did not fit. In its place comes the probe, whose packet the kernel repeats.
+      for (int i = 0; i < waiting.size(); i++) {
+        open.accept().close();
+      }
+      silence(open);
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(() -> assertProbe(FAILED, port, List.of("a"), List.of()));
+      nanoTime.addAndGet(Duration.ofSeconds(2).toNanos());
+      assertProbe(FAILED, port, List.of(), List.of("a"));
     }
   }
 

@@ -220,7 +220,9 @@ final class HealingOracle {
             machine.hasLeft ? Durations.parse(policy.evidence().rebootTimeout()) : Duration.ZERO);
     // In a rack, members die together with the members that watch them, and are detected later.
     var marking = limit > 2 ? CORDONED_WITHIN : MARKED_WITHIN;
-    require(machine, history.isSudden ? marking : detection,
+    require(
+        machine,
+        history.isSudden ? marking : detection,
         !ControlPlane.isReady(objects.replica),
         "still gets traffic");
     if (history.lastHealed.plus(Durations.parse(policy.limits().cooldown())).isAfter(history.since)
