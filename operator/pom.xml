@@ -126,6 +126,7 @@
             <configuration>
               <includes>
                 <include>io/kserf/operator/agentclient/Fake*.class</include>
+                <include>io/kserf/operator/healing/Healings*.class</include>
                 <include>io/kserf/operator/certificates/OperatorTestAuthority*.class</include>
                 <include>io/kserf/operator/healing/steps/WebhookReceiver*.class</include>
               </includes>
