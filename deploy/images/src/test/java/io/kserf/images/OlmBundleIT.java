@@ -11,10 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the bundle in its image with the validators of the operator framework. */
 class OlmBundleIT {
-  /** Only the operator writes SerfMemberSlices. */
+  /** Only the operator creates SerfHealings and SerfMemberSlices. */
   private static final String NO_EXAMPLE =
-      "Warning: Value kserf.io/v1alpha1, Kind=SerfMemberSlice: provided API should have an example"
-          + " annotation\n";
+      "Warning: Value kserf.io/v1alpha1, Kind=%s: provided API should have an example annotation";
 
   @TempDir Path folder;
 
@@ -23,7 +22,9 @@ class OlmBundleIT {
     var program = GoProgram.buildOrSkip("deploy/images");
     var image = UnpackedImage.of(OlmBundle.TITLE, folder);
 
-    assertThat(ShellCommand.run(program, image.root)).isEqualTo(NO_EXAMPLE);
+    assertThat(ShellCommand.run(program, image.root).lines())
+        .containsExactlyInAnyOrder(
+            NO_EXAMPLE.formatted("SerfHealing"), NO_EXAMPLE.formatted("SerfMemberSlice"));
   }
 
   /** OLM refuses a bundle with kinds that are not in a list of its own. */

@@ -55,6 +55,7 @@ final class Manifests {
       SerfCluster {tags: {role: %s}}                             | tags are too large
       SerfCluster {external: {}}                                 | spec.external.seeds
       SerfCluster {external: {seeds: ['http://consul:8301']}}    | external.seeds takes HOST or HOST:PORT
+      SerfCluster {failureTimeout: 0s}                           | failureTimeout takes a duration
       SerfCluster {external: {seeds: [consul]}, tags: {role: a}} | has no agents: leave out spec.agent, failureTimeout, tags and nodeLabelsAsTags
       SerfCluster {external: {seeds: [consul]}, seeds: {external: [vm]}} | stand in external.seeds
       SerfCluster {external: {seeds: [consul]}, encryption: {mode: Secret, secretRef: {name: k}}} | come from external.secretRef
@@ -106,7 +107,7 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {acceptDataLoss: false}}]} | set outOfService.acceptDataLoss: true
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{evict: {}}, {cordon: {}}]} | needs a step cordon before it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, effect: PreferNoSchedule}}, {evict: {}}]} | needs a step cordon before it
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {}}]} | a step job needs job.template
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {}}]} | steps[0].job.template: Required value
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {spec: {containers: [{name: a, image: a}]}}}}]} | needs restartPolicy: set it to Never
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {spec: {restartPolicy: Always, containers: [{name: a, image: a}]}}}}]} | needs restartPolicy: set it to Never
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {spec: {restartPolicy: Never, containers: []}}}}]} | at least 1
@@ -192,7 +193,7 @@ final class Manifests {
       SerfCluster {nodes: {selector: {matchLabels: {topology.kubernetes.io/zone: a-1, empty: ''}}}}
       SerfCluster {agent: {update: {maxUnavailable: 25%}}}
       SerfCluster {agent: {tls: {issuerRef: {name: corporate, kind: ClusterIssuer}}}}
-      SerfCluster {profile: Fast}
+      SerfCluster {profile: Fast, failureTimeout: 2s}
       SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {team: shop}, matchExpressions: [{key: a, operator: Exists}]}}}
       SerfEvent {clusterRef: {name: f, namespace: ns}, name: x, deadline: 30s}
       SerfQuery {clusterRef: {name: f, namespace: ns}, name: x, deadline: 24h}
