@@ -306,6 +306,11 @@ class HealingStepsIT {
     assertThat(steps.getLast().detail()).contains("no fence has turned the machine off");
     assertThat(jobs()).hasSize(3);
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
+
+    // The node was never released, so it is back with its volumes.
+    healing.patchStatus("node/" + healing.full("d"), "{volumesInUse: [disk]}");
+    healing.comeBack("d");
+    healing.awaitEnd("heal", HealingOutcome.RECOVERED);
   }
 
   private Job awaitRunningJob() {

@@ -324,6 +324,20 @@ class SerfHealingPolicyIT {
   }
 
   @Test
+  void stepsAreUndoneEvenIfAnEditHasMadeThePolicyInvalid() {
+    healing.policy("heal", QUICK + ", " + STEPS);
+    healing.die("d");
+    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.fixture.policy("heal", QUICK + ", evidence: {addressTags: [storage]}, " + STEPS);
+    healing.awaitCondition("heal", "Ready", "AddressTagMissing");
+
+    healing.comeBack("d");
+
+    healing.awaitEnd("heal", HealingOutcome.RECOVERED);
+    healing.assertUntouched("d");
+  }
+
+  @Test
   void stepsAreUndoneForANodeThatIsBackWithoutAMember() {
     healing.policy("heal", QUICK + ", " + STEPS);
     healing.die("d");

@@ -51,6 +51,7 @@ final class HealingPlanner {
 
   private static final Duration RESYNC = Duration.ofSeconds(30);
   private static final Duration AT_ONCE = Duration.ofMillis(1);
+  private static final String RUNNING = "Running";
 
   private final SerfHealing healing;
   private final List<HealingStep> steps;
@@ -157,7 +158,21 @@ final class HealingPlanner {
   private Decision decide(Diagnosed verdict) {
     var node = verdict.node();
     status.diagnosis(node.diagnosis());
-    if (verdict.blocker().filter(blocker -> blocker.rule() == BlockedBy.PAUSED).isPresent()) {
+    boolean isPaused =
+        verdict.blocker().filter(blocker -> blocker.rule() == BlockedBy.PAUSED).isPresent();
+    boolean isAlive =
+        node.upSince().isPresent()
+            || node.diagnosis() == Diagnosis.AGENT_DOWN
+            || node.diagnosis() == Diagnosis.PARTITIONED;
+    // The Job of a fence keeps running by itself, and must not turn off a machine that is back.
+    var fence =
+        IntStream.range(0, steps.size())
+            .filter(i -> steps.get(i).fence() != null && isUnderWay(progress.get(i)))
+            .findFirst();
+    if (fence.isPresent() && (isAlive || isPaused || verdict.policy().mode() == Mode.OBSERVE)) {
+      return undo(Operation.UNDO, fence.getAsInt());
+    }
+    if (isPaused) {
       return blocked(verdict.blocker().get());
     }
     if (healing.getSpec().mode() == Mode.OBSERVE && verdict.policy().mode() == Mode.ENFORCE) {
@@ -249,7 +264,7 @@ final class HealingPlanner {
       return waitFor(
           "InsufficientData", "the evidence is old, and is being collected again", POLL_INTERVAL);
     }
-    if (progress.get(index).state() != StepState.RUNNING) {
+    if (progress.get(index).state() != StepState.RUNNING || hasTimedOutWhileHeld(index)) {
       progress.set(
           index,
           new StepStatus(
@@ -258,26 +273,32 @@ final class HealingPlanner {
     return act(Operation.EXECUTE, index);
   }
 
+  /**
+   * A fence or an eviction can be repeated, so it starts again if a limit or missing evidence has
+   * used up its time.
+   */
+  private boolean hasTimedOutWhileHeld(int index) {
+    var step = steps.get(index);
+    var deadline =
+        Objects.requireNonNull(progress.get(index).startTime())
+            .plus(Durations.parse(step.timeout()));
+    boolean wasHeld =
+        statusOf(healing)
+            .condition(Conditions.READY)
+            .filter(ready -> ready.reason().equals(RUNNING))
+            .isEmpty();
+    return wasHeld && !now.isBefore(deadline) && (step.fence() != null || step.evict() != null);
+  }
+
   private Decision recover(Instant upSince, String stableFor) {
     var left = Duration.between(now, upSince.plus(Durations.parse(stableFor)));
     if (!left.isPositive()) {
       return undoOrFinish(HealingOutcome.RECOVERED);
     }
-    // A fence that is still running must not turn off a machine that is back.
-    var fence =
-        IntStream.range(0, steps.size())
-            .filter(
-                i ->
-                    steps.get(i).fence() != null
-                        && (progress.get(i).state() == StepState.RUNNING
-                            || progress.get(i).state() == StepState.REVERTING))
-            .findFirst();
-    return fence.isPresent()
-        ? undo(Operation.UNDO, fence.getAsInt())
-        : waitFor(
-            "Recovering",
-            "the node is back; the steps are undone when it has been stable for " + stableFor,
-            left);
+    return waitFor(
+        "Recovering",
+        "the node is back; the steps are undone when it has been stable for " + stableFor,
+        left);
   }
 
   private Decision undoOrFinish(HealingOutcome outcome) {
@@ -286,8 +307,7 @@ final class HealingPlanner {
   }
 
   private Decision cancelOrFinish() {
-    var running =
-        first(step -> step.state() == StepState.RUNNING || step.state() == StepState.REVERTING);
+    var running = first(HealingPlanner::isUnderWay);
     return running.isPresent()
         ? undo(Operation.CANCEL, running.getAsInt())
         : finish(HealingOutcome.NODE_GONE);
@@ -369,7 +389,7 @@ final class HealingPlanner {
     var step = progress.get(index);
     var problem =
         Problem.temporary(
-            operation == Operation.EXECUTE ? "Running" : "Undoing",
+            operation == Operation.EXECUTE ? RUNNING : "Undoing",
             "step " + step.name() + (step.detail() == null ? "" : ": " + step.detail()));
     return new Decision(
         build(step.name(), conditions().setNotReady(problem)),
@@ -433,6 +453,10 @@ final class HealingPlanner {
 
   private static StepStatus pending(HealingStep step) {
     return new StepStatus(step.title(), StepState.PENDING, null, null, null);
+  }
+
+  private static boolean isUnderWay(StepStatus step) {
+    return step.state() == StepState.RUNNING || step.state() == StepState.REVERTING;
   }
 
   static boolean isToBeDone(StepStatus step) {

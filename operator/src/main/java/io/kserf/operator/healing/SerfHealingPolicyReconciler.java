@@ -26,6 +26,7 @@ import io.kserf.api.v1alpha1.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.SerfHealing;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpecBuilder;
 import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.SerfHealingSpec.ObjectRef;
 import io.kserf.operator.ApiServerErrors;
@@ -137,7 +138,14 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     if (problem.isPresent()) {
       // Without its SerfCluster, a policy covers no node, so its healings are undone.
       boolean isClusterGone = problem.get().reason().equals(SerfClusterLookup.NOT_FOUND);
-      verdicts.publish(policy, isClusterGone ? Optional.of(Map.of()) : Optional.empty(), healings);
+      verdicts.publish(
+          policy,
+          isClusterGone
+              ? Optional.of(Map.of())
+              : problem.get().isPermanent()
+                  ? verdictsToRecover(policy, state, healings)
+                  : Optional.empty(),
+          healings);
       if (isClusterGone) {
         policies().removeConditionsWithout(policy);
       }
@@ -179,6 +187,34 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
             policy, status, isWriting ? Duration.ofMillis(500) : result.nextIn(), context);
     recordChanges(policy, status, result, context.getClient());
     return control;
+  }
+
+  /**
+   * A policy that cannot be applied still observes its healings, so that nodes that are back are
+   * released.
+   */
+  private Optional<Map<String, HealingPlanner.Diagnosed>> verdictsToRecover(
+      SerfHealingPolicy policy, State state, List<SerfHealing> healings) {
+    boolean hasHealings =
+        healings.stream()
+            .anyMatch(
+                healing ->
+                    HealingPlanner.isActive(healing)
+                        && healing.getSpec().policy().uid().equals(policy.getMetadata().getUid()));
+    if (!hasHealings
+        || agents.find(state.cluster().namespace(), state.cluster().name()).isEmpty()) {
+      return Optional.empty();
+    }
+    var observing = new SerfHealingPolicy();
+    observing.setMetadata(policy.getMetadata());
+    observing.setSpec(
+        SerfHealingPolicySpecBuilder.builder(policy.getSpec())
+            .mode(SerfHealingPolicySpec.Mode.OBSERVE)
+            .steps(List.of())
+            .build());
+    policies().leases.startWatch();
+    return Optional.of(
+        state.controller().run(observing, policies().nodes.list().toList(), healings).verdicts());
   }
 
   private static void create(SerfHealing healing, KubernetesClient client) {

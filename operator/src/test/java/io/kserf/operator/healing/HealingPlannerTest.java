@@ -225,6 +225,36 @@ class HealingPlannerTest {
   }
 
   @Test
+  void aRunningFenceIsStoppedIfTheMachineAnswersOrAUserPauses() {
+    var paused = Optional.of(new HealingBudget.Blocker(BlockedBy.PAUSED, ""));
+    for (var verdict :
+        List.of(
+            diagnosed(Healings.lost("n1", Diagnosis.AGENT_DOWN, START)),
+            new Diagnosed(
+                policy.getSpec(), Healings.lost("n1", Diagnosis.NODE_DOWN, START), paused, now))) {
+      use(FENCE);
+      outcomes.add(new StepOutcome.Running("waiting"));
+      run(downSince(START));
+
+      assertThat(run(verdict)).containsExactly("UNDO fence");
+    }
+  }
+
+  @Test
+  void aFenceThatWasHeldBeyondItsTimeoutStartsAgain() {
+    use(FENCE);
+    outcomes.addAll(Collections.nCopies(2, new StepOutcome.Running("waiting")));
+    run(downSince(START));
+    run(new HealingPlanner.Unknown());
+    now = START.plusSeconds(600);
+    run(downSince(START));
+
+    assertThat(healing.getStatus().steps().getFirst())
+        .returns(StepState.RUNNING, StepStatus::state)
+        .returns(0, StepStatus::method);
+  }
+
+  @Test
   void aWebhookIsNoFenceSoVolumesWaitForTheLease() {
     use("steps: [%s, {after: 0s, outOfService: {acceptDataLoss: true}}]".formatted(HOOK));
 

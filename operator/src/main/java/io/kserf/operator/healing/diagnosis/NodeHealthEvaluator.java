@@ -132,11 +132,13 @@ public final class NodeHealthEvaluator {
                 Optional.of("it is not Ready").filter(_ -> !node.isReady()))
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; "));
+    // After a gap in the operator's observation, the kubelet may be alive and not have renewed yet.
+    boolean isLeaseKnown = node.lease().stream().allMatch(NodeSnapshot.Lease::seenRenewed);
     return new Finding(
         Diagnosis.NODE_DOWN,
         evidence,
         true,
-        isOverdue || isPortSilentFor(node, CERTAIN_SILENCE),
+        isOverdue || (isLeaseKnown && isPortSilentFor(node, CERTAIN_SILENCE)),
         isOverdue);
   }
 

@@ -203,7 +203,15 @@ public final class NodeMonitor {
     }
     lastObservedAt = now;
     var evaluator = new NodeHealthEvaluator(policy.evidence(), now, leasesReadAt);
-    boolean hasSeveralZones = selected.stream().map(NodeHealth::zoneOf).distinct().count() > 1;
+    var withAgents =
+        reports.stream().map(report -> report.agent().name()).collect(Collectors.toSet());
+    boolean hasSeveralZones =
+        selected.stream()
+                .filter(node -> withAgents.contains(ResourceNames.nameOf(node)))
+                .map(NodeHealth::zoneOf)
+                .distinct()
+                .count()
+            > 1;
     var nodes = new ArrayList<NodeHealth>();
     for (var node : observeMembers(selected, zones, reports)) {
       var history = node.history;

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.Toleration;
 import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.Durations;
 import io.kserf.operator.Json;
 import io.kserf.operator.Listing;
 import io.kserf.operator.ResourceNames;
@@ -151,7 +152,8 @@ final class OutOfServiceExecutor implements StepExecutor {
 
   /**
    * Waits until the node has released its volumes: while the taint exists, Kubernetes detaches them
-   * without asking the node.
+   * without asking the node. The wait ends at the step's timeout, because pods that tolerate the
+   * taint keep their volumes.
    */
   @Override
   public StepOutcome undo(StepRequest request) {
@@ -161,8 +163,15 @@ final class OutOfServiceExecutor implements StepExecutor {
     } catch (KubernetesClientException e) {
       return new StepOutcome.Postponed(ApiServerErrors.of(e));
     }
-    int inUse = node.map(OutOfServiceExecutor::volumesInUse).orElse(0);
-    if (inUse > 0 && !request.healing().isMarkedForDeletion()) {
+    int inUse =
+        node.filter(
+                found -> AppliedStepsAnnotation.of(request.healing(), found).has(request.step()))
+            .map(OutOfServiceExecutor::volumesInUse)
+            .orElse(0);
+    var deadline = request.startTime().plus(Durations.parse(request.step().timeout()));
+    if (inUse > 0
+        && request.clock().instant().isBefore(deadline)
+        && !request.healing().isMarkedForDeletion()) {
       return new StepOutcome.Postponed("the node has not released %d volumes yet".formatted(inUse));
     }
     var outcome = taintExecutor.undo(request);

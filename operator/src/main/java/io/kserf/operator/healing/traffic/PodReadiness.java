@@ -83,6 +83,7 @@ public final class PodReadiness {
       var state = new State();
       state.written = Scope.INTERCHANGEABLE;
       state.isReported = true;
+      state.mayBeOverwritten = true;
       nodes.put(name, state);
     }
   }
@@ -133,6 +134,7 @@ public final class PodReadiness {
       }
       if (spec.mode() == SerfHealingPolicySpec.Mode.OBSERVE) {
         onWritten(node.name(), state, state.wanted, List.of());
+        state.mayBeOverwritten = true; // Mode Enforce has to write it.
       } else {
         write(node.name(), state, isHeld);
       }

@@ -80,6 +80,14 @@ class NodeHealthEvaluatorTest {
   }
 
   @Test
+  void afterAGapInTheObservationNothingIsCertainUntilARenewalIsMissed() {
+    var firstSeen = new NodeSnapshot.Lease(NOW.minusSeconds(8), false, Duration.ofSeconds(10));
+
+    assertThat(finding("{}", dead().port(probed(0, 60)).lease(Optional.of(firstSeen))).isCertain())
+        .isFalse();
+  }
+
+  @Test
   void oneSignOfLifeOutweighsAllOtherEvidence() {
     assertThat(diagnosis(dead().agentAnswers(true))).isEqualTo(Diagnosis.PARTITIONED);
     assertThat(

@@ -102,11 +102,14 @@ class PodReadinessTest {
   }
 
   @Test
-  void modeObserveOnlyListsTheNode() {
+  void modeObserveOnlyListsTheNodeAndModeEnforceThenMarksIt() {
     readiness.update(Healings.policy("mode: Observe"), List.of(DOWN), Set.of());
 
     assertThat(writes).isEmpty();
     assertThat(readiness.markedNodes()).containsExactly("n1");
+
+    observeAndFinish(DOWN);
+    assertThat(writes).containsExactly(Scope.INTERCHANGEABLE);
   }
 
   @Test
