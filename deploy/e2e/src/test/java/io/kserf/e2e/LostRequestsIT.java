@@ -62,7 +62,10 @@ final class LostRequestsIT {
                 .endSpec()
                 .build())
         .serverSideApply();
+    // An older policy remembers earlier failures, and keeps the pods of a flapping node not ready.
+    fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
     fleet.apply("report-lost-nodes.yaml");
+    fleet.kubectl("wait", "--for=condition=Ready", "serfhealingpolicy/report");
     fleet
         .api
         .discovery()
