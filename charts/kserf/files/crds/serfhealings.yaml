@@ -22,6 +22,9 @@ spec:
     - jsonPath: ".spec.node.name"
       name: "Node"
       type: "string"
+    - jsonPath: ".spec.mode"
+      name: "Mode"
+      type: "string"
     - jsonPath: ".status.diagnosis"
       name: "Diagnosis"
       type: "string"
@@ -39,10 +42,6 @@ spec:
       type: "date"
     - jsonPath: ".spec.policy.name"
       name: "Policy"
-      priority: 1
-      type: "string"
-    - jsonPath: ".spec.mode"
-      name: "Mode"
       priority: 1
       type: "string"
     name: "v1alpha1"

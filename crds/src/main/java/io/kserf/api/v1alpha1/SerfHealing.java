@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @JsonClassDescription(
     "The healing of one node. The operator creates it for a SerfHealingPolicy when the node is down, runs its steps, and undoes them when the node is back. If you delete it, its steps are undone. Finished SerfHealings are the history of the policy.")
 @AdditionalPrinterColumn(name = "Node", jsonPath = ".spec.node.name")
+@AdditionalPrinterColumn(name = "Mode", jsonPath = ".spec.mode")
 @AdditionalPrinterColumn(name = "Diagnosis", jsonPath = ".status.diagnosis")
 @AdditionalPrinterColumn(name = "Step", jsonPath = ".status.currentStep")
 @AdditionalPrinterColumn(
@@ -26,7 +27,6 @@ import io.fabric8.kubernetes.model.annotation.Version;
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason")
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @AdditionalPrinterColumn(name = "Policy", jsonPath = ".spec.policy.name", priority = 1)
-@AdditionalPrinterColumn(name = "Mode", jsonPath = ".spec.mode", priority = 1)
 @AdditionalSelectableField(jsonPath = ".spec.node.name")
 @AdditionalSelectableField(jsonPath = ".spec.policy.name")
 public final class SerfHealing extends CustomResource<SerfHealingSpec, SerfHealingStatus> {

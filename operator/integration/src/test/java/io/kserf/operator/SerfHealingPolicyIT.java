@@ -50,9 +50,10 @@ class SerfHealingPolicyIT {
         .untilAsserted(
             () ->
                 assertThat(healing.fixture.api.kubectl("get", "serfhealings", name))
-                    .containsPattern("NAME +NODE +DIAGNOSIS +STEP +READY +REASON +AGE")
+                    .containsPattern("NAME +NODE +MODE +DIAGNOSIS +STEP +READY +REASON +AGE")
                     .containsPattern(
-                        "%s +%s +NodeDown +True +Healed".formatted(name, healing.full("d"))));
+                        "%s +%s +Enforce +NodeDown +True +Healed"
+                            .formatted(name, healing.full("d"))));
     await().atMost(SOON).until(() -> healing.eventNotes("StepCompleted").size() == 2);
     assertThat(healing.eventNotes("HealingStarted")).hasSize(1);
 
