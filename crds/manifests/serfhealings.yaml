@@ -383,7 +383,7 @@ spec:
                     timeout:
                       description: "How long the operator tries the step, or each\
                         \ method of a fence. After that the step has failed, and the\
-                        \ next one begins. Default: 2m."
+                        \ next one starts. Default: 2m."
                       maxLength: 18
                       type: "string"
                     webhook:

@@ -217,7 +217,7 @@ spec:
                       \ at once: a number, or a percentage of them, rounded up. A\
                       \ node is unhealthy if it is unreachable or may be down (unless\
                       \ only the agent crashed) or if it is being healed. Above the\
-                      \ limit there is a storm: no healing begins or continues. Default:\
+                      \ limit there is a storm: no healing starts or continues. Default:\
                       \ 20%."
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -483,7 +483,7 @@ spec:
                                     type: "string"
                                     x-kubernetes-validations:
                                     - message: "webhook.url takes https://HOST/PATH:\
-                                        \ without TLS anybody on the way could change\
+                                        \ without TLS anybody on the path could change\
                                         \ what is asked for. http is for the operator's\
                                         \ own host only, such as http://127.0.0.1:8080"
                                       rule: "isURL(self) && size(url(self).getHostname())\
@@ -616,7 +616,7 @@ spec:
                     timeout:
                       description: "How long the operator tries the step, or each\
                         \ method of a fence. After that the step has failed, and the\
-                        \ next one begins. Default: 2m."
+                        \ next one starts. Default: 2m."
                       maxLength: 18
                       type: "string"
                       x-kubernetes-validations:
@@ -654,7 +654,7 @@ spec:
                           type: "string"
                           x-kubernetes-validations:
                           - message: "webhook.url takes https://HOST/PATH: without\
-                              \ TLS anybody on the way could change what is asked\
+                              \ TLS anybody on the path could change what is asked\
                               \ for. http is for the operator's own host only, such\
                               \ as http://127.0.0.1:8080"
                             rule: "isURL(self) && size(url(self).getHostname()) >\
@@ -748,7 +748,7 @@ spec:
               conditions:
                 description: "Ready: the policy is active. HealingAllowed: a node\
                   \ that is down would be healed. StormActive: more nodes are unhealthy\
-                  \ than limits.maxUnhealthy allows, so no healing begins or continues.\
+                  \ than limits.maxUnhealthy allows, so no healing starts or continues.\
                   \ StepsUsable: a preflight check of the steps found no problem.\
                   \ NodesReported: the condition of nodes and the readiness of their\
                   \ pods could be written. Reconciling: the operator is not finished,\

@@ -22,7 +22,7 @@ public record HealingLimits(
             "How many of the selected nodes may be unhealthy at once: a number, or a"
                 + " percentage of them, rounded up. A node is unhealthy if it is unreachable or may be down"
                 + " (unless only the agent crashed) or if it is being healed. Above the limit"
-                + " there is a storm: no healing begins or continues. Default: 20%.")
+                + " there is a storm: no healing starts or continues. Default: 20%.")
         @Default("20%")
         @ValidationRule(
             value =

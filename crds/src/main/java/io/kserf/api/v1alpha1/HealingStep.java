@@ -68,7 +68,7 @@ public record HealingStep(
         @Nullable Machine machine,
     @JsonPropertyDescription(
             "How long the operator tries the step, or each method of a fence. After that the step has failed, and"
-                + " the next one begins. Default: 2m.")
+                + " the next one starts. Default: 2m.")
         @Size(max = 18)
         @ValidationRule(
             value =

@@ -22,7 +22,7 @@ public record HealingWebhook(
                     + " 'https' || (url(self).getScheme() == 'http' && url(self).getHostname() in"
                     + " ['127.0.0.1', 'localhost', '::1']))",
             message =
-                "webhook.url takes https://HOST/PATH: without TLS anybody on the way could change"
+                "webhook.url takes https://HOST/PATH: without TLS anybody on the path could change"
                     + " what is asked for. http is for the operator's own host only, such as"
                     + " http://127.0.0.1:8080")
         String url,

@@ -31,7 +31,7 @@ public record SerfHealingPolicyStatus(
     @JsonPropertyDescription(
             "Ready: the policy is active. HealingAllowed: a node that is down would be"
                 + " healed. StormActive: more nodes are unhealthy than limits.maxUnhealthy"
-                + " allows, so no healing begins or continues. StepsUsable: a preflight check of"
+                + " allows, so no healing starts or continues. StepsUsable: a preflight check of"
                 + " the steps found no problem. NodesReported: the condition of nodes and the"
                 + " readiness of their pods could be written."
                 + HasConditions.PROGRESS)
