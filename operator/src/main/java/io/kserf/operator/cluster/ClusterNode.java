@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param ready false if its condition Ready is False or Unknown
  * @param runsPods false if it has no room for any pod, as a virtual node of Fargate
  */
-record ClusterNode(
+public record ClusterNode(
     String name,
     Optional<String> address,
     Map<String, String> labels,
@@ -42,7 +42,7 @@ record ClusterNode(
           .map("node.kubernetes.io/"::concat)
           .collect(Collectors.toUnmodifiableSet());
 
-  static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+  public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
   /** Empty if it has none. */
   String zone() {
@@ -78,7 +78,7 @@ record ClusterNode(
   }
 
   /** A node without the condition Ready counts as ready. */
-  private static boolean isReady(Node node) {
+  public static boolean isReady(Node node) {
     return node.getStatus().getConditions().stream()
         .filter(condition -> "Ready".equals(condition.getType()))
         .allMatch(condition -> "True".equals(condition.getStatus()));

@@ -65,8 +65,7 @@ final class HealingBudget {
   }
 
   private Stream<SerfHealing> own() {
-    return healings.stream()
-        .filter(healing -> healing.getSpec().policy().uid().equals(policy.getMetadata().getUid()));
+    return healings.stream().filter(healing -> HealingPlanner.belongsTo(healing, policy));
   }
 
   int unhealthy() {

@@ -5,6 +5,7 @@ import io.kserf.api.v1alpha1.Diagnosis;
 import io.kserf.api.v1alpha1.HealingOutcome;
 import io.kserf.api.v1alpha1.HealingStep;
 import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.SerfHealingPolicySpec.Mode;
 import io.kserf.api.v1alpha1.SerfHealingStatus;
@@ -110,6 +111,10 @@ final class HealingPlanner {
 
   static SerfHealingStatus statusOf(SerfHealing healing) {
     return Objects.requireNonNullElse(healing.getStatus(), SerfHealingStatus.empty());
+  }
+
+  static boolean belongsTo(SerfHealing healing, SerfHealingPolicy policy) {
+    return healing.getSpec().policy().uid().equals(policy.getMetadata().getUid());
   }
 
   static boolean isActive(SerfHealing healing) {

@@ -116,11 +116,7 @@ final class PolicyController {
         .values()
         .removeIf(healing -> healing.getSpec().startTime().plus(WATCH_DELAY).isBefore(now));
     var all = Stream.concat(watched.stream(), created.values().stream()).toList();
-    var own =
-        all.stream()
-            .filter(
-                healing -> healing.getSpec().policy().uid().equals(policy.getMetadata().getUid()))
-            .toList();
+    var own = all.stream().filter(healing -> HealingPlanner.belongsTo(healing, policy)).toList();
     var active =
         own.stream()
             .filter(HealingPlanner::isActive)

@@ -36,6 +36,7 @@ import io.kserf.operator.RequestTimeout;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.StatusPatcher;
 import io.kserf.operator.agentclient.AgentEventSource;
+import io.kserf.operator.cluster.ClusterNode;
 import io.kserf.operator.cluster.EventSources;
 import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.cluster.TrimmedItemStore;
@@ -199,8 +200,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
         healings.stream()
             .anyMatch(
                 healing ->
-                    HealingPlanner.isActive(healing)
-                        && healing.getSpec().policy().uid().equals(policy.getMetadata().getUid()));
+                    HealingPlanner.isActive(healing) && HealingPlanner.belongsTo(healing, policy));
     if (!hasHealings
         || agents.find(state.cluster().namespace(), state.cluster().name()).isEmpty()) {
       return Optional.empty();
@@ -358,7 +358,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
         || !node.getMetadata().getAnnotations().equals(previous.getMetadata().getAnnotations())
         || !node.getSpec().equals(previous.getSpec())
         || !NodeExemption.of(node, Duration.ZERO).equals(NodeExemption.of(previous, Duration.ZERO))
-        || NodeHealth.isReady(node) != NodeHealth.isReady(previous);
+        || ClusterNode.isReady(node) != ClusterNode.isReady(previous);
   }
 
   /** The watches that all policies share, and the state of each policy until it is deleted. */

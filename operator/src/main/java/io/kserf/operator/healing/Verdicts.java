@@ -68,7 +68,7 @@ public final class Verdicts {
       boolean isChanged =
           !essence(before, node).equals(essence(verdicts, node)) || verdicts.isEmpty();
       if (isChanged
-          && healing.getSpec().policy().uid().equals(uid)
+          && HealingPlanner.belongsTo(healing, policy)
           && healing.hasFinalizer(PolicyController.FINALIZER)) {
         listener.accept(ResourceID.fromResource(healing));
       }

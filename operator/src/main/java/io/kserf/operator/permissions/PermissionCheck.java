@@ -79,7 +79,6 @@ public final class PermissionCheck {
             .withNewSpec()
             .withNewResourceAttributes()
             .withGroup(rule.group())
-            .withName(rule.name().orElse(null))
             .withResource(parts[0])
             .withSubresource(parts.length > 1 ? parts[1] : null)
             .withVerb(verb)

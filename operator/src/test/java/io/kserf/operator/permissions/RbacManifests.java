@@ -172,7 +172,7 @@ final class RbacManifests {
         text.append(
             "  - apiGroups: [%s]%n".formatted(rule.group().isEmpty() ? "\"\"" : rule.group()));
         text.append("    resources: [%s]%n".formatted(String.join(", ", rule.resources())));
-        rule.name().ifPresent(one -> text.append("    resourceNames: [%s]%n".formatted(one)));
+
         text.append("    verbs: [%s]%n".formatted(String.join(", ", rule.verbs())));
       }
     }

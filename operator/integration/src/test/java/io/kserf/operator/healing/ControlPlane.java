@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.cluster.ClusterNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -94,7 +94,7 @@ final class ControlPlane {
     of(machine).lease = Optional.of(lease);
     of(machine).lastHeartbeat = cluster.now();
     of(machine).pods().forEach(pod -> setReady(pod, true, ""));
-    if (!NodeHealth.isReady(of(machine).node)) {
+    if (!ClusterNode.isReady(of(machine).node)) {
       setReady(machine, true);
     }
     cluster
@@ -110,7 +110,7 @@ final class ControlPlane {
       if (!cluster.apiServer.isRunning()) {
         of(machine).lastHeartbeat = cluster.now();
       } else if (cluster.since(of(machine).lastHeartbeat).compareTo(NODE_MONITOR_GRACE_PERIOD) > 0
-          && NodeHealth.isReady(of(machine).node)) {
+          && ClusterNode.isReady(of(machine).node)) {
         setReady(machine, false);
         of(machine).pods().forEach(pod -> setReady(pod, false, "NodeNotReady"));
       }

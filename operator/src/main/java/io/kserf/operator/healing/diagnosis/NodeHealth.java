@@ -2,6 +2,7 @@ package io.kserf.operator.healing.diagnosis;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.api.v1alpha1.Diagnosis;
+import io.kserf.operator.cluster.ClusterNode;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +45,7 @@ public record NodeHealth(
   }
 
   static String zoneOf(Node node) {
-    return node.getMetadata().getLabels().getOrDefault("topology.kubernetes.io/zone", "");
+    return node.getMetadata().getLabels().getOrDefault(ClusterNode.ZONE_LABEL, "");
   }
 
   public boolean isControlPlane() {
@@ -72,12 +73,5 @@ public record NodeHealth(
   /** Whether the node has been back for at least this long. */
   public boolean isUpFor(Duration duration, Instant now) {
     return upSince.filter(since -> !now.isBefore(since.plus(duration))).isPresent();
-  }
-
-  /** The condition Ready; true if the node has none yet. */
-  public static boolean isReady(Node node) {
-    return node.getStatus().getConditions().stream()
-        .filter(condition -> "Ready".equals(condition.getType()))
-        .allMatch(condition -> "True".equals(condition.getStatus()));
   }
 }

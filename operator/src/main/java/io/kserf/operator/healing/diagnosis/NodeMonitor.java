@@ -9,6 +9,7 @@ import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.agentclient.AgentReport;
 import io.kserf.operator.agentclient.PortProbeResult;
+import io.kserf.operator.cluster.ClusterNode;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
@@ -225,7 +226,7 @@ public final class NodeMonitor {
               hasSeveralZones,
               answering.contains(node.name()),
               leaseOf(node),
-              NodeHealth.isReady(node.node),
+              ClusterNode.isReady(node.node),
               portProbes.of(node.name()),
               Duration.between(history.awaySince.orElse(now), now),
               now.isBefore(history.lastFalseAlarm.plus(FALSE_ALARM_MEMORY)),
@@ -345,7 +346,7 @@ public final class NodeMonitor {
     var now = clock.instant();
     Predicate<Observed> isGivenUp =
         node ->
-            !NodeHealth.isReady(node.node)
+            !ClusterNode.isReady(node.node)
                 && leaseOf(node)
                     .filter(
                         lease ->

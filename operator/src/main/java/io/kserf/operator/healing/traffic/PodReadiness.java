@@ -4,6 +4,7 @@ import io.kserf.api.v1alpha1.Diagnosis;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
 import io.kserf.operator.Durations;
+import io.kserf.operator.cluster.ClusterNode;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import java.time.Duration;
@@ -123,7 +124,7 @@ public final class PodReadiness {
         state.wanted = Scope.INTERCHANGEABLE;
       } else if (node.upSince().isPresent()) {
         // The status of the pods is outdated until their kubelet reaches the API server.
-        state.wanted = NodeHealth.isReady(node.node()) ? Scope.NONE : Scope.INTERCHANGEABLE;
+        state.wanted = ClusterNode.isReady(node.node()) ? Scope.NONE : Scope.INTERCHANGEABLE;
       } else if (node.diagnosis() == Diagnosis.AGENT_DOWN
           || node.diagnosis() == Diagnosis.PARTITIONED) {
         // The machine answers, so its kubelet corrects the pods. The node is not forgotten: a
