@@ -93,15 +93,18 @@ final class Hosts implements BeforeEachCallback {
     middle.run(
         "ip link add %s type veth peer name eth0 netns %d".formatted(port, host.pid())
             + "; ip link set %s master %s up".formatted(port, side));
-    // An interface that was just set up has no route for IPv6 multicast yet, so an agent that
-    // starts at once would have none.
+    // An interface that was just set up has neither a route nor a source address for IPv6 multicast.
     host.run(
         """
         echo 0 > /proc/sys/net/ipv6/conf/eth0/accept_dad
         ip link set lo up
         ip link set eth0 up
         %s
-        until [ ! -s /proc/net/if_inet6 ] || ip -6 route show table all | grep -q "^multicast .*dev eth0"; do
+        has_ipv6_multicast() {
+          ip -6 route show table all | grep -q "^multicast .*dev eth0" &&
+            ip -6 addr show dev eth0 scope link -tentative | grep -q inet6
+        }
+        until [ ! -s /proc/net/if_inet6 ] || has_ipv6_multicast; do
           sleep 0.05
         done
         """

@@ -254,7 +254,7 @@ class PlaygroundIT {
 
     assertThat(drill.join())
         .contains("1 of 1 nodes that were turned off were detected, healed and released")
-        .containsPattern("node-\\d-\\w+ +node-\\d +\\w+ +True +Recovered ");
+        .containsPattern("node-\\d-\\w+ +node-\\d +Enforce +Healthy +True +Recovered ");
     Matcher times = Pattern.compile("(node-\\d) +\\S+ s +\\S+ s +\\S+ s").matcher(drill.join());
     assertThat(times.find()).isTrue();
     awaitThat("an Event names the node", () -> events("MemberFailed").contains(times.group(1)));
