@@ -48,12 +48,12 @@ operator:
     requests: {cpu: 50m, memory: 192Mi}
     limits: {memory: 384Mi}
   # Labels of the nodes that it may run on.
-  nodeSelector: {}
+  nodeSelector: {kubernetes.io/os: linux}
   # Taints that it tolerates.
   tolerations: []
-  # Its PriorityClass.
-  priorityClassName: ""
-  # Its affinity. If empty, the operators run on different nodes if possible.
+  # Its PriorityClass. Without an operator, no node is healed.
+  priorityClassName: system-cluster-critical
+  # Its affinity. If empty, the operators run on different nodes and in different zones if possible.
   affinity: {}
   # How its pods are spread over zones and nodes.
   topologySpreadConstraints: []

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/name: kserf-operator
     app.kubernetes.io/part-of: kserf
 spec:
-  # One leads; the other stands by and takes over within 5 s. See docs/operating.md.
+  # One leads; the other stands by, connected to the agents. See docs/operating.md.
   replicas: 2
   selector:
     matchLabels: {app.kubernetes.io/name: kserf-operator}
@@ -18,12 +18,19 @@ spec:
         app.kubernetes.io/part-of: kserf
     spec:
       serviceAccountName: kserf-operator
+      priorityClassName: system-cluster-critical
+      nodeSelector: {kubernetes.io/os: linux}
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
               podAffinityTerm:
                 topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels: {app.kubernetes.io/name: kserf-operator}
+            - weight: 50
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
                 labelSelector:
                   matchLabels: {app.kubernetes.io/name: kserf-operator}
       securityContext:
@@ -39,6 +46,8 @@ spec:
               valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}
             - name: KSERF_INSTANCE
               valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}
+            - name: KSERF_NODE_NAME
+              valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}
             - name: KSERF_LOG_JSON
               value: "true"
           ports:

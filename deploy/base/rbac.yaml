@@ -225,6 +225,13 @@ spec:
         oldObject == null
         || oldObject.metadata.?labels["app.kubernetes.io/managed-by"].orValue("") == "kserf-operator"
         || oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.apiVersion.startsWith("kserf.io/"))
+        || request.kind.kind == "EndpointSlice" && request.operation == "UPDATE"
+        && authorizer.requestResource.check("set-readiness").allowed()
+        && object.metadata.?labels == oldObject.metadata.?labels
+        && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+        && dyn(object).?ports == dyn(oldObject).?ports
+        && dyn(object).endpoints.map(endpoint, endpoint.addresses)
+        == dyn(oldObject).endpoints.map(endpoint, endpoint.addresses)
     - message: the operator may not create tokens of ServiceAccounts
       expression: request.kind.kind != "Secret" || dyn(object).type == "Opaque"
     - message: the operator may run only pods without privileges, tokens and files of the host

@@ -21,6 +21,14 @@ rules:
   - apiGroups: [""]
     resources: [pods/status]
     verbs: [patch]
+  # markPodsNotReady, optional: mark the pods' endpoints not ready while no controller-manager leads. Their addresses cannot be changed.
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    verbs: [list, patch, set-readiness]
+  # markPodsNotReady, optional: check whether a Service publishes endpoints that are not ready.
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [get]
   # Step evict: list the pods of a node.
   - apiGroups: [""]
     resources: [pods]

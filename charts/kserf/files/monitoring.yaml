@@ -55,7 +55,7 @@ spec:
           annotations:
             summary: No operator leads, so status is not updated and nothing is healed
         - alert: KserfAgentsSilent
-          expr: sum(serf_operator_agents{state="silent"}) > 0
+          expr: max(serf_operator_agents{state="silent"}) > 0
           for: 15m
           labels: {severity: warning}
           annotations:

@@ -6,6 +6,8 @@
   valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}
 - name: KSERF_INSTANCE
   valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}
+- name: KSERF_NODE_NAME
+  valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}
 {{- with .Values.watchNamespaces }}
 - name: KSERF_WATCH_NAMESPACES
   value: {{ join "," . }}

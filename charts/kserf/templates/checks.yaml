@@ -4,7 +4,8 @@
   "KSERF_AGENT_IMAGE" "set agent.image"
   "KSERF_LEADER_ELECTION" "leave it out: the chart's operators always elect a leader"
   "KSERF_NAMESPACE" "leave it out: it is the release's namespace"
-  "KSERF_INSTANCE" "leave it out: it is the pod's name" }}
+  "KSERF_INSTANCE" "leave it out: it is the pod's name"
+  "KSERF_NODE_NAME" "leave it out: it is the pod's node" }}
 {{- range $name, $_ := .Values.operator.env }}
 {{- if hasKey $instead $name }}
 {{- fail (printf "operator.env.%s is set by the chart: %s" $name (get $instead $name)) }}

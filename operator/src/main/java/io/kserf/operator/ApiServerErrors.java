@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApiServerErrors {
   private static final int MAX_CAUSES = 10;
+  private static final int TOO_MANY_REQUESTS = 429;
 
   /** Denied by a webhook, by RBAC or a quota, or an invalid object. */
   private static final Set<Integer> REJECTION_CODES = Set.of(400, 403, 422);
@@ -38,7 +39,7 @@ public final class ApiServerErrors {
       Pattern.compile("(Invalid value: )[^\"\\s]*[{\\[].*[}\\]]: ");
 
   public static final String RIGHTS_ADVICE =
-      "helm upgrade, or kubectl apply -k deploy/base or deploy/namespaced, gives the operator its rights";
+      "helm upgrade, or kubectl apply -k deploy/base, deploy/namespaced or deploy/healing, gives the operator its permissions";
 
   private ApiServerErrors() {}
 
@@ -140,7 +141,8 @@ public final class ApiServerErrors {
           "%s; correct the spec of this %s, or ask who has set that rule"
               .formatted(of(failure), kind));
     }
-    if (isWebhookFailure(failure)) {
+    // Webhooks may take as long as the client waits for an answer.
+    if (isWebhookFailure(failure) || isTimeout(failure)) {
       return Problem.temporary(
           "ObjectRejected",
           of(failure) + "; it is tried again, see whether an admission webhook hangs");
@@ -153,11 +155,25 @@ public final class ApiServerErrors {
     return String.valueOf(failure.getMessage()).contains("field not declared in schema");
   }
 
+  /**
+   * Whether the same request may succeed a moment later: it got no answer, or the API server was
+   * overloaded or had an internal error. A webhook that cannot be called is a refusal.
+   */
+  public static boolean isTransient(KubernetesClientException failure) {
+    int code = failure.getCode();
+    return code <= 0
+        || code == TOO_MANY_REQUESTS
+        || (code >= HttpURLConnection.HTTP_INTERNAL_ERROR && !isWebhookFailure(failure));
+  }
+
+  /** Whether the client has given up waiting for an answer. */
+  public static boolean isTimeout(Throwable failure) {
+    return causes(failure).stream().anyMatch(TimeoutException.class::isInstance);
+  }
+
   private static boolean isWebhookFailure(KubernetesClientException failure) {
-    return (failure.getCode() == HttpURLConnection.HTTP_INTERNAL_ERROR
-            && of(failure).contains("failed calling webhook"))
-        // Webhooks may take as long as the client waits for an answer.
-        || causes(failure).stream().anyMatch(TimeoutException.class::isInstance);
+    return failure.getCode() == HttpURLConnection.HTTP_INTERNAL_ERROR
+        && of(failure).contains("failed calling webhook");
   }
 
   /** The failure, then what caused it, and so on. */

@@ -45,6 +45,11 @@ public final class SecretCache {
     return copy.secret();
   }
 
+  /** Forgets all copies. */
+  public void clear() {
+    copies.clear();
+  }
+
   /** A Secret of this name that the cluster does not own. */
   public Optional<Secret> conflicting(SerfCluster cluster, String name, KubernetesClient client) {
     return find(cluster, name, client)

@@ -1,15 +1,20 @@
 package io.kserf.operator;
 
 import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.kserf.operator.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -24,13 +29,24 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
 
   private final Supplier<P> newObject;
   private final Clock clock;
+  private final boolean isUrgent;
 
   /**
    * @param newObject makes an object of the kind
    */
   public StatusPatcher(Supplier<P> newObject, Clock clock) {
+    this(newObject, clock, false);
+  }
+
+  private StatusPatcher(Supplier<P> newObject, Clock clock, boolean isUrgent) {
     this.newObject = newObject;
     this.clock = clock;
+    this.isUrgent = isUrgent;
+  }
+
+  /** The same for a kind whose writes are {@link UrgentRequests}. */
+  public StatusPatcher<P, S> urgent() {
+    return new StatusPatcher<>(newObject, clock, true);
   }
 
   /**
@@ -47,7 +63,7 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
       var patch = patch(object, status);
       patch.getMetadata().setResourceVersion(current.getMetadata().getResourceVersion());
       try {
-        return context.resourceOperations().serverSideApplyPrimaryStatus(patch);
+        return serverSideApply(patch, context);
       } catch (KubernetesClientException e) {
         if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == ATTEMPTS) {
           throw e;
@@ -58,6 +74,27 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
         }
       }
     }
+  }
+
+  /** Goes through the SDK, so that its cache has the result and the write triggers no reconcile. */
+  private P serverSideApply(P patch, Context<P> context) {
+    var options =
+        new PatchContext.Builder()
+            .withPatchType(PatchType.SERVER_SIDE_APPLY)
+            .withFieldManager(context.getControllerConfiguration().fieldManager())
+            .withForce(true)
+            .build();
+    Function<KubernetesClient, P> request =
+        client -> client.resource(patch).subresource("status").patch(options);
+    return context
+        .resourceOperations()
+        .resourcePatch(
+            patch,
+            _ ->
+                isUrgent
+                    ? UrgentRequests.send(context.getClient(), request)
+                    : request.apply(context.getClient()),
+            context.eventSourceRetriever().getControllerEventSource());
   }
 
   private static boolean hasSameStatus(CustomResource<?, ?> one, CustomResource<?, ?> other) {
@@ -81,7 +118,7 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
    */
   private void apply(P object, S status, Context<P> context) {
     try {
-      context.resourceOperations().serverSideApplyPrimaryStatus(patch(object, status));
+      serverSideApply(patch(object, status), context);
     } catch (KubernetesClientException e) {
       if (!ApiServerErrors.isUnknownField(e)) {
         throw e;

@@ -17,6 +17,7 @@ import io.kserf.rpc.RpcRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -85,6 +86,30 @@ class ApiServerFaultsIT {
     fixture.awaitStatus(SOON, status -> ClusterFixture.has(status, 1, 1));
     await().atMost(SOON).until(() -> fixture.eventStatus("meanwhile").phase() == Phase.BROADCAST);
     assertThat(agent.requests(RpcRequest.Event.class)).hasSize(1);
+  }
+
+  /** An API server that has just started refuses watches until it has filled its cache. */
+  @Test
+  void theOperatorStartsPromptlyAlthoughItsFirstWatchesAreRefused() {
+    operator.close();
+    Set<String> refused = ConcurrentHashMap.newKeySet();
+    proxy.answers(
+        line ->
+            line.contains("watch=true") && refused.add(line.replaceFirst("\\?.*", ""))
+                ? Optional.of(FaultyProxy.answer(429, "TooManyRequests", "Retry-After: 1\n"))
+                : Optional.empty());
+
+    var started =
+        CompletableFuture.supplyAsync(
+            () ->
+                RunningOperator.start(
+                    () -> fixture.api.newOperatorClient(proxy), fixture.namespace),
+            task -> Thread.ofPlatform().start(task));
+
+    // The SDK waits two minutes for a watch.
+    assertThat(started).succeedsWithin(Duration.ofSeconds(100));
+    operator = started.join();
+    assertThat(refused).isNotEmpty();
   }
 
   /** One list of 5,000 whole nodes does not fit into the operator's heap. */

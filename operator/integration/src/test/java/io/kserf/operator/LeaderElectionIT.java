@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.kserf.api.v1alpha1.SerfEventStatus.Phase;
 import io.kserf.operator.agentclient.FakeAgent;
 import io.kserf.operator.kube.ApiServer;
-import io.kserf.operator.runtime.LeaderElection;
+import io.kserf.operator.leadership.LeaderElection;
 import io.kserf.rpc.RpcRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,7 +78,7 @@ class LeaderElectionIT {
     return leading();
   }
 
-  /** As Kubernetes does: an operator that cannot renew its lease in time exits. */
+  /** As Kubernetes does: an operator that has lost its Lease exits. */
   private void restartEndedOperators() {
     for (var name : List.of("one", "two")) {
       if (!operators.get(name).isAlive() && !ended.contains(operators.get(name))) {
@@ -139,7 +138,8 @@ class LeaderElectionIT {
     operators.put(
         name,
         PackagedOperator.startWithElection(
-            api.operatorKubeconfig(), Map.of("KSERF_INSTANCE", name)));
+            api.operatorKubeconfig(),
+            Map.of("KSERF_INSTANCE", name, "KSERF_NODE_NAME", "machine-" + name)));
   }
 
   private Optional<Lease> lease() {
@@ -171,15 +171,16 @@ class LeaderElectionIT {
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
-  void theStandbyReplacesALeaderThatIsKilled() {
+  void theStandbyReplacesALeaderWhoseMachineIsGone() {
     var killed = awaitLeaderAndStandby();
     forGood(operators.get(killed)).kill();
     long since = System.nanoTime();
-    agent.sees(alive(node), failed("vm"));
+    agent.sees(alive(node), failed("machine-" + killed));
 
-    awaitCluster(1, 1);
+    var standby = operators.get(other(killed));
+    standby.awaitLogged("the machine of operator %s is gone".formatted(killed));
+    awaitThat("the status is updated", () -> fixture.status().members().failed() > 0);
     printHandOver("killed", since);
-    awaitLeads(other(killed));
   }
 
   @Test
@@ -223,65 +224,25 @@ class LeaderElectionIT {
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
-  void afterAnOutageTheFirstOperatorToReachTheApiServerLeads() {
+  void theLeaderPausesDuringAnOutageAndThenContinues() {
     var name = awaitLeaderAndStandby();
     var leader = forGood(operators.get(name));
+    int logged = leader.output().length();
     api.kill();
-    await("a leader that cannot renew its lease exits").atMost(SOON).until(() -> !leader.isAlive());
-    assertThat(leader.output())
-        .contains("could not be renewed in %d s: ending".formatted(LEASE_SECONDS * 2 / 3));
-    assertThat(operators.get(other(name)).isAlive()).as("the other waits").isTrue();
+    awaitThat(
+        "it pauses", () -> leader.output().substring(logged).contains("this operator pauses"));
+    assertThat(leader.get("/q/health/ready").body()).contains("DOWN", "brokenWatches");
     agent.sees(alive(node), failed("vm"));
+
     api.startAgain();
 
     awaitCluster(1, 1);
-    awaitLeads(other(name));
-  }
-
-  /** With the default lease. Runs last, as it kills the other operators. */
-  @Test
-  @Execution(ExecutionMode.SAME_THREAD)
-  @Order(Integer.MAX_VALUE)
-  void aLeaderWhoseRequestsAreNotAnsweredDoesNotWaitForThem() {
-    operators.values().forEach(operator -> forGood(operator).kill());
-    var end = new CountDownLatch(1);
-    try (var proxy = api.newProxy();
-        var leader =
-            PackagedOperator.start(
-                api.operatorKubeconfig(proxy),
-                Map.of(
-                    "KSERF_LEADER_ELECTION",
-                    "true",
-                    "KSERF_INSTANCE",
-                    "three",
-                    "KUBERNETES_REQUEST_TIMEOUT",
-                    "600000"))) {
-      leader.awaitLogged("this operator leads now");
-
-      proxy.answers(
-          request -> {
-            waitFor(end);
-            return Optional.empty();
-          });
-
-      await("it ends by itself").atMost(SOON).until(() -> !leader.isAlive());
-      assertThat(leader.output()).contains("could not be renewed in 2 s: ending");
-    } finally {
-      end.countDown();
-    }
-  }
-
-  private static void waitFor(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    assertThat(leader.output().substring(logged)).contains("still leads, and continues");
   }
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
-  void theStandbyIsReadyAndWritesNothing() {
+  void theStandbyIsReadyAndConnectedToTheAgents() {
     awaitLeaderAndStandby();
 
     // On a busy machine the leader may have ended meanwhile.
@@ -296,7 +257,8 @@ class LeaderElectionIT {
               assertThat(standby.statusOf("/q/health/ready")).isEqualTo(200);
               assertThat(leader.get("/q/metrics").body()).contains("serf_operator_leader 1.0");
               assertThat(standby.get("/q/metrics").body())
-                  .contains("serf_operator_leader 0.0", "serf_operator_clusters 0.0");
+                  .contains(
+                      "serf_operator_leader 0.0", "serf_operator_agents{state=\"answering\"} 1.0");
             });
   }
 

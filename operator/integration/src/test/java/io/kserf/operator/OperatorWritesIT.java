@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.SharedApiServer;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -82,6 +85,41 @@ class OperatorWritesIT {
                             .endMetadata()
                             .build()))
         .hasMessageContaining("may change only its own objects");
+  }
+
+  @Test
+  void onlyTheReadinessOfOthersEndpointsCanBeChanged(ApiServer api) {
+    api.apply(
+        """
+        apiVersion: discovery.k8s.io/v1
+        kind: EndpointSlice
+        metadata: {name: of-others, namespace: default, labels: {kubernetes.io/service-name: a}}
+        addressType: IPv4
+        ports: [{port: 80}]
+        endpoints: [{addresses: [10.1.0.1], conditions: {ready: true}}]
+        """);
+
+    replaceInSlice("/endpoints/0/conditions/ready", "false");
+    Map.of(
+            "/endpoints/0/addresses/0", "\"10.1.0.2\"",
+            "/ports/0/port", "81",
+            "/metadata/labels/kubernetes.io~1service-name", "\"b\"")
+        .forEach(
+            (path, value) ->
+                assertThatThrownBy(() -> replaceInSlice(path, value))
+                    .hasMessageContaining("may change only its own objects"));
+  }
+
+  private static void replaceInSlice(String path, String value) {
+    operator
+        .discovery()
+        .v1()
+        .endpointSlices()
+        .inNamespace("default")
+        .withName("of-others")
+        .patch(
+            PatchContext.of(PatchType.JSON),
+            "[{\"op\": \"replace\", \"path\": \"%s\", \"value\": %s}]".formatted(path, value));
   }
 
   @ParameterizedTest

@@ -21,9 +21,7 @@ import java.util.TreeMap;
 
 /** The operator as it is shipped, in a process of its own. */
 final class PackagedOperator implements AutoCloseable {
-  /**
-   * Long enough for a busy machine. The figures of docs/operating.md are those of -Dkserf.lease=3.
-   */
+  /** Shorter than the default, and long enough for a busy machine. */
   static final int LEASE_SECONDS = Integer.getInteger("kserf.lease", 12);
 
   private static final Path JAR = Repository.path("operator/target/quarkus-app/quarkus-run.jar");

@@ -11,10 +11,11 @@ import io.kserf.operator.handler.SerfHandlerReconciler;
 import io.kserf.operator.healing.SerfHealingPolicyReconciler;
 import io.kserf.operator.healing.SerfHealingReconciler;
 import io.kserf.operator.healing.Verdicts;
+import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.messages.SerfEventReconciler;
 import io.kserf.operator.messages.SerfQueryReconciler;
+import io.kserf.operator.runtime.Controllers;
 import io.kserf.operator.runtime.FailureLog;
-import io.kserf.operator.runtime.SchedulerWorkaround;
 import io.kserf.operator.service.SerfServiceReconciler;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,9 +46,11 @@ final class RunningOperator implements AutoCloseable {
           AgentTimeouts.DEFAULT.backoffMax());
 
   private final Operator operator;
+  private final Controllers controllers;
 
   private RunningOperator(Operator operator) {
     this.operator = operator;
+    controllers = new Controllers(operator);
   }
 
   /**
@@ -61,43 +64,58 @@ final class RunningOperator implements AutoCloseable {
   /** As above, with another {@link OperatorSettings#keyPatience}. */
   static RunningOperator start(
       Supplier<KubernetesClient> clients, String namespace, Duration keyPatience) {
-    return start(clients, Set.of(namespace), keyPatience);
+    return start(clients, Set.of(namespace), keyPatience, Leadership.SOLE);
+  }
+
+  /** Starts an operator in the given role. Call {@link #lead} when it becomes the leader. */
+  static RunningOperator start(
+      Supplier<KubernetesClient> clients, String namespace, Leadership leadership) {
+    return start(clients, Set.of(namespace), KEY_PATIENCE, leadership);
   }
 
   static RunningOperator ofAllNamespaces(Supplier<KubernetesClient> clients) {
-    return start(clients, Constants.WATCH_ALL_NAMESPACE_SET, KEY_PATIENCE);
+    return start(clients, Constants.WATCH_ALL_NAMESPACE_SET, KEY_PATIENCE, Leadership.SOLE);
   }
 
   static RunningOperator ofNamespaces(Supplier<KubernetesClient> clients, String... namespaces) {
-    return start(clients, Set.of(namespaces), KEY_PATIENCE);
+    return start(clients, Set.of(namespaces), KEY_PATIENCE, Leadership.SOLE);
   }
 
   private static RunningOperator start(
-      Supplier<KubernetesClient> clients, Set<String> namespaces, Duration keyPatience) {
-    var operator = operator(clients.get(), namespaces, keyPatience);
+      Supplier<KubernetesClient> clients,
+      Set<String> namespaces,
+      Duration keyPatience,
+      Leadership leadership) {
+    var running = new RunningOperator(operator(clients.get(), namespaces, keyPatience, leadership));
     try {
-      operator.start();
-      return new RunningOperator(operator);
+      running.controllers.start();
+      if (leadership.leads()) {
+        running.lead();
+      }
+      return running;
     } catch (RuntimeException e) {
-      stop(operator);
+      running.close();
       throw e;
     }
   }
 
   private static Operator operator(
-      KubernetesClient client, Set<String> namespaces, Duration keyPatience) {
+      KubernetesClient client,
+      Set<String> namespaces,
+      Duration keyPatience,
+      Leadership leadership) {
     var operator =
         new Operator(
             configuration ->
                 configuration
                     .withKubernetesClient(client)
-                    .withCloseClientOnStop(true)
+
                     // As application.properties says.
                     .withStopOnInformerErrorDuringStartup(false)
                     .withMetrics(new FailureLog(Clock.systemUTC()))
                     .checkingCRDAndValidateLocalModel(false));
     var agents = new AgentEventSource(AGENT_TIMEOUTS);
-    var handlers = new HandlerRegistry(agents, Clock.systemUTC());
+    var handlers = new HandlerRegistry(agents, leadership, Clock.systemUTC());
     var settings =
         new OperatorSettings(
             "image",
@@ -109,7 +127,7 @@ final class RunningOperator implements AutoCloseable {
             AGENT_TIMEOUTS);
     for (var reconciler :
         List.of(
-            new SerfClusterReconciler(settings, agents, Clock.systemUTC()),
+            new SerfClusterReconciler(settings, agents, leadership, Clock.systemUTC()),
             new SerfHandlerReconciler(settings, handlers, Clock.systemUTC()),
             new SerfEventReconciler(agents, handlers, Clock.systemUTC()),
             new SerfQueryReconciler(agents, handlers, Clock.systemUTC()),
@@ -117,28 +135,20 @@ final class RunningOperator implements AutoCloseable {
       operator.register(reconciler, controller -> controller.settingNamespaces(namespaces));
     }
     var verdicts = new Verdicts(Clock.systemUTC());
-    operator.register(new SerfHealingPolicyReconciler(settings, agents, verdicts));
-    operator.register(new SerfHealingReconciler(settings, verdicts));
-    SchedulerWorkaround.limitThreads(operator);
+    operator.register(new SerfHealingPolicyReconciler(settings, agents, verdicts, leadership));
+    operator.register(new SerfHealingReconciler(settings, verdicts, leadership));
+
     return operator;
+  }
+
+  void lead() {
+    controllers.lead();
   }
 
   @Override
   public void close() {
-    stop(operator);
-  }
-
-  private static void stop(Operator operator) {
-    try {
-      operator.stop();
-    } catch (IllegalStateException e) {
-      // A request was in flight when the client was closed. In production the process has ended by
-      // then.
-      if (!"Client is closed".equals(e.getMessage())) {
-        throw e;
-      }
-    } finally {
-      SchedulerWorkaround.shutdown(operator);
+    try (var _ = operator.getKubernetesClient()) {
+      controllers.stop();
     }
   }
 }

@@ -62,6 +62,7 @@ public final class AgentConnections implements AutoCloseable {
   private final SortedMap<String, AgentConnection> connections = new TreeMap<>(); // guarded by this
   private final TlsFiles files = new TlsFiles();
   private final CertificateTrustProbe certificateTrustProbe;
+  private volatile List<String> controlPlaneNodes = List.of();
   private String token = ""; // guarded by this
   private Map<String, String> zones = Map.of(); // guarded by this
   private boolean closed; // guarded by this
@@ -150,6 +151,15 @@ public final class AgentConnections implements AutoCloseable {
    */
   public synchronized List<String> agentsNotAccepting(RpcCredentials credentials) {
     return closed ? agentsWhenClosed : certificateTrustProbe.agentsNotAccepting(credentials, all());
+  }
+
+  /** Sets the names of the nodes that run an API server. */
+  public void setControlPlaneNodes(List<String> nodes) {
+    controlPlaneNodes = List.copyOf(nodes);
+  }
+
+  List<String> controlPlaneNodes() {
+    return controlPlaneNodes;
   }
 
   /** Stops trying credentials. */

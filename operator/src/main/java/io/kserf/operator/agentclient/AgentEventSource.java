@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,8 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("agent-reports").daemon().factory());
 
+  private volatile Consumer<String> controlPlaneListener = _ -> {};
+  private Set<String> lostControlPlaneNodes = Set.of(); // Only the scheduler uses it.
   private volatile PollListener pollListener = (_, _, _, _) -> {};
 
   /** Sends further requests after each poll that an agent has answered. May block. */
@@ -75,6 +78,19 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
     listeners.add(listener);
   }
 
+  /**
+   * Sets the only listener for control plane nodes that become unreachable. It is called with the
+   * node's name before any reconciler learns of the change, and must not block.
+   */
+  public void onControlPlaneLoss(Consumer<String> listener) {
+    controlPlaneListener = listener;
+  }
+
+  /** Whether the agents of any cluster confirm that the machine of a node is gone. */
+  public boolean isMachineGone(String node) {
+    return all().stream().anyMatch(connections -> LostMachines.isGone(node, connections.reports()));
+  }
+
   /** The agents of a cluster if it is known. */
   public Optional<AgentConnections> find(String namespace, String name) {
     return find(new ResourceID(name, namespace));
@@ -105,9 +121,25 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
     }
   }
 
+  private void reportControlPlaneLosses() {
+    var before = lostControlPlaneNodes;
+    lostControlPlaneNodes =
+        all().stream()
+            .flatMap(
+                connections ->
+                    LostMachines.suspected(connections.controlPlaneNodes(), connections.reports())
+                        .stream())
+            .collect(Collectors.toSet());
+    lostControlPlaneNodes.stream()
+        .filter(node -> !before.contains(node))
+        .findFirst()
+        .ifPresent(controlPlaneListener);
+  }
+
   private void trigger(ResourceID id) {
     pending.remove(id);
     try {
+      reportControlPlaneLosses();
       getEventHandler().handleEvent(new Event(id));
       listeners.forEach(listener -> listener.accept(id));
     } catch (RuntimeException e) {

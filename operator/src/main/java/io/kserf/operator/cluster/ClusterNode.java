@@ -42,7 +42,20 @@ public record ClusterNode(
           .map("node.kubernetes.io/"::concat)
           .collect(Collectors.toUnmodifiableSet());
 
+  private static final List<String> CONTROL_PLANE_LABELS =
+      List.of(
+          "node-role.kubernetes.io/control-plane",
+          "node-role.kubernetes.io/controlplane", // RKE
+          "node-role.kubernetes.io/etcd",
+          "node-role.kubernetes.io/master",
+          "node.kubernetes.io/microk8s-controlplane");
+
   public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+
+  /** Whether a node with these labels runs an API server, etcd or Kubernetes' controllers. */
+  public static boolean isControlPlane(Map<String, String> labels) {
+    return CONTROL_PLANE_LABELS.stream().anyMatch(labels::containsKey);
+  }
 
   /** Empty if it has none. */
   String zone() {

@@ -27,6 +27,7 @@ import io.kserf.operator.certificates.ClusterCertificates;
 import io.kserf.operator.encryption.KeySecretPoller;
 import io.kserf.operator.encryption.KeyringResolver;
 import io.kserf.operator.encryption.KeyringState;
+import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.DisagreementTracker;
 import jakarta.inject.Singleton;
@@ -39,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +59,9 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
 
   private final OperatorSettings settings;
   private final AgentEventSource agents;
+  private final Leadership leadership;
+  private final SecretCache secrets;
+  private final AtomicBoolean hasStoodBy = new AtomicBoolean();
   private final Clock clock;
   private final StatusPatcher<SerfCluster, SerfClusterStatus> statusPatcher;
   private final SecureRandom random = new SecureRandom();
@@ -71,8 +76,10 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final ScriptFailures scriptFailures;
   private final ExternalClusterReconciler externalClusterReconciler;
 
-  public SerfClusterReconciler(OperatorSettings settings, AgentEventSource agents, Clock clock) {
+  public SerfClusterReconciler(
+      OperatorSettings settings, AgentEventSource agents, Leadership leadership, Clock clock) {
     this.settings = settings;
+    this.leadership = leadership;
     this.agents = agents;
     this.clock = clock;
     this.statusPatcher = new StatusPatcher<>(SerfCluster::new, clock);
@@ -82,7 +89,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     this.scriptFailures = new ScriptFailures(settings.instance());
     this.crdVersionCheck = new CrdVersionCheck(clock);
     this.externalClusterReconciler = new ExternalClusterReconciler(statusWriter, clock);
-    var secrets = new SecretCache(clock);
+    this.secrets = new SecretCache(clock);
     this.rpcTokenProvider = new RpcTokenProvider(secrets, random);
     this.certificateRotation = new CertificateRotation(secrets, random, clock);
     this.owned = new OwnedResources(secrets, clock);
@@ -92,12 +99,20 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   public UpdateControl<SerfCluster> reconcile(SerfCluster cluster, Context<SerfCluster> context) {
     var external = cluster.getSpec().external();
     if (external != null) {
-      return externalClusterReconciler.reconcile(cluster, external, context);
+      return leadership.leads()
+          ? externalClusterReconciler.reconcile(cluster, external, context)
+          : UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(settings.resync());
     }
     var connections = agents.of(cluster);
     if (EventSources.isDeleted(cluster, context)) {
       agents.onResourceDeleted(cluster);
       return UpdateControl.noUpdate();
+    }
+    if (!leadership.leads()) {
+      return standBy(cluster, connections, context);
+    }
+    if (hasStoodBy.getAndSet(false)) {
+      secrets.clear(); // The previous leader may have written since they were read.
     }
     if (!cluster.getSpec().suspend()) {
       certificateRotation.request(cluster, context.getClient());
@@ -141,10 +156,24 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         cluster, memberList, status, nextReconcileIn(observed, plan, keyPlans), context);
   }
 
+  /** Keeps the connections to the agents, so that healing can observe. Writes nothing. */
+  private UpdateControl<SerfCluster> standBy(
+      SerfCluster cluster, AgentConnections connections, Context<SerfCluster> context) {
+    try {
+      connect(read(cluster, connections, context), connections);
+    } finally {
+      hasStoodBy.set(true);
+    }
+    return UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(settings.resync());
+  }
+
   /** Reports a missing right or definition, without which a reconcile may not reach the status. */
   @Override
   public ErrorStatusUpdateControl<SerfCluster> updateErrorStatus(
       SerfCluster cluster, Context<SerfCluster> context, Exception failure) {
+    if (!leadership.leads()) {
+      return ErrorStatusUpdateControl.defaultErrorProcessing();
+    }
     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     ApiServerErrors.missingRight(failure)
         .or(() -> crdVersionCheck.problem(context.getClient()))
@@ -215,6 +244,11 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private static void connect(Resources resources, AgentConnections connections) {
     var zones =
         NodeMetadata.of(resources.nodes(), resources.pods(), connections.rttEstimates()).zones();
+    connections.setControlPlaneNodes(
+        resources.nodes().stream()
+            .filter(node -> ClusterNode.isControlPlane(node.labels()))
+            .map(ClusterNode::name)
+            .toList());
     connections.update(
         resources.pods().stream().flatMap(pod -> pod.endpoint().stream()).toList(),
         zones,

@@ -5,6 +5,7 @@ import io.kserf.api.v1alpha1.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.SerfHandler;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.agentclient.AgentReport;
+import io.kserf.operator.leadership.Leadership;
 import io.kserf.rpc.RpcCalls;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public final class HandlerRegistry {
   private static final Duration MAX_LOADING_TIME = Duration.ofSeconds(30);
 
   private final AgentEventSource agents;
+  private final Leadership leadership;
   private final Clock clock;
   private final Map<NamespacedClusterRef, ClusterHandlers> clusters = new ConcurrentHashMap<>();
   private final Map<ResourceID, Loaded> loaded = new ConcurrentHashMap<>();
@@ -59,8 +61,9 @@ public final class HandlerRegistry {
     }
   }
 
-  public HandlerRegistry(AgentEventSource agents, Clock clock) {
+  public HandlerRegistry(AgentEventSource agents, Leadership leadership, Clock clock) {
     this.agents = agents;
+    this.leadership = leadership;
     this.clock = clock;
     agents.onPoll(this::onPoll);
   }
@@ -129,7 +132,7 @@ public final class HandlerRegistry {
 
   private void onPoll(ResourceID id, String agent, RpcCalls calls, boolean hasEndpoints) {
     var cluster = new NamespacedClusterRef(id.getNamespace().orElseThrow(), id.getName());
-    if (synchronizing.contains(cluster) || ifLoaded(cluster).isPresent()) {
+    if (leadership.leads() && (synchronizing.contains(cluster) || ifLoaded(cluster).isPresent())) {
       of(cluster).synchronize(agent, hasEndpoints, calls::syncHandlers);
     }
   }

@@ -6,6 +6,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.BlockedBy;
 import io.kserf.api.v1alpha1.Condition;
 import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.SerfHealingSpec;
 import io.kserf.api.v1alpha1.SerfHealingStatus;
 import io.kserf.api.v1alpha1.SerfHealingStatus.StepStatus;
@@ -14,6 +17,7 @@ import io.kserf.operator.Conditions;
 import io.kserf.operator.EventRecorder;
 import io.kserf.operator.Json;
 import java.time.Instant;
+import java.util.Set;
 
 /**
  * Records what healing does as Kubernetes Events, each also on the node, and as metrics.
@@ -79,6 +83,50 @@ final class HealingEventRecorder {
           step.state() == StepState.FAILED,
           text,
           client);
+    }
+  }
+
+  /** Records how {@code after} differs from the status that the policy has. */
+  void recordChanges(
+      SerfHealingPolicy policy,
+      SerfHealingPolicyStatus after,
+      PolicyController.Result result,
+      KubernetesClient client) {
+    var before = PolicyStatusFactory.statusOf(policy);
+    if (before.equals(after)) {
+      return;
+    }
+    var wasMarked = Set.copyOf(before.notReadyNodes());
+    var isMarked = Set.copyOf(after.notReadyNodes());
+    for (var health : result.findings().nodes()) {
+      var node = SerfHealingSpec.ObjectRef.to(health.node());
+      if (isMarked.contains(node.name()) && !wasMarked.contains(node.name())) {
+        var verb =
+            policy.getSpec().mode() == SerfHealingPolicySpec.Mode.OBSERVE ? "would be" : "are";
+        metrics.count("reported", "pods_not_ready");
+        record(
+            policy,
+            node,
+            "PodsNotReady",
+            true,
+            "its pods %s marked not ready: Services send them no requests".formatted(verb),
+            client);
+      } else if (wasMarked.contains(node.name()) && !isMarked.contains(node.name())) {
+        record(
+            policy,
+            node,
+            "PodsReleased",
+            false,
+            "its kubelet decides again whether its pods are ready",
+            client);
+      }
+      for (var pending : after.pendingNodes()) {
+        if (pending.node().equals(node.name())
+            && pending.blockedBy() != null
+            && !before.pendingNodes().contains(pending)) {
+          recordBlocked(policy, node, pending.blockedBy(), pending.reason(), client);
+        }
+      }
     }
   }
 

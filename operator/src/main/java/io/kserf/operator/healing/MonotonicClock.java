@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * A clock for measuring ages. When the system clock is set, this one adjusts gradually: else all
  * Leases would be overdue at once, or no failure would last long enough. Thread-safe.
  */
-final class MonotonicClock extends Clock {
+public final class MonotonicClock extends Clock {
   /** While it adjusts, it runs at most 1 % too fast or too slow. */
   private static final int ADJUSTMENT_DIVISOR = 100;
 
@@ -26,7 +26,7 @@ final class MonotonicClock extends Clock {
    * @param systemClock the clock that it follows
    * @param nanoTime monotonic
    */
-  MonotonicClock(InstantSource systemClock, LongSupplier nanoTime) {
+  public MonotonicClock(InstantSource systemClock, LongSupplier nanoTime) {
     this.systemClock = systemClock;
     this.nanoTime = nanoTime;
     this.lastInstant = systemClock.instant();

@@ -27,6 +27,7 @@ final class PolicyChecks {
   private final Clock clock;
   private final BackgroundValue<Optional<Problem>> cluster;
   private final BackgroundValue<List<String>> missingPermissions;
+  private final BackgroundValue<List<String>> missingForEndpoints;
   private final BackgroundValue<List<String>> stepProblems;
 
   /**
@@ -37,6 +38,7 @@ final class PolicyChecks {
     this.clock = clock;
     cluster = new BackgroundValue<>(clock, changed);
     missingPermissions = new BackgroundValue<>(clock, changed);
+    missingForEndpoints = new BackgroundValue<>(clock, changed);
     stepProblems = new BackgroundValue<>(clock, changed);
   }
 
@@ -66,6 +68,21 @@ final class PolicyChecks {
                             "Forbidden",
                             "the operator may not %s: helm upgrade --set healing.enabled=true, or kubectl apply -k deploy/healing, gives it these permissions"
                                 .formatted(String.join(", ", missing)))));
+  }
+
+  /** The optional permissions for endpoints that the policy would use, and the operator lacks. */
+  List<String> missingForEndpoints(SerfHealingPolicy policy) {
+    var spec = policy.getSpec();
+    if (spec.mode() != SerfHealingPolicySpec.Mode.ENFORCE
+        || !spec.traffic().markPodsNotReady().enabled()) {
+      return List.of();
+    }
+    return missingForEndpoints
+        .get(
+            spec.mode(),
+            new PermissionCheck(client)::missingForEndpoints,
+            _ -> Duration.ofSeconds(30))
+        .orElse(List.of());
   }
 
   /** One line for each step that would fail; empty until that is known. */

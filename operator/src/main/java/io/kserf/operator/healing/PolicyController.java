@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,6 +71,7 @@ final class PolicyController {
   private final Map<String, Instant> lastActive = new HashMap<>();
 
   private SerfHealingPolicySpec.@Nullable Mode lastMode;
+  private boolean knowsMarkedNodes;
 
   /**
    * The result of one pass.
@@ -104,6 +106,27 @@ final class PolicyController {
   }
 
   /**
+   * A pass of an operator that does not lead. It observes, so that it knows how long each node has
+   * been away when it takes over. It marks only the pods on the node of the leader, which cannot do
+   * that itself: marking is idempotent, and is undone if the node returns.
+   *
+   * @return the time until the next pass
+   */
+  Duration standBy(SerfHealingPolicy policy, List<Node> nodes, Optional<String> leaderNode) {
+    knowsMarkedNodes = false;
+    var findings = monitor.observe(policy.getSpec(), nodes);
+    podReadiness.update(
+        policy,
+        findings.nodes().stream()
+            .filter(
+                node ->
+                    leaderNode.equals(Optional.of(node.name())) || podReadiness.tracks(node.name()))
+            .toList(),
+        Set.of());
+    return nextPoll(findings.nodes(), Map.of(), findings.observedAt());
+  }
+
+  /**
    * @param nodes all Nodes
    * @param watched the healings of all policies
    */
@@ -135,6 +158,10 @@ final class PolicyController {
                         && HealingPlanner.isFenced(healing, node))
             .map(NodeHealth::uid)
             .collect(Collectors.toSet());
+    if (!knowsMarkedNodes) {
+      knowsMarkedNodes = true;
+      podReadiness.adopt(PolicyStatusFactory.statusOf(policy).notReadyNodes());
+    }
     podReadiness.update(policy, findings.nodes(), fenced);
 
     var budget = new HealingBudget(policy, findings.nodes(), all, now);

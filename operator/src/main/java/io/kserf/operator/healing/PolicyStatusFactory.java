@@ -62,11 +62,13 @@ final class PolicyStatusFactory {
    *
    * @param stepProblems the result of the preflight check; empty until there is one
    * @param writeProblems why pods or conditions of nodes could not be written, a line each
+   * @param missingForEndpoints the optional permissions that the operator lacks
    */
   SerfHealingPolicyStatus of(
       PolicyController.Result result,
       Optional<List<String>> stepProblems,
       List<String> writeProblems,
+      List<String> missingForEndpoints,
       List<String> drainedNodes,
       List<String> notReadyNodes) {
     var budget = result.budget();
@@ -94,11 +96,16 @@ final class PolicyStatusFactory {
                 "the preflight check of the steps found no problem",
                 "PreflightFailed"),
         () -> conditions.keepPrevious(STEPS_USABLE));
+    boolean dependsOnControllerManager =
+        !missingForEndpoints.isEmpty() && nodes.stream().anyMatch(NodeHealth::isControlPlane);
     report(
         NODES_REPORTED,
         writeProblems,
-        "AsExpected",
-        "pods and conditions of nodes could be written",
+        dependsOnControllerManager ? "WithoutEndpoints" : "AsExpected",
+        dependsOnControllerManager
+            ? "if the node of the leading controller-manager fails, its pods stay in their Services up to 20 s longer, because the operator may not %s"
+                .formatted(String.join(", ", missingForEndpoints))
+            : "pods and conditions of nodes could be written",
         "WriteFailed");
     int failed =
         (int)

@@ -36,6 +36,7 @@ import io.kserf.operator.RequestTimeout;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.StatusPatcher;
 import io.kserf.operator.agentclient.AgentEventSource;
+import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.cluster.ClusterNode;
 import io.kserf.operator.cluster.EventSources;
 import io.kserf.operator.cluster.SerfClusterLookup;
@@ -49,6 +50,7 @@ import io.kserf.operator.healing.steps.DrainNotifier;
 import io.kserf.operator.healing.traffic.NodeConditionReporter;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.healing.traffic.PodReadinessMarker;
+import io.kserf.operator.leadership.Leadership;
 import jakarta.inject.Singleton;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -88,6 +90,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   private final Set<String> namespaces;
   private final AgentEventSource agents;
   private final Verdicts verdicts;
+  private final Leadership leadership;
   private final Clock clock;
   private final StatusPatcher<SerfHealingPolicy, SerfHealingPolicyStatus> statusPatcher;
   private final HealingEventRecorder eventRecorder;
@@ -107,12 +110,16 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
       Set<String> writeProblems) {}
 
   public SerfHealingPolicyReconciler(
-      OperatorSettings settings, AgentEventSource agents, Verdicts verdicts) {
+      OperatorSettings settings,
+      AgentEventSource agents,
+      Verdicts verdicts,
+      Leadership leadership) {
+    this.leadership = leadership;
     this.namespaces = settings.namespaces();
     this.agents = agents;
     this.verdicts = verdicts;
     clock = verdicts.clock();
-    statusPatcher = new StatusPatcher<>(SerfHealingPolicy::new, clock);
+    statusPatcher = new StatusPatcher<>(SerfHealingPolicy::new, clock).urgent();
     eventRecorder = new HealingEventRecorder(settings.instance());
   }
 
@@ -136,6 +143,10 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
                         : Optional.of(
                             Problem.temporary(
                                 "Connecting", "the operator is connecting to the agents")));
+    if (!leadership.leads()) {
+      return UpdateControl.<SerfHealingPolicy>noUpdate()
+          .rescheduleAfter(problem.isPresent() ? RETRY_WHEN_NOT_READY : standBy(policy, state));
+    }
     if (problem.isPresent()) {
       // Without its SerfCluster, a policy covers no node, so its healings are undone.
       boolean isClusterGone = problem.get().reason().equals(SerfClusterLookup.NOT_FOUND);
@@ -181,13 +192,22 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
                 result,
                 state.checks().stepProblems(policy),
                 writeProblems(policy, state, result, context.getClient()),
+                state.checks().missingForEndpoints(policy),
                 drainedNodes(policy, state, result, context.getClient()),
                 state.controller().podReadiness().markedNodes());
     var control =
         statusPatcher.write(
             policy, status, isWriting ? Duration.ofMillis(500) : result.nextIn(), context);
-    recordChanges(policy, status, result, context.getClient());
+    eventRecorder.recordChanges(policy, status, result, context.getClient());
     return control;
+  }
+
+  private Duration standBy(SerfHealingPolicy policy, State state) {
+    policies().leases.startWatch();
+    state.probes().use(policy.getSpec().evidence());
+    return state
+        .controller()
+        .standBy(policy, policies().nodes.list().toList(), leadership.nodeOfOtherLeader());
   }
 
   /**
@@ -219,7 +239,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
 
   private static void create(SerfHealing healing, KubernetesClient client) {
     try {
-      client.resource(healing).create();
+      UrgentRequests.send(client, urgent -> urgent.resource(healing).create());
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) { // An earlier request has succeeded.
         throw e;
@@ -284,49 +304,6 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     }
     state.writeProblems().retainAll(Set.copyOf(lines));
     return lines;
-  }
-
-  private void recordChanges(
-      SerfHealingPolicy policy,
-      SerfHealingPolicyStatus after,
-      PolicyController.Result result,
-      KubernetesClient client) {
-    var before = PolicyStatusFactory.statusOf(policy);
-    if (before.equals(after)) {
-      return;
-    }
-    var wasMarked = Set.copyOf(before.notReadyNodes());
-    var isMarked = Set.copyOf(after.notReadyNodes());
-    for (var health : result.findings().nodes()) {
-      var node = ObjectRef.to(health.node());
-      if (isMarked.contains(node.name()) && !wasMarked.contains(node.name())) {
-        var verb =
-            policy.getSpec().mode() == SerfHealingPolicySpec.Mode.OBSERVE ? "would be" : "are";
-        eventRecorder.metrics().count("reported", "pods_not_ready");
-        eventRecorder.record(
-            policy,
-            node,
-            "PodsNotReady",
-            true,
-            "its pods %s marked not ready: Services send them no requests".formatted(verb),
-            client);
-      } else if (wasMarked.contains(node.name()) && !isMarked.contains(node.name())) {
-        eventRecorder.record(
-            policy,
-            node,
-            "PodsReleased",
-            false,
-            "its kubelet decides again whether its pods are ready",
-            client);
-      }
-      for (var pending : after.pendingNodes()) {
-        if (pending.node().equals(node.name())
-            && pending.blockedBy() != null
-            && !before.pendingNodes().contains(pending)) {
-          eventRecorder.recordBlocked(policy, node, pending.blockedBy(), pending.reason(), client);
-        }
-      }
-    }
   }
 
   @Override
@@ -399,7 +376,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
       leases = new NodeLeaseTracker(client, clock);
       var patientClient = RequestTimeout.withTimeout(client, RequestTimeout.LONGEST);
       conditions = new NodeConditionReporter(patientClient, clock);
-      marker = new PodReadinessMarker(patientClient, clock);
+      marker = new PodReadinessMarker(patientClient, this::isControlPlane, clock);
     }
 
     State stateOf(SerfHealingPolicy policy) {
@@ -416,9 +393,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
             Runnable changed = () -> trigger(policy);
             var probes =
                 new AgentProbes(uid, () -> agents.find(cluster.namespace(), cluster.name()));
-            var podReadiness =
-                new PodReadiness(
-                    marker, PolicyStatusFactory.statusOf(policy).notReadyNodes(), clock, changed);
+            var podReadiness = new PodReadiness(marker, clock, changed);
             var controller =
                 new PolicyController(
                     new NodeMonitor(probes, this, leases, clock, changed), podReadiness);
@@ -430,6 +405,13 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
                 new BackgroundValue<>(clock, changed),
                 new HashSet<>());
           });
+    }
+
+    private boolean isControlPlane(String name) {
+      return nodes
+          .get(new ResourceID(name))
+          .filter(node -> ClusterNode.isControlPlane(node.getMetadata().getLabels()))
+          .isPresent();
     }
 
     private void trigger(SerfHealingPolicy policy) {
@@ -473,12 +455,20 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
 
     @Override
     public Collection<Lease> read(List<String> names) {
-      var resources = client.leases().inNamespace(ResourceNames.NODE_LEASES);
       return names.stream()
           .gather(
               Gatherers.mapConcurrent(
                   CONCURRENT_LEASE_READS,
-                  name -> Optional.ofNullable(resources.withName(name).get())))
+                  name ->
+                      Optional.ofNullable(
+                          UrgentRequests.send(
+                              client,
+                              urgent ->
+                                  urgent
+                                      .leases()
+                                      .inNamespace(ResourceNames.NODE_LEASES)
+                                      .withName(name)
+                                      .get()))))
           .flatMap(Optional::stream)
           .toList();
     }

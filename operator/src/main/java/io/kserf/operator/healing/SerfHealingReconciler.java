@@ -38,6 +38,7 @@ import io.kserf.operator.healing.steps.NodeMarkExecutor;
 import io.kserf.operator.healing.steps.StepExecutors;
 import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
+import io.kserf.operator.leadership.Leadership;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -74,16 +75,19 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
 
   private final Set<String> namespaces;
   private final Verdicts verdicts;
+  private final Leadership leadership;
   private final Clock clock;
   private final StatusPatcher<SerfHealing, SerfHealingStatus> statusPatcher;
   private final StepExecutors executors = new StepExecutors();
   private final HealingEventRecorder eventRecorder;
 
-  public SerfHealingReconciler(OperatorSettings settings, Verdicts verdicts) {
+  public SerfHealingReconciler(
+      OperatorSettings settings, Verdicts verdicts, Leadership leadership) {
+    this.leadership = leadership;
     this.namespaces = settings.namespaces();
     this.verdicts = verdicts;
     clock = verdicts.clock();
-    statusPatcher = new StatusPatcher<>(SerfHealing::new, clock);
+    statusPatcher = new StatusPatcher<>(SerfHealing::new, clock).urgent();
     eventRecorder = new HealingEventRecorder(settings.instance());
   }
 
@@ -162,7 +166,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
     if (decision.action().isEmpty()) {
       return write(healing, decision, context);
     }
-    if (!attempts.tryAcquire()) {
+    if (!leadership.isExclusive() || !attempts.tryAcquire()) {
       return new Decision(
           HealingPlanner.statusOf(healing), Optional.empty(), Duration.ofMillis(200));
     }
@@ -240,6 +244,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
             Objects.requireNonNullElse(step.method(), 0),
             Objects.requireNonNull(step.startTime()),
             observedAt,
+            leadership,
             clock);
     // Longer than the API server waits for an admission webhook whose failure is to be ignored.
     var client = RequestTimeout.withTimeout(context.getClient(), RequestTimeout.LONGEST);

@@ -56,6 +56,11 @@ public final class PermissionCheck {
     return missing;
   }
 
+  /** The permissions to write the readiness of endpoints that the operator lacks, one line each. */
+  public List<String> missingForEndpoints() {
+    return findMissing(RbacRules.endpointReadiness(), null);
+  }
+
   private List<String> findMissing(List<RbacRule> rules, @Nullable String namespace) {
     var missing = new ArrayList<String>();
     for (var rule : rules) {

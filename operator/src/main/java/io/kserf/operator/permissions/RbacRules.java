@@ -254,6 +254,26 @@ final class RbacRules {
             "patch"));
   }
 
+  /**
+   * Optional for {@code markPodsNotReady}. The operator's admission policy checks the last verb.
+   */
+  static List<RbacRule> endpointReadiness() {
+    return List.of(
+        RbacRule.to(
+            "markPodsNotReady, optional: mark the pods' endpoints not ready while no"
+                + " controller-manager leads. Their addresses cannot be changed.",
+            "discovery.k8s.io",
+            List.of("endpointslices"),
+            "list",
+            "patch",
+            "set-readiness"),
+        RbacRule.to(
+            "markPodsNotReady, optional: check whether a Service publishes endpoints that are not ready.",
+            "",
+            List.of("services"),
+            "get"));
+  }
+
   static List<RbacRule> healingByEviction() {
     return List.of(
         RbacRule.to("Step evict: list the pods of a node.", "", List.of("pods"), "list"),

@@ -2,11 +2,11 @@ package io.kserf.operator.runtime;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.javaoperatorsdk.operator.Operator;
 import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.leadership.Leadership;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.util.TreeSet;
+import java.util.Set;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
@@ -28,26 +28,18 @@ final class OperatorHealth {
   @Singleton
   @Readiness
   HealthCheck watching(
-      Startup startup, Operator operator, KubernetesClient client, LeaderElection leaderElection) {
+      Startup startup, Controllers controllers, KubernetesClient client, Leadership leadership) {
     return () -> {
       var response =
           HealthCheckResponse.named("watching")
               .status(startup.isStarted())
-              .withData("leads", leaderElection.leads());
-      var unhealthySources = new TreeSet<String>();
-      if (startup.isStarted()) {
-        operator
-            .getRuntimeInfo()
-            .unhealthyEventSources()
-            .forEach(
-                (kind, sources) ->
-                    sources.keySet().forEach(source -> unhealthySources.add(kind + "/" + source)));
-      }
-      if (!unhealthySources.isEmpty()) {
-        response = response.down().withData("blind", String.join(", ", unhealthySources));
+              .withData("leads", leadership.leads());
+      var brokenWatches = startup.isStarted() ? controllers.brokenWatches() : Set.<String>of();
+      if (!brokenWatches.isEmpty()) {
+        response = response.down().withData("brokenWatches", String.join(", ", brokenWatches));
       }
       try {
-        // Watches connect again by themselves, and do not report how long they have been trying.
+        // This request shows the cause, which the watches do not report.
         client.raw("/version");
       } catch (KubernetesClientException e) {
         response = response.down().withData("apiServer", ApiServerErrors.of(e));

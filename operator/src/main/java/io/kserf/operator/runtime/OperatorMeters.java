@@ -2,6 +2,7 @@ package io.kserf.operator.runtime;
 
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.kserf.operator.agentclient.AgentEventSource;
+import io.kserf.operator.leadership.Leadership;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -20,9 +21,8 @@ final class OperatorMeters implements Metrics {
     this.registry = registry;
   }
 
-  void onStart(
-      @Observes StartupEvent event, LeaderElection leaderElection, AgentEventSource agents) {
-    Gauge.builder("serf_operator_leader", leaderElection, election -> election.leads() ? 1 : 0)
+  void onStart(@Observes StartupEvent event, Leadership leadership, AgentEventSource agents) {
+    Gauge.builder("serf_operator_leader", leadership, role -> role.leads() ? 1 : 0)
         .description("1 if this operator leads, else 0")
         .register(registry);
     Gauge.builder("serf_operator_clusters", agents, AgentEventSource::size)

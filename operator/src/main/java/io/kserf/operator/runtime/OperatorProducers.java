@@ -1,26 +1,34 @@
 package io.kserf.operator.runtime;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.Operator;
-import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.kserf.operator.OperatorSettings;
+import io.kserf.operator.RequestTimeout;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.agentclient.AgentTimeouts;
+import io.kserf.operator.apiserver.ApiConnections;
 import io.kserf.operator.handler.HandlerRegistry;
+import io.kserf.operator.healing.MonotonicClock;
 import io.kserf.operator.healing.Verdicts;
+import io.kserf.operator.leadership.LeaderElection;
+import io.kserf.operator.leadership.Leadership;
 import io.quarkiverse.operatorsdk.runtime.QuarkusConfigurationService;
+import io.vertx.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Wires the operator's parts for Quarkus. */
 final class OperatorProducers {
@@ -45,8 +53,8 @@ final class OperatorProducers {
 
   @Produces
   @Singleton
-  HandlerRegistry handlers(AgentEventSource agents, Clock clock) {
-    return new HandlerRegistry(agents, clock);
+  HandlerRegistry handlers(AgentEventSource agents, Leadership leadership, Clock clock) {
+    return new HandlerRegistry(agents, leadership, clock);
   }
 
   @Produces
@@ -82,10 +90,57 @@ final class OperatorProducers {
     return new AggregatedMetrics(List.of(meters, new FailureLog(clock)));
   }
 
-  /** Null by default: then the operator reconciles at once. */
   @Produces
-  @Dependent
-  @Nullable LeaderElectionConfiguration leaderElection(LeaderElection leaderElection) {
-    return leaderElection.configuration().orElse(null);
+  @Singleton
+  Controllers controllers(Operator operator) {
+    return new Controllers(operator);
+  }
+
+  @Produces
+  @Singleton
+  ApiConnections apiConnections(Vertx vertx, AgentEventSource agents) {
+    var connections = new ApiConnections(vertx, ApiConnections.SILENCE);
+    agents.onControlPlaneLoss(
+        node -> connections.dropAll("control plane node %s is unreachable".formatted(node)));
+    return connections;
+  }
+
+  /** Replaces the client of the Quarkus extension. */
+  @Produces
+  @Singleton
+  KubernetesClient client(
+      Config config, KubernetesSerialization serialization, ApiConnections connections) {
+    return new KubernetesClientBuilder()
+        .withConfig(config)
+        .withKubernetesSerialization(serialization)
+        .withHttpClientFactory(connections)
+        .build();
+  }
+
+  void close(@Disposes KubernetesClient client) {
+    client.close();
+  }
+
+  @Produces
+  @Singleton
+  Leadership leadership(
+      OperatorProperties config,
+      KubernetesClient client,
+      ApiConnections connections,
+      AgentEventSource agents,
+      Clock clock) {
+    if (!config.leaderElection()) {
+      return Leadership.SOLE;
+    }
+    var timing = new LeaderElection.Timing(config.leaseDuration());
+    return new LeaderElection(
+        new LeaderElection.Candidate(config.instance(), config.nodeName().orElse("")),
+        timing,
+        new LeaseStore(
+            RequestTimeout.withTimeout(client, timing.exclusive()),
+            config.namespace(),
+            connections),
+        agents::isMachineGone,
+        new MonotonicClock(clock, System::nanoTime));
   }
 }

@@ -32,8 +32,11 @@ interface OperatorProperties {
   boolean leaderElection();
 
   /** How long after a leader's last renewal of the Lease another operator may take it. */
-  @WithDefault("3s")
+  @WithDefault("15s")
   Duration leaseDuration();
+
+  /** The node on which the operator runs. If it is gone, another operator takes over sooner. */
+  Optional<String> nodeName();
 
   /** Where the operator runs. */
   @WithDefault("kserf-system")

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.javaoperatorsdk.operator.Operator;
 import io.kserf.operator.ApiServerErrors;
 import io.kserf.operator.CrdVersionCheck;
+import io.kserf.operator.leadership.LeaderElection;
+import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.permissions.PermissionCheck;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.ShutdownEvent;
@@ -19,33 +19,39 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the operator once the API server answers and has the custom resources. Until then the
- * process keeps running, logs what it waits for, and is not ready.
+ * Starts the operator once the API server answers and has the custom resources, and lets it act
+ * while it leads. Until then the process keeps running, logs what it waits for, and is not ready.
  */
 @Singleton
 final class Startup {
   private static final Logger LOG = LoggerFactory.getLogger(Startup.class);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
-  private final Operator operator;
+  private final Controllers controllers;
   private final KubernetesClient client;
-  private final LeaderElection leaderElection;
+  private final Optional<LeaderElection> election;
+  private final Optional<String> leaseNamespace;
   private final List<String> namespaces;
-  private final Thread thread = Thread.ofPlatform().name("startup").unstarted(this::start);
+  private final Thread thread = Thread.ofPlatform().name("leadership").unstarted(this::run);
+  private final CountDownLatch stopping = new CountDownLatch(1);
   private volatile boolean started;
 
   Startup(
-      Operator operator,
+      Controllers controllers,
       KubernetesClient client,
-      LeaderElection leaderElection,
+      Leadership leadership,
       OperatorProperties config) {
-    this.operator = operator;
+    this.controllers = controllers;
     this.client = client;
-    this.leaderElection = leaderElection;
+    this.election =
+        leadership instanceof LeaderElection elected ? Optional.of(elected) : Optional.empty();
+    this.leaseNamespace = election.map(_ -> config.namespace());
     this.namespaces = config.watchNamespaces().map(List::copyOf).orElse(List.of());
   }
 
@@ -53,22 +59,17 @@ final class Startup {
     thread.start();
   }
 
-  void onStop(@Observes ShutdownEvent event) {
-    thread.interrupt();
-    leaderElection.stepDown();
-    if (started) {
-      operator.stop();
-      boolean idle = SchedulerWorkaround.isIdle(operator);
-      SchedulerWorkaround.shutdown(operator);
-      if (!idle) {
-        LOG.warn("a reconcile is still running: the lease is not released, and has to expire");
-        return;
-      }
-      // The operator has closed its own client.
-      try (var leaseClient =
-          new KubernetesClientBuilder().withConfig(client.getConfiguration()).build()) {
-        leaderElection.release(leaseClient);
-      }
+  void onStop(@Observes ShutdownEvent event) throws InterruptedException {
+    stopping.countDown();
+    if (!started) {
+      thread.interrupt();
+      return;
+    }
+    thread.join(); // A renewal that is under way would conflict with the release.
+    if (controllers.stop()) {
+      election.ifPresent(LeaderElection::release);
+    } else {
+      LOG.warn("a reconcile is still running: the Lease is not released, and has to expire");
     }
   }
 
@@ -77,28 +78,51 @@ final class Startup {
     return started;
   }
 
-  private void start() {
+  private void run() {
     try {
       awaitApiServer();
-      SchedulerWorkaround.limitThreads(operator);
-      operator.start();
+      controllers.start();
       started = true;
       LOG.info(
           "watching SerfClusters and what refers to them in {} at {}",
           namespaces.isEmpty() ? "all namespaces" : String.join(", ", namespaces),
           client.getMasterUrl());
+      if (election.isPresent()) {
+        follow(election.get());
+      } else {
+        controllers.lead();
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       // Kubernetes restarts the process, which would do nothing otherwise.
-      LOG.error("cannot start", e);
+      LOG.error("the operator cannot run", e);
       Quarkus.asyncExit(1);
     }
   }
 
+  /** Takes part in the election until the operator stops. */
+  private void follow(LeaderElection election) throws InterruptedException {
+    var previous = LeaderElection.Role.STANDBY;
+    do {
+      boolean hadLed = previous == LeaderElection.Role.LEADER && election.leads();
+      previous = election.poll();
+      switch (previous) {
+        case STANDBY, PAUSED -> controllers.pause();
+        case LEADER -> {
+          if (!hadLed) {
+            controllers.lead();
+          }
+        }
+        // At once: unfinished work must not overlap with that of the next leader.
+        case DEPOSED -> Runtime.getRuntime().halt(1);
+      }
+    } while (!stopping.await(election.pollInterval().toMillis(), TimeUnit.MILLISECONDS));
+  }
+
   /**
-   * The first request for a kind makes the API server prepare for it. A watch would be refused
-   * until then.
+   * The first request for a kind makes the API server prepare for it. Until then, informers would
+   * be refused, and would log warnings.
    */
   private void list(Class<? extends HasMetadata> kind) {
     var limitOne = new ListOptionsBuilder().withLimit(1L).build();
@@ -128,9 +152,7 @@ final class Startup {
       if (unknown.isPresent()) {
         return unknown;
       }
-      var missing =
-          new PermissionCheck(client)
-              .missing(namespaces, leaderElection.leaseNamespace().orElse(null));
+      var missing = new PermissionCheck(client).missing(namespaces, leaseNamespace.orElse(null));
       if (!missing.isEmpty()) {
         return Optional.of(
             "the operator may not %s: %s"

@@ -99,7 +99,8 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
     controller =
         new PolicyController(
             new NodeMonitor(agents, this, leases, clock, trigger),
-            new PodReadiness(this, controlPlane.notReadyNodes, clock, trigger));
+            new PodReadiness(this, clock, trigger));
+    controller.podReadiness().adopt(controlPlane.notReadyNodes);
     verdicts = new Verdicts(clock);
     verdicts.start(() -> Stream.of(policy));
     verdicts.onChange(healing -> workerOf(healing.getName()).trigger());

@@ -12,10 +12,10 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.FreePorts;
 import io.kserf.binaries.Repository;
+import io.kserf.operator.apiserver.ApiConnections;
 import io.kserf.operator.certificates.OperatorTestAuthority;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -46,7 +46,9 @@ public final class ApiServer implements AutoCloseable {
   private static final String OPERATOR = "system:serviceaccount:kserf-system:kserf-operator";
 
   /** Shared by all clients: a client's own Vert.x would not end when the client is closed. */
-  private static final HttpClient.Factory HTTP = new VertxHttpClientFactory(Vertx.vertx());
+  public static final Vertx VERTX = Vertx.vertx();
+
+  private static final HttpClient.Factory HTTP = new ApiConnections(VERTX, ApiConnections.SILENCE);
 
   /** Shared, too, as it takes long to prepare the reading of Kubernetes' objects. */
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
@@ -142,6 +144,13 @@ public final class ApiServer implements AutoCloseable {
     var config = operatorConfig();
     config.setMasterUrl(through.url());
     return builder(config).build();
+  }
+
+  /** As {@link #newOperatorClient(FaultyProxy)}, with connections that the caller controls. */
+  public KubernetesClient newOperatorClient(FaultyProxy through, ApiConnections connections) {
+    var config = operatorConfig();
+    config.setMasterUrl(through.url());
+    return builder(config).withHttpClientFactory(connections).build();
   }
 
   /** As {@link #newOperatorClient()}, with a change to its HTTP client. */

@@ -2,7 +2,6 @@ package io.kserf.operator.kube;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,6 +29,7 @@ public final class FaultyProxy implements AutoCloseable {
   private final ServerSocket server;
   private final int target;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
   private final AtomicInteger requests = new AtomicInteger();
   private final ConcurrentMap<Integer, AtomicInteger> answers = new ConcurrentHashMap<>();
   private volatile Function<String, Optional<String>> fault = line -> Optional.empty();
@@ -71,6 +71,11 @@ public final class FaultyProxy implements AutoCloseable {
   /** Cuts all connections, watches among them. */
   public void cut() {
     open.forEach(FaultyProxy::close);
+  }
+
+  /** Forwards nothing more on the open connections and does not close them, like a dead server. */
+  public void silence() {
+    silent.addAll(open);
   }
 
   /** How many requests there were so far. */
@@ -131,7 +136,7 @@ public final class FaultyProxy implements AutoCloseable {
         var start = head(real.getInputStream());
         count(start);
         client.getOutputStream().write(start.getBytes(StandardCharsets.ISO_8859_1));
-        real.getInputStream().transferTo(client.getOutputStream());
+        copy(real, client);
         open.remove(real);
       }
     } catch (IOException e) {
@@ -142,18 +147,22 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /** Forwards what the client sends after its headers; the API server ends the connection. */
-  private static void pass(Socket client, Socket real) {
+  private void pass(Socket client, Socket real) {
     try {
-      var in = client.getInputStream();
-      var buffer = new byte[8192];
-      OutputStream out = real.getOutputStream();
-      for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-        out.write(buffer, 0, n);
-        out.flush();
-      }
+      copy(client, real);
       real.close();
     } catch (IOException e) {
       close(real);
+    }
+  }
+
+  private void copy(Socket from, Socket to) throws IOException {
+    var in = from.getInputStream();
+    var buffer = new byte[8192];
+    for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+      if (!silent.contains(from)) {
+        to.getOutputStream().write(buffer, 0, n);
+      }
     }
   }
 

@@ -7,7 +7,6 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A selected Node with its diagnosis.
@@ -28,9 +27,6 @@ public record NodeHealth(
     Optional<Instant> awaySince,
     Optional<Instant> upSince,
     boolean isFlapping) {
-  private static final Set<String> CONTROL_PLANE_LABELS =
-      Set.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
-
   public String name() {
     return node.getMetadata().getName();
   }
@@ -49,7 +45,7 @@ public record NodeHealth(
   }
 
   public boolean isControlPlane() {
-    return CONTROL_PLANE_LABELS.stream().anyMatch(node.getMetadata().getLabels()::containsKey);
+    return ClusterNode.isControlPlane(node.getMetadata().getLabels());
   }
 
   public Diagnosis diagnosis() {

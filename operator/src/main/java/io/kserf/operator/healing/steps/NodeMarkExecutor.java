@@ -17,6 +17,7 @@ import io.kserf.api.v1alpha1.SerfHealing;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.api.v1alpha1.Toleration;
 import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -213,10 +214,13 @@ public final class NodeMarkExecutor implements StepExecutor {
 
   /** Updates the annotation of a node, and changes nothing else. */
   private void writeAnnotation(Node node, AppliedStepsAnnotation annotation) {
-    client
-        .nodes()
-        .withName(node.getMetadata().getName())
-        .patch(PatchContext.of(PatchType.JSON_MERGE), change(node, annotation).toString());
+    UrgentRequests.send(
+        client,
+        urgent ->
+            urgent
+                .nodes()
+                .resource(node)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), change(node, annotation).toString()));
   }
 
   private Optional<Node> read(String name) {
@@ -287,10 +291,13 @@ public final class NodeMarkExecutor implements StepExecutor {
         }
       }
     }
-    client
-        .nodes()
-        .withName(node.getMetadata().getName())
-        .patch(PatchContext.of(PatchType.JSON_MERGE), change.toString());
+    UrgentRequests.send(
+        client,
+        urgent ->
+            urgent
+                .nodes()
+                .resource(node)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), change.toString()));
   }
 
   /** Refused by the API server if the node has changed since it was read. */

@@ -8,6 +8,7 @@ import io.kserf.api.v1alpha1.HealingWebhook;
 import io.kserf.api.v1alpha1.SerfHealing;
 import io.kserf.operator.ApiServerErrors;
 import io.kserf.operator.WebhookSecret;
+import io.kserf.operator.leadership.Leadership;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,7 +43,8 @@ public final class PreflightCheck {
     for (int i = 0; i < steps.size(); i++) {
       int lastMethod =
           steps.get(i).action() instanceof HealingStep.Fence fence ? fence.methods().size() - 1 : 0;
-      new StepRequest(example, i, 0, Instant.EPOCH, Instant.EPOCH, InstantSource.system())
+      new StepRequest(
+              example, i, 0, Instant.EPOCH, Instant.EPOCH, Leadership.SOLE, InstantSource.system())
           .methodsUpTo(lastMethod)
           .forEach(
               request ->

@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.HealingStep;
 import io.kserf.api.v1alpha1.SerfHealing;
 import io.kserf.operator.Digest;
+import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.leadership.Leadership;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
  * @param method the index of the current method if the step is a fence, else 0
  * @param startTime when the step or its method started, as the status contains it
  * @param observedAt when the evidence that it is based on was collected
+ * @param leadership of the operator that runs the step
  * @param clock that both times come from
  */
 public record StepRequest(
@@ -29,6 +32,7 @@ public record StepRequest(
     int method,
     Instant startTime,
     Instant observedAt,
+    Leadership leadership,
     InstantSource clock) {
   /** The node may be back by then. */
   public static final Duration OUTDATED_AFTER = Duration.ofSeconds(5);
@@ -64,21 +68,25 @@ public record StepRequest(
    */
   Stream<StepRequest> methodsUpTo(int last) {
     return IntStream.rangeClosed(0, last)
-        .mapToObj(other -> new StepRequest(healing, index, other, startTime, observedAt, clock));
+        .mapToObj(
+            other ->
+                new StepRequest(healing, index, other, startTime, observedAt, leadership, clock));
   }
 
   /** Reads the healing's Node; empty if it was deleted, or if another Node has its name. */
   Optional<Node> readNode(KubernetesClient client) {
-    return Optional.ofNullable(client.nodes().withName(node()).get())
+    return Optional.ofNullable(
+            UrgentRequests.send(client, urgent -> urgent.nodes().withName(node()).get()))
         .filter(found -> found.getMetadata().getUid().equals(healing.getSpec().node().uid()));
   }
 
   /**
-   * Whether the evidence is too old to do the step now. To be checked right before each write, as
-   * requests before it may have taken long. Undoing needs no evidence.
+   * Whether the evidence is too old to do the step now, or another operator may have taken over. To
+   * be checked right before each write, as requests before it may have taken long. Undoing needs no
+   * evidence.
    */
   public boolean isOutdated() {
-    return observedAt.plus(OUTDATED_AFTER).isBefore(clock.instant());
+    return observedAt.plus(OUTDATED_AFTER).isBefore(clock.instant()) || !leadership.isExclusive();
   }
 
   /**

@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.Diagnosis;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
 import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
@@ -195,15 +196,19 @@ public final class NodeConditionReporter {
       permits.acquire();
     }
     try {
-      var node = client.nodes().withName(name).get(); // The watch may be late.
+      // The watch may be late.
+      var node = UrgentRequests.send(client, urgent -> urgent.nodes().withName(name).get());
       if (node != null
           && node.getMetadata().getUid().equals(watched.getMetadata().getUid())
           && !report.isOn(node)) {
-        client
-            .nodes()
-            .resource(node)
-            .subresource("status")
-            .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch(report, node));
+        UrgentRequests.send(
+            client,
+            urgent ->
+                urgent
+                    .nodes()
+                    .resource(node)
+                    .subresource("status")
+                    .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch(report, node)));
       }
       problems.remove(name);
       return;

@@ -73,20 +73,28 @@ public final class PodReadiness {
   }
 
   /**
-   * @param marked the nodes whose pods a previous operator has marked
    * @param changed is called, on any thread, when a write has ended
    */
-  public PodReadiness(Writer writer, List<String> marked, InstantSource clock, Runnable changed) {
+  public PodReadiness(Writer writer, InstantSource clock, Runnable changed) {
     this.writer = writer;
     this.clock = clock;
     this.changed = changed;
+  }
+
+  /** Takes over the nodes whose pods a previous leader has marked. */
+  public synchronized void adopt(List<String> marked) {
     for (var name : marked) {
       var state = new State();
       state.written = Scope.INTERCHANGEABLE;
       state.isReported = true;
       state.mayBeOverwritten = true;
-      nodes.put(name, state);
+      nodes.putIfAbsent(name, state);
     }
+  }
+
+  /** Whether the pods of a node are marked, or are about to be. */
+  public synchronized boolean tracks(String node) {
+    return nodes.containsKey(node);
   }
 
   /**

@@ -10,13 +10,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.steps.PodRequests;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -34,15 +37,20 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
   private static final String READY = "Ready";
 
   /** From the API server's cache, as kubelets and controllers read. */
-  private static final ListOptions FROM_CACHE =
-      new ListOptionsBuilder().withResourceVersion("0").build();
+  static final ListOptions FROM_CACHE = new ListOptionsBuilder().withResourceVersion("0").build();
 
   private final PodRequests podRequests = new PodRequests();
   private final KubernetesClient client;
+  private final Predicate<String> isControlPlane;
   private final Clock clock;
 
-  public PodReadinessMarker(KubernetesClient client, Clock clock) {
+  /**
+   * @param isControlPlane whether the node of this name may run the leading controller-manager
+   */
+  public PodReadinessMarker(
+      KubernetesClient client, Predicate<String> isControlPlane, Clock clock) {
     this.client = client;
+    this.isControlPlane = isControlPlane;
     this.clock = clock;
   }
 
@@ -54,14 +62,31 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
   private List<String> write(String node, PodReadiness.Scope scope) {
     try {
       var pods =
-          client
-              .pods()
-              .inAnyNamespace()
-              .withField("spec.nodeName", node)
-              .list(FROM_CACHE)
+          UrgentRequests.send(
+                  client,
+                  urgent ->
+                      urgent
+                          .pods()
+                          .inAnyNamespace()
+                          .withField("spec.nodeName", node)
+                          .list(FROM_CACHE))
               .getItems();
-      return podRequests.forEach(
-          toChange(pods, scope), pod -> mark(pod, scope == PodReadiness.Scope.NONE));
+      boolean ready = scope == PodReadiness.Scope.NONE;
+      // Another operator may have marked pods, and failed before it wrote their endpoints.
+      var written =
+          new ConcurrentLinkedQueue<>(
+              pods.stream().filter(pod -> !ready && isMarked(pod)).toList());
+      var problems =
+          podRequests.forEach(
+              toChange(pods, scope),
+              pod -> {
+                mark(pod, ready);
+                written.add(pod);
+              });
+      if (isControlPlane.test(node)) {
+        new EndpointReadiness(client).set(List.copyOf(written), ready);
+      }
+      return problems;
     } catch (RuntimeException e) {
       return List.of(ApiServerErrors.of(e));
     }
@@ -113,11 +138,14 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
   }
 
   private void mark(Pod pod, boolean ready) {
-    client
-        .pods()
-        .resource(pod)
-        .subresource("status")
-        .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch(pod, ready));
+    UrgentRequests.send(
+        client,
+        urgent ->
+            urgent
+                .pods()
+                .resource(pod)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch(pod, ready)));
   }
 
   private String patch(Pod pod, boolean ready) {

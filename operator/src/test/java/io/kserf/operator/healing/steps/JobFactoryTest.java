@@ -12,6 +12,7 @@ import io.kserf.api.v1alpha1.HealingJob;
 import io.kserf.api.v1alpha1.HealingStep;
 import io.kserf.api.v1alpha1.SerfHealingSpecBuilder;
 import io.kserf.operator.healing.Healings;
+import io.kserf.operator.leadership.Leadership;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +47,7 @@ class JobFactoryTest {
         SerfHealingSpecBuilder.builder(healing.getSpec())
             .steps(List.of(HealingStep.of(job)))
             .build());
-    return new StepRequest(healing, 0, 0, begun, now, () -> now);
+    return new StepRequest(healing, 0, 0, begun, now, Leadership.SOLE, () -> now);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.kserf.operator.healing.Healings;
+import io.kserf.operator.leadership.Leadership;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,7 @@ class OutOfServiceExecutorTest {
             0,
             now,
             now,
+            Leadership.SOLE,
             () -> now);
     var unreachable =
         new ConfigBuilder()

@@ -35,7 +35,6 @@ class PodReadinessTest {
             writes.add(scope);
             unfinished.add(onDone);
           },
-          List.of(),
           () -> now,
           () -> {});
 

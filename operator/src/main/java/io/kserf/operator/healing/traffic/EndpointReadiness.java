@@ -1,0 +1,134 @@
+package io.kserf.operator.healing.traffic;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.apiserver.UrgentRequests;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies the readiness of pods to their EndpointSlices. Usually the controller-manager does that
+ * within milliseconds. If the leading one ran on the lost node, the next one needs up to 20 s.
+ *
+ * <p>The pods must be written first: then the operator writes exactly what a controller-manager
+ * would write, and it does not matter whether one leads. Otherwise the controller-manager undoes
+ * the change.
+ */
+final class EndpointReadiness {
+  private static final Logger LOG = LoggerFactory.getLogger(EndpointReadiness.class);
+  private static final int CONCURRENT_REQUESTS = 16;
+  private static final String SERVICE_LABEL = "kubernetes.io/service-name";
+  private static final Map<String, String> OF_KUBERNETES =
+      Map.of("endpointslice.kubernetes.io/managed-by", "endpointslice-controller.k8s.io");
+
+  private final KubernetesClient client;
+
+  EndpointReadiness(KubernetesClient client) {
+    this.client = client;
+  }
+
+  /** Writes the endpoints of these pods. Blocks. Failures are only logged: they cost time alone. */
+  void set(List<Pod> pods, boolean ready) {
+    var uids =
+        pods.stream()
+            .filter(pod -> !pod.isMarkedForDeletion())
+            .map(pod -> pod.getMetadata().getUid())
+            .collect(Collectors.toSet());
+    pods.stream()
+        .map(pod -> pod.getMetadata().getNamespace())
+        .distinct()
+        .gather(
+            Gatherers.mapConcurrent(
+                CONCURRENT_REQUESTS, namespace -> orLog(() -> slicesIn(namespace))))
+        .flatMap(Optional::stream)
+        .flatMap(List::stream)
+        .filter(slice -> !patch(slice, uids, ready).isEmpty())
+        .gather(
+            Gatherers.mapConcurrent(
+                CONCURRENT_REQUESTS, slice -> orLog(() -> write(slice, uids, ready))))
+        .forEach(_ -> {});
+  }
+
+  private List<EndpointSlice> slicesIn(String namespace) {
+    return UrgentRequests.send(
+            client,
+            urgent ->
+                urgent
+                    .resources(EndpointSlice.class)
+                    .inNamespace(namespace)
+                    .withLabels(OF_KUBERNETES)
+                    .list(PodReadinessMarker.FROM_CACHE))
+        .getItems();
+  }
+
+  /** Returns whether the slice was written. */
+  private boolean write(EndpointSlice slice, Set<String> pods, boolean ready) {
+    var metadata = slice.getMetadata();
+    Service service =
+        UrgentRequests.send(
+            client,
+            urgent ->
+                urgent
+                    .services()
+                    .inNamespace(metadata.getNamespace())
+                    .withName(metadata.getLabels().getOrDefault(SERVICE_LABEL, metadata.getName()))
+                    .get());
+    // The endpoints of such a Service stay ready, whatever happens to their pods.
+    if (service == null || Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses())) {
+      return false;
+    }
+    var patch = patch(slice, pods, ready).toString();
+    UrgentRequests.send(
+        client, urgent -> urgent.resource(slice).patch(PatchContext.of(PatchType.JSON), patch));
+    return true;
+  }
+
+  /** A JSON patch that fails if the endpoints have moved; empty if nothing has to change. */
+  private static ArrayNode patch(EndpointSlice slice, Set<String> pods, boolean ready) {
+    var patch = JsonNodeFactory.instance.arrayNode();
+    var endpoints = Objects.requireNonNullElse(slice.getEndpoints(), List.<Endpoint>of());
+    for (int i = 0; i < endpoints.size(); i++) {
+      var endpoint = endpoints.get(i);
+      var uid = endpoint.getTargetRef() == null ? null : endpoint.getTargetRef().getUid();
+      if (uid != null && pods.contains(uid) && isReady(endpoint) != ready) {
+        var path = "/endpoints/" + i;
+        patch.addObject().put("op", "test").put("path", path + "/targetRef/uid").put("value", uid);
+        for (var condition : List.of("/conditions/ready", "/conditions/serving")) {
+          patch.addObject().put("op", "add").put("path", path + condition).put("value", ready);
+        }
+      }
+    }
+    return patch;
+  }
+
+  private static boolean isReady(Endpoint endpoint) {
+    return endpoint.getConditions() == null
+        || !Boolean.FALSE.equals(endpoint.getConditions().getReady());
+  }
+
+  private static <T> Optional<T> orLog(Supplier<T> request) {
+    try {
+      return Optional.of(request.get());
+    } catch (KubernetesClientException e) {
+      LOG.warn("endpoints are left to the controller-manager: {}", ApiServerErrors.of(e));
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,305 @@
+package io.kserf.operator.leadership;
+
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kserf.operator.ApiServerErrors;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Elects the leader with a Lease. The times below are for the default duration of 15 s, and scale
+ * with it. Each operator measures them with its own monotonic clock and ignores the times in the
+ * Lease, so the clocks of nodes need not agree.
+ *
+ * <ul>
+ *   <li>The leader renews the Lease every second. After 10 s without a renewal it pauses, and it
+ *       continues if it still holds the Lease when the API server answers again.
+ *   <li>A candidate takes the Lease once it has seen no change for 15 s.
+ *   <li>If gossip reports that the leader's machine is gone, 3.75 s without a change are enough.
+ *   <li>A leader is {@linkplain #isExclusive exclusive} for 3 s after it has sent a renewal. That
+ *       ends before any candidate takes over, so safety does not depend on gossip being right.
+ * </ul>
+ *
+ * <p>{@link #poll} and {@link #release} are for one thread at a time.
+ */
+public final class LeaderElection implements Leadership {
+  public static final String LEASE_NAME = "kserf-operator";
+
+  /** The annotation of the Lease that names the node of its holder. */
+  public static final String NODE_ANNOTATION = "kserf.io/node-name";
+
+  private static final Duration SHORTEST_LEASE = Duration.ofSeconds(5);
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
+
+  private final Candidate self;
+  private final Timing timing;
+  private final Store store;
+  private final Predicate<String> isMachineGone;
+  private final InstantSource clock;
+
+  private Role role = Role.STANDBY;
+
+  /** The Lease as this operator last wrote it; null until it has led. */
+  private @Nullable Lease held;
+
+  private String seenVersion = "";
+  private String seenHolder = "";
+  private Instant seenSince = Instant.MIN;
+  private Instant lastFailure = Instant.MIN;
+  private boolean isFailing;
+
+  /** When the last successful renewal was sent. */
+  private volatile Instant renewedAt = Instant.MIN;
+
+  private volatile Optional<String> nodeOfOtherLeader = Optional.empty();
+
+  /**
+   * @param identity differs between operators that run at the same time
+   * @param node on which the operator runs; empty if that is not known
+   */
+  public record Candidate(String identity, String node) {}
+
+  /** What an operator has to do. */
+  public enum Role {
+    /** Observe. */
+    STANDBY,
+    /** Act. */
+    LEADER,
+    /** Observe, until it is known whether another operator has taken over. */
+    PAUSED,
+    /** Exit: another operator may have acted, so what this one remembers is outdated. */
+    DEPOSED
+  }
+
+  /** The Lease in the API server. Both methods may throw {@link KubernetesClientException}. */
+  public interface Store {
+    Optional<Lease> read();
+
+    /** Creates a Lease without a version. Updates any other, unless it has changed since. */
+    Lease write(Lease lease);
+  }
+
+  /** The times that follow from the duration of a Lease. */
+  public record Timing(Duration lease) {
+    /** Between two polls of the leader. A candidate polls twice as often. */
+    public Duration renewInterval() {
+      return lease.dividedBy(15);
+    }
+
+    /** Also the timeout of requests, because a later answer would be of no use. */
+    public Duration exclusive() {
+      return lease.dividedBy(5);
+    }
+
+    Duration earlyTakeover() {
+      return lease.dividedBy(4);
+    }
+
+    /** After an outage, the leader has this long to renew before a candidate takes over. */
+    Duration grace() {
+      return lease.dividedBy(3);
+    }
+
+    Duration renewDeadline() {
+      return lease.multipliedBy(2).dividedBy(3);
+    }
+  }
+
+  /**
+   * @param isMachineGone whether gossip has confirmed that the machine of a node is gone
+   * @param clock must not jump
+   * @throws IllegalArgumentException if the lease is shorter than 5 s
+   */
+  public LeaderElection(
+      Candidate self,
+      Timing timing,
+      Store store,
+      Predicate<String> isMachineGone,
+      InstantSource clock) {
+    if (timing.lease().compareTo(SHORTEST_LEASE) < 0) {
+      throw new IllegalArgumentException(
+          "KSERF_LEASE_DURATION is %d ms: set it to %ds or more"
+              .formatted(timing.lease().toMillis(), SHORTEST_LEASE.toSeconds()));
+    }
+    this.self = self;
+    this.timing = timing;
+    this.store = store;
+    this.isMachineGone = isMachineGone;
+    this.clock = clock;
+  }
+
+  @Override
+  public boolean leads() {
+    return isWithin(renewedAt, timing.renewDeadline());
+  }
+
+  @Override
+  public boolean isExclusive() {
+    return isWithin(renewedAt, timing.exclusive());
+  }
+
+  @Override
+  public Optional<String> nodeOfOtherLeader() {
+    return nodeOfOtherLeader;
+  }
+
+  /** The pause before the next {@link #poll}. */
+  public Duration pollInterval() {
+    return isExclusive() ? timing.renewInterval() : timing.renewInterval().dividedBy(2);
+  }
+
+  /** Reads the Lease, and renews or takes it if that is allowed. Blocks for up to two requests. */
+  public Role poll() {
+    try {
+      var lease = store.read();
+      if (held != null && lease.filter(this::isStillHeld).isEmpty()) {
+        LOG.error("this operator has lost the Lease: exiting, because another one may lead now");
+        renewedAt = Instant.MIN;
+        return Role.DEPOSED;
+      }
+      if (held != null || mayTake(lease)) {
+        acquire(lease.orElseGet(LeaderElection::newLease));
+      }
+      isFailing = false;
+    } catch (KubernetesClientException e) {
+      onFailure(e);
+    }
+    return updateRole();
+  }
+
+  /** Releases the Lease, so that the next leader need not wait. No work may be under way. */
+  public void release() {
+    renewedAt = Instant.MIN;
+    try {
+      var lease = store.read().filter(this::isStillHeld);
+      if (lease.isPresent()) {
+        store.write(lease.get().edit().editSpec().withHolderIdentity("").endSpec().build());
+      }
+    } catch (KubernetesClientException e) {
+      LOG.warn("the Lease could not be released and has to expire: {}", ApiServerErrors.of(e));
+    }
+  }
+
+  /** Also false if another operator has held it in between, or if it was deleted. */
+  private boolean isStillHeld(Lease lease) {
+    return held != null
+        && holderOf(lease).equals(self.identity())
+        && lease.getMetadata().getUid().equals(held.getMetadata().getUid())
+        && transitionsOf(lease) == transitionsOf(held);
+  }
+
+  private boolean mayTake(Optional<Lease> lease) {
+    var version = lease.map(found -> found.getMetadata().getResourceVersion()).orElse("");
+    if (!version.equals(seenVersion)) {
+      seenVersion = version;
+      seenSince = clock.instant();
+    }
+    if (lease.isEmpty()) {
+      // If the Lease was deleted, its holder may not have noticed yet.
+      return !isWithin(seenSince, timing.earlyTakeover());
+    }
+    var holder = holderOf(lease.get());
+    // The own name is in the Lease after a restart of the container, or if an answer was lost.
+    if (holder.isEmpty() || holder.equals(self.identity())) {
+      return true;
+    }
+    if (!holder.equals(seenHolder)) {
+      seenHolder = holder;
+      LOG.info("operator {} leads; this one stands by", holder);
+    }
+    nodeOfOtherLeader =
+        Optional.ofNullable(lease.get().getMetadata().getAnnotations().get(NODE_ANNOTATION))
+            .filter(node -> !node.isEmpty());
+    var ofHolder =
+        Optional.ofNullable(lease.get().getSpec().getLeaseDurationSeconds())
+            .map(seconds -> new Timing(Duration.ofSeconds(seconds)))
+            .orElse(timing);
+    if (!isWithin(seenSince, ofHolder.earlyTakeover())
+        && nodeOfOtherLeader.filter(isMachineGone).isPresent()) {
+      LOG.info("gossip confirms that the machine of operator {} is gone: taking over", holder);
+      return true;
+    }
+    return !isWithin(seenSince, ofHolder.lease()) && !isWithin(lastFailure, ofHolder.grace());
+  }
+
+  private void acquire(Lease current) {
+    var sentAt = clock.instant();
+    var now = sentAt.truncatedTo(ChronoUnit.MICROS).atZone(ZoneOffset.UTC);
+    var spec =
+        Objects.requireNonNullElseGet(current.getSpec(), LeaseSpec::new)
+            .edit()
+            .withHolderIdentity(self.identity())
+            .withLeaseDurationSeconds((int) Math.ceilDiv(timing.lease().toMillis(), 1000))
+            .withRenewTime(now);
+    if (held == null) {
+      spec.withAcquireTime(now).withLeaseTransitions(transitionsOf(current) + 1);
+    }
+    held =
+        store.write(
+            current
+                .edit()
+                .editMetadata()
+                .addToAnnotations(NODE_ANNOTATION, self.node())
+                .endMetadata()
+                .withSpec(spec.build())
+                .build());
+    renewedAt = sentAt;
+    nodeOfOtherLeader = Optional.empty();
+  }
+
+  private void onFailure(KubernetesClientException failure) {
+    if (failure.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+      return; // The next poll shows who has written.
+    }
+    lastFailure = clock.instant();
+    if (!isFailing) {
+      LOG.warn("the Lease cannot be read or written: {}", ApiServerErrors.of(failure));
+    }
+    isFailing = true;
+  }
+
+  private Role updateRole() {
+    var next = leads() ? Role.LEADER : held == null ? Role.STANDBY : Role.PAUSED;
+    if (next == Role.LEADER && role != Role.LEADER) {
+      LOG.info(
+          role == Role.PAUSED
+              ? "this operator still leads, and continues"
+              : "this operator leads now");
+    } else if (next == Role.PAUSED && role != Role.PAUSED) {
+      LOG.warn(
+          "the Lease was not renewed for {} s: this operator pauses until the API server and etcd answer again",
+          timing.renewDeadline().toSeconds());
+    }
+    role = next;
+    return role;
+  }
+
+  private boolean isWithin(Instant since, Duration duration) {
+    return clock.instant().isBefore(since.plus(duration));
+  }
+
+  private static Lease newLease() {
+    return new LeaseBuilder().withNewMetadata().withName(LEASE_NAME).endMetadata().build();
+  }
+
+  private static String holderOf(Lease lease) {
+    return Optional.ofNullable(lease.getSpec()).map(LeaseSpec::getHolderIdentity).orElse("");
+  }
+
+  /** The first holder makes it 0, as in client-go. */
+  private static int transitionsOf(Lease lease) {
+    return Optional.ofNullable(lease.getSpec()).map(LeaseSpec::getLeaseTransitions).orElse(-1);
+  }
+}

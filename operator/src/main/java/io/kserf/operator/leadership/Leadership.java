@@ -1,0 +1,37 @@
+package io.kserf.operator.leadership;
+
+import java.util.Optional;
+
+/** The role of this operator among several. Thread-safe; no method blocks. */
+public interface Leadership {
+  /** The role of an operator that runs without leader election. */
+  Leadership SOLE =
+      new Leadership() {
+        @Override
+        public boolean leads() {
+          return true;
+        }
+
+        @Override
+        public boolean isExclusive() {
+          return true;
+        }
+
+        @Override
+        public Optional<String> nodeOfOtherLeader() {
+          return Optional.empty();
+        }
+      };
+
+  /** Whether this operator acts. If it does not, it only observes. */
+  boolean leads();
+
+  /**
+   * Whether this operator leads, and has renewed the Lease so recently that no other can have taken
+   * it. Check this right before an action that must not run twice.
+   */
+  boolean isExclusive();
+
+  /** The node of the operator that holds the Lease; empty if that is this operator, or unknown. */
+  Optional<String> nodeOfOtherLeader();
+}

@@ -1,0 +1,125 @@
+package io.kserf.operator.runtime;
+
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.config.ExecutorServiceManager;
+import io.javaoperatorsdk.operator.health.InformerWrappingEventSourceHealthIndicator;
+import io.javaoperatorsdk.operator.processing.Controller;
+import io.javaoperatorsdk.operator.processing.event.Event;
+import io.kserf.api.v1alpha1.SerfCluster;
+import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.Consumer;
+
+/**
+ * Starts, pauses and stops the controllers. The SDK's own {@link Operator#start} cannot do this:
+ * with its leader election, a standby reconciles nothing, and a leader cannot pause.
+ */
+public final class Controllers {
+  /**
+   * These reconcilers also run in a standby, where they only connect to the agents and observe the
+   * nodes. So a new leader can heal at once.
+   */
+  private static final Set<Class<?>> WARM = Set.of(SerfCluster.class, SerfHealingPolicy.class);
+
+  private final Operator operator;
+  private final List<Controller<?>> all;
+  private final ExecutorServiceManager executors;
+
+  /** The reconcilers must be registered already. */
+  public Controllers(Operator operator) {
+    this.operator = operator;
+    all =
+        operator.getRegisteredControllers().stream()
+            .<Controller<?>>map(Controller.class::cast)
+            .toList();
+    executors = operator.getConfigurationService().getExecutorServiceManager();
+  }
+
+  /** Starts as a standby, and blocks until the watches have read all objects. */
+  public void start() {
+    // Without a core thread, the SDK's scheduler wakes up every 10 ms.
+    if (executors.scheduledExecutorService() instanceof ScheduledThreadPoolExecutor scheduler) {
+      scheduler.setCorePoolSize(1);
+    }
+    forEachInParallel(controller -> controller.start(false));
+    all.stream().filter(Controllers::isWarm).forEach(Controller::startEventProcessing);
+  }
+
+  /** Reconciles all that has changed while this operator did not lead. */
+  public void lead() {
+    for (var controller : all) {
+      if (isWarm(controller)) {
+        controller
+            .getEventSourceManager()
+            .getControllerEventSource()
+            .keys()
+            .forEach(id -> controller.getEventProcessor().handleEvent(new Event(id)));
+      } else {
+        controller.startEventProcessing();
+      }
+    }
+  }
+
+  /** Starts no further reconciles that write. Those under way are not stopped. */
+  void pause() {
+    all.stream()
+        .filter(controller -> !isWarm(controller))
+        .forEach(controller -> controller.getEventProcessor().stop());
+  }
+
+  /**
+   * Stops the watches, and waits a short time for reconciles that are under way.
+   *
+   * @return whether all of them have ended
+   */
+  public boolean stop() {
+    try {
+      forEachInParallel(Controller::stop);
+    } finally {
+      operator.stop();
+      executors.scheduledExecutorService().shutdownNow();
+    }
+    return executors.reconcileExecutorService().isTerminated();
+  }
+
+  /** The watches that are not connected, or have not read all objects, as CONTROLLER/WATCH. */
+  SortedSet<String> brokenWatches() {
+    var broken = new TreeSet<String>();
+    for (var controller : all) {
+      controller
+          .getControllerHealthInfo()
+          .informerEventSourceHealthIndicators()
+          .forEach(
+              (name, source) -> {
+                if (!isWatching(source)) {
+                  broken.add(controller.getConfiguration().getName() + "/" + name);
+                }
+              });
+    }
+    return broken;
+  }
+
+  /** The SDK's own status stays healthy while a watch cannot reconnect. */
+  private static boolean isWatching(InformerWrappingEventSourceHealthIndicator<?> source) {
+    return source.informerHealthIndicators().values().stream()
+        .allMatch(informer -> informer.hasSynced() && informer.isWatching());
+  }
+
+  private static boolean isWarm(Controller<?> controller) {
+    return WARM.contains(controller.getConfiguration().getResourceClass());
+  }
+
+  private void forEachInParallel(Consumer<Controller<?>> action) {
+    executors.boundedExecuteAndWaitForAllToComplete(
+        all.stream(),
+        controller -> {
+          action.accept(controller);
+          return null;
+        },
+        controller -> "controller-" + controller.getConfiguration().getName());
+  }
+}
