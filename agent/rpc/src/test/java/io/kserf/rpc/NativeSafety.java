@@ -1,5 +1,6 @@
 package io.kserf.rpc;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -39,6 +40,7 @@ public final class NativeSafety {
   @ArchTest
   public static final ArchRule noClassIsLookedUpAtRunTime =
       noClasses()
+          .that(describe("do not register their reflection", type -> !registersReflection(type)))
           .should()
           .callMethod(Class.class, "forName", String.class)
           .orShould()
@@ -56,6 +58,11 @@ public final class NativeSafety {
       classes().should(keepStaticInitialisersFree());
 
   private NativeSafety() {}
+
+  private static boolean registersReflection(JavaClass type) {
+    return type.isAnnotatedWith("io.quarkus.runtime.annotations.RegisterForReflection")
+        || type.getEnclosingClass().filter(NativeSafety::registersReflection).isPresent();
+  }
 
   private static ArchCondition<JavaClass> keepStaticInitialisersFree() {
     return new ArchCondition<>("have static initialisers without threads, seeds and clocks") {

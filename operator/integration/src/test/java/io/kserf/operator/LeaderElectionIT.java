@@ -175,12 +175,14 @@ class LeaderElectionIT {
     var killed = awaitLeaderAndStandby();
     forGood(operators.get(killed)).kill();
     long since = System.nanoTime();
-    agent.sees(alive(node), failed("machine-" + killed));
+    agent.sees(alive(node), alive("vm"), failed("machine-" + killed));
 
     var standby = operators.get(other(killed));
     standby.awaitLogged("the machine of operator %s is gone".formatted(killed));
-    awaitThat("the status is updated", () -> fixture.status().members().failed() > 0);
+    awaitCluster(2, 1);
     printHandOver("killed", since);
+    agent.sees(alive(node), alive("vm"), FakeAgent.member("machine-" + killed, "left", Map.of()));
+    awaitCluster(2, 0);
   }
 
   @Test

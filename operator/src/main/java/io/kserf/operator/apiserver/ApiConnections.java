@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.vertx.VertxHttpClientBuilder;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quarkus.runtime.annotations.RegisterForProxy;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
@@ -42,6 +44,11 @@ import org.slf4j.LoggerFactory;
  * <p>fabric8 has no setting for any of this and does not expose its Vert.x client, so that client
  * is wrapped in a proxy.
  */
+@RegisterForProxy(targets = Vertx.class)
+@RegisterForProxy(targets = io.vertx.core.http.HttpClient.class)
+@RegisterForReflection(
+    targets = {Vertx.class, io.vertx.core.http.HttpClient.class},
+    registerFullHierarchy = false)
 public final class ApiConnections implements HttpClient.Factory {
   /** A healthy watch receives a bookmark every 60 s. */
   public static final Duration SILENCE = Duration.ofSeconds(75);

@@ -74,7 +74,7 @@ final class EndpointReadiness {
                     .resources(EndpointSlice.class)
                     .inNamespace(namespace)
                     .withLabels(OF_KUBERNETES)
-                    .list(PodReadinessMarker.FROM_CACHE))
+                    .list(PodReadinessMarker.fromCache()))
         .getItems();
   }
 

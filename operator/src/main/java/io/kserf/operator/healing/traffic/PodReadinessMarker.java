@@ -36,9 +36,6 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
 
   private static final String READY = "Ready";
 
-  /** From the API server's cache, as kubelets and controllers read. */
-  static final ListOptions FROM_CACHE = new ListOptionsBuilder().withResourceVersion("0").build();
-
   private final PodRequests podRequests = new PodRequests();
   private final KubernetesClient client;
   private final Predicate<String> isControlPlane;
@@ -69,7 +66,7 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
                           .pods()
                           .inAnyNamespace()
                           .withField("spec.nodeName", node)
-                          .list(FROM_CACHE))
+                          .list(fromCache()))
               .getItems();
       boolean ready = scope == PodReadiness.Scope.NONE;
       // Another operator may have marked pods, and failed before it wrote their endpoints.
@@ -90,6 +87,14 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
     } catch (RuntimeException e) {
       return List.of(ApiServerErrors.of(e));
     }
+  }
+
+  /**
+   * Lists from the API server's cache, as kubelets and controllers do. The options cannot be
+   * shared, because the client writes the selectors of a request into them.
+   */
+  static ListOptions fromCache() {
+    return new ListOptionsBuilder().withResourceVersion("0").build();
   }
 
   /** The pods to mark not ready, or with {@code NONE} the pods to mark ready again. Pure. */
