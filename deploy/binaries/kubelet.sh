@@ -10,38 +10,41 @@ kubelet() {
   local home
   why=
   open_cache || return 1
-  home=$cache/kubelet-$KUBERNETES-$platform
-  if ! kubelet_in_cache "$home" && ! fill_kubelet "$home"; then
-    say "kubelet $KUBERNETES: unavailable: $why. It needs Linux with apt-get, the package libseccomp2, and Go 1.$GO_AT_LEAST or newer"
+  if ! find_kubelet && ! fill_kubelet; then
+    say "kubelet: unavailable: $why. It needs Linux with apt-get and the package libseccomp2, and dl.k8s.io, micromamba or Go 1.$GO_AT_LEAST or newer"
     return 1
   fi
   echo "kubelet=$home"
 }
 
-kubelet_in_cache() {
-  [[ -z $(lacking "$1" kubelet kube-proxy containerd runc) ]] || return 1
-  say "kubelet $KUBERNETES: from cache $1"
-}
+find_kubelet() { find_release kubelet kubelet kube-proxy containerd runc; }
 
+# fill_kubelet: sets the caller's $home. The sources have the same order as for the control plane, as a kubelet must not be newer than its API server.
 fill_kubelet() {
-  local home=$1 began=$SECONDS name
+  local version=$KUBERNETES began=$SECONDS
   if [[ $platform != linux-* ]] || ! command -v apt-get >/dev/null || ! command -v dpkg-deb >/dev/null; then
     why=$(add_reason "there is no apt-get here for Debian's containerd")
     return 1
   fi
   begin kubelet || return 1
-  kubelet_in_cache "$home" && return 0
+  find_kubelet && return 0
   get_containerd || return 1
-  for name in $BUILT_FOR_NODES; do
-    get_node_program "$name" || return 1
-  done
+  if source_allowed download && download_node_programs && node_programs_run "$KUBERNETES"; then
+    :
+  elif source_allowed conda && from_conda_forge "kubelet $CONDA_KUBERNETES" "$BUILT_FOR_NODES" "kubernetes-node=${CONDA_KUBERNETES#v}" &&
+    node_programs_run "$CONDA_KUBERNETES"; then
+    version=$CONDA_KUBERNETES
+  else
+    source_allowed go && has_go && build_node_programs && node_programs_run "$KUBERNETES" || return 1
+  fi
+  home=$cache/kubelet-$version-$platform
   keep "$home" || return 1
-  say "kubelet $KUBERNETES: ready after $(format_seconds $((SECONDS - began)))"
+  say "kubelet $version: ready after $(format_seconds $((SECONDS - began)))"
 }
 
 get_containerd() {
   local file
-  say "kubelet $KUBERNETES: downloading Debian's containerd, runc and network plugins (40 MB) …"
+  say "kubelet: downloading Debian's containerd, runc and network plugins (40 MB) …"
   # shellcheck disable=SC2086 # the packages are a list of words
   unpack_packages containerd $NODE_PACKAGES || return 1
   for file in $FROM_NODE_PACKAGES lib/cni; do
@@ -51,15 +54,24 @@ get_containerd() {
   runs "$work/out/containerd" containerd --version && runs "$work/out/runc" runc --version
 }
 
-get_node_program() {
-  local name=$1
-  if source_allowed go && has_go; then
-    say "kubelet $KUBERNETES: … now building $name with Go (up to 2 minutes on 2 cores, if Kubernetes was built before)"
-    go_build "$name $KUBERNETES" kubernetes "$(kubernetes_stamp)" "$work/out/" "k8s.io/kubernetes/cmd/$name" &&
-      runs "$work/out/$name" "$KUBERNETES" --version && return 0
-  fi
-  source_allowed download && download_from_kubernetes "$name" && runs "$work/out/$name" "$KUBERNETES" --version
+download_node_programs() {
+  local name
+  can_download_kubernetes || return 1
+  for name in $BUILT_FOR_NODES; do
+    download_from_kubernetes "$name" || return 1
+  done
 }
+
+build_node_programs() {
+  local name
+  for name in $BUILT_FOR_NODES; do
+    say "kubelet $KUBERNETES: … now building $name with Go (up to 2 minutes on 2 cores, if Kubernetes was built before)"
+    go_build "$name $KUBERNETES" kubernetes "$(kubernetes_stamp)" "$work/out/" "k8s.io/kubernetes/cmd/$name" || return 1
+  done
+}
+
+# node_programs_run VERSION
+node_programs_run() { runs "$work/out/kubelet" "$1" --version && runs "$work/out/kube-proxy" "$1" --version; }
 
 coredns() {
   local home
