@@ -1,9 +1,5 @@
-# The playground's cluster. docs/send-an-event.md adds an application that receives its events.
-apiVersion: kserf.io/v1alpha1
-kind: SerfCluster
-metadata:
-  name: fleet
-  namespace: kserf-system
+# What the playground adds to deploy/samples/serfcluster.yaml: a script that answers the query of deploy/samples/serfquery.yaml.
+# The stock image has no shell for scripts, so in a real cluster a SerfHandler answers queries (docs/send-an-event.md).
 spec:
-  tags: {role: node}
-  nodeLabelsAsTags: [topology.kubernetes.io/zone]
+  agent:
+    handlers: ["query:load=cut -d' ' -f1-3 /proc/loadavg"]

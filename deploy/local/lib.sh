@@ -1,4 +1,4 @@
-# Shared by up, down and the supervisor. Sourced, not run.
+# Shared by the playground's scripts. Sourced, not run.
 # shellcheck shell=bash disable=SC2034
 
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -32,6 +32,15 @@ die() {
 # Whether a process listens on $1 (address) at $2 (port).
 listens() { (exec 3<>"/dev/tcp/$1/$2") 2>/dev/null; }
 
+# A port of 127.0.0.1 that is free, from $1 upwards.
+free_port() {
+  local port=$1
+  while listens 127.0.0.1 "$port"; do port=$((port + 1)); done
+  printf '%s\n' "$port"
+}
+
+kubectl() { "$RUN/bin/kubectl" --kubeconfig "$RUN/kubeconfig" "$@"; }
+
 # The command line of process $1; nothing if it does not run. Slim images have no ps, and macOS has no /proc.
 command_line() {
   if [ -r "/proc/$1/cmdline" ]; then
@@ -64,6 +73,21 @@ has_left_overs() {
 }
 
 supervisor_pid() { running_pid "$RUN/supervisor.pid" deploy/local/supervisor; }
+
+require_playground() { [ -n "$(supervisor_pid)" ] || die "no playground is running: start one with deploy/local/up --detach"; }
+
+# Cuts the power of node $1: its pods are killed, and its kubelet neither reports nor answers until turn_on.
+turn_off() {
+  local file pid
+  mkdir -p "$RUN/kubelet/off"
+  : >"$RUN/kubelet/off/$1"
+  for file in "$RUN/kubelet/pids/${1}_"*; do
+    pid=$(container_pid "$file")
+    [ -z "$pid" ] || kill -KILL "$pid"
+  done
+}
+
+turn_on() { rm -f "$RUN/kubelet/off/$1"; }
 
 # Ends the playground and returns when nothing of it is left.
 stop_playground() {

@@ -128,7 +128,10 @@ final class Playground implements AutoCloseable {
   String shell(String script) {
     var shell = new ProcessBuilder("bash", "-ec", script).directory(Repository.root().toFile());
     shell.environment().put("KUBECONFIG", folder + "/kubeconfig");
-    shell.environment().merge("PATH", binaries.toString(), (path, ours) -> ours + ":" + path);
+    shell.environment().put("KSERF_PLAYGROUND", folder.toString());
+    shell.environment().put("KSERF_PLAYGROUND_NETWORK", network);
+    String programs = binaries + ":" + Repository.path("agent/bin").toAbsolutePath();
+    shell.environment().merge("PATH", programs, (path, ours) -> ours + ":" + path);
     Output output = run(DEADLINE, shell);
     assertThat(output.exit).as("%s%n%s", script, output.text).isZero();
     return output.text;
@@ -238,29 +241,6 @@ final class Playground implements AutoCloseable {
     kill(folder.resolve("pids").resolve(name));
   }
 
-  /** Its pods are killed and its kubelet falls silent, as by {@code deploy/local/drill}. */
-  void turnOff(String node) {
-    try {
-      Files.createDirectories(off(node).getParent());
-      Files.createFile(off(node));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    pidFiles(node + "_").forEach(Playground::kill);
-  }
-
-  void turnOn(String node) {
-    try {
-      Files.delete(off(node));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private Path off(String node) {
-    return folder.resolve("kubelet/off").resolve(node);
-  }
-
   private static void kill(Path pidFile) {
     long pid = Long.parseLong(read(pidFile).split("\\s")[0]);
     ProcessHandle process = ProcessHandle.of(pid).orElseThrow();
@@ -270,13 +250,9 @@ final class Playground implements AutoCloseable {
 
   /** Pid files of agents: one for each that runs. */
   List<Path> agents() {
-    return pidFiles("_kserf-system_");
-  }
-
-  private List<Path> pidFiles(String partOfName) {
     try (Stream<Path> files = Files.list(folder.resolve("kubelet/pids"))) {
       return files
-          .filter(file -> file.getFileName().toString().contains(partOfName))
+          .filter(file -> file.getFileName().toString().contains("_kserf-system_"))
           .sorted()
           .toList();
     } catch (IOException e) {

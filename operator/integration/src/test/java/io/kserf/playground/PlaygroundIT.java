@@ -109,22 +109,19 @@ class PlaygroundIT {
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   @Order(2)
-  void aSerfEventIsBroadcast() throws IOException {
-    Path manifest = Files.createTempFile("event", ".yaml");
-    Files.writeString(
-        manifest,
-        """
-        apiVersion: kserf.io/v1alpha1
-        kind: SerfEvent
-        metadata: {name: hello, namespace: kserf-system}
-        spec: {clusterRef: {name: fleet}, name: deploy, payload: "v42"}
-        """);
+  void kubectlShowsLogsAndRunsThePlugin() {
+    assertThat(playground.shell("kubectl kserf -node node-2 info")).contains("name = node-2");
+    assertThat(playground.shell("kubectl logs -l app.kubernetes.io/name=kserf-agent --tail=1"))
+        .hasLineCount(3);
+    assertThat(playground.shell("! kubectl exec daemonset/fleet-agent -- ls"))
+        .contains("only logs and port-forward work");
+  }
 
-    playground.kubectl("apply", "-f", manifest.toString());
-
-    awaitThat("it is sent", () -> eventStatus("phase").equals("Broadcast"));
-    assertThat(eventStatus("sentBy")).startsWith("node-");
-    assertThat(eventStatus("sentAt")).isNotEmpty();
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  @Order(2)
+  void everySampleWorks() {
+    new Samples(playground).applyCheckAndDelete();
   }
 
   @Test
@@ -132,6 +129,7 @@ class PlaygroundIT {
   @Order(3)
   void keysChangeWithoutLosingAMemberThatRunsHashiCorpsSerf() {
     String old = playground.key();
+    int left = members("left");
     int failures = failures();
     try (var vm = Machine.start(playground, "vm-1", 9, Optional.of(old))) {
       awaitThat("it is alive", () -> playground.members("alive") == 4);
@@ -149,7 +147,7 @@ class PlaygroundIT {
 
       vm.leave();
       awaitThat(
-          "it has left", () -> playground.members("left") == 1 && playground.members("alive") == 3);
+          "it has left", () -> members("left") == left + 1 && members("alive") == 3);
     }
   }
 
@@ -198,7 +196,7 @@ class PlaygroundIT {
     try (var vm = Machine.start(playground, "vm-1", 9, Optional.of(playground.key()))) {
       awaitThat("it is alive", () -> playground.members("alive") == 4);
 
-      encrypt("{\"mode\": \"Disabled\", \"allowUnencrypted\": true}");
+      encrypt("{\"mode\": \"Disabled\", \"allowUnencrypted\": true, \"rotation\": null}");
 
       awaitThat("vm-1 cannot follow", () -> reason("KeyringSynced").equals("WaitingForMembers"));
       assertThat(encryption("message")).contains("vm-1 cannot be told to send in clear");
@@ -319,14 +317,20 @@ class PlaygroundIT {
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   @Order(9)
-  void aFailureDuringAnOutageOfApiServerAndOperatorIsReportedAfterwards() {
+  void aFailureDuringAnOutageOfApiServerAndOperatorIsReportedAndHealedAfterwards() {
+    String firstPolicy = DocumentedCommands.block("healing.md", "yaml", "SerfHealingPolicy");
+    playground.shell(
+        DocumentedCommands.of("healing.md", "policy.yaml")
+            .replace("policy.yaml", "- <<'END'\n" + firstPolicy + "END"));
     playground.killComponent("kube-apiserver");
     playground.killComponent("operator");
-    playground.turnOff("node-1");
+    playground.shell("deploy/local/node off node-1");
 
     awaitThat("one member failed", () -> members("failed") == 1);
 
-    playground.turnOn("node-1");
+    // The page's commands wait until the node is cordoned, and then turn it on.
+    playground.shell(DocumentedCommands.of("healing.md", "deploy/local/node off node-1"));
+    playground.shell("kubectl delete serfhealingpolicy/heal; kubectl delete serfhealings --all");
     awaitThat("it is back", () -> members("alive") == 3 && members("failed") == 0);
     awaitThat("Kubernetes calls the node ready", () -> isReady("node-1"));
   }
@@ -419,11 +423,6 @@ class PlaygroundIT {
 
   private static String update() {
     return playground.status("update");
-  }
-
-  private static String eventStatus(String field) {
-    return playground.kubectl(
-        "get", "serfevent", "hello", "-o", "jsonpath={.status." + field + "}");
   }
 
   private static String events(String reason) {

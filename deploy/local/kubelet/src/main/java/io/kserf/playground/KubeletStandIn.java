@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 
@@ -17,7 +18,8 @@ public final class KubeletStandIn {
 
   private KubeletStandIn() {}
 
-  public static void main(String[] args) throws IOException, InterruptedException {
+  public static void main(String[] args)
+      throws IOException, InterruptedException, GeneralSecurityException {
     StandInOptions options;
     try {
       options = StandInOptions.parse(List.of(args));
@@ -36,6 +38,9 @@ public final class KubeletStandIn {
             .build();
     var runner = new PodRunner(client, options);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(runner), "stop"));
+    for (var node : options.nodes()) {
+      Thread.ofVirtual().name("port-" + node.name()).start(new KubeletPort(options, node, runner));
+    }
     List<NodeHeartbeat> heartbeats =
         options.nodes().stream()
             .map(node -> new NodeHeartbeat(client, node, () -> !options.isOff(node)))

@@ -136,6 +136,9 @@ final class NodeHeartbeat {
         .withType("Hostname")
         .withAddress(node.name())
         .endAddress()
+        .withNewDaemonEndpoints()
+        .withNewKubeletEndpoint(KubeletPort.PORT)
+        .endDaemonEndpoints()
         .withCapacity(resources())
         .withAllocatable(resources())
         .addToConditions(

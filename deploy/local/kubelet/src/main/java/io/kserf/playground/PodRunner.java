@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Follows the pods that are bound to the stand-in's nodes and gives each a worker. */
 final class PodRunner implements ResourceEventHandler<Pod> {
@@ -47,6 +48,14 @@ final class PodRunner implements ResourceEventHandler<Pod> {
     for (Thread thread : running) {
       thread.join();
     }
+  }
+
+  /** The address that a pod's process listens on. */
+  synchronized Optional<String> addressOf(String namespace, String name) {
+    return workers.values().stream()
+        .filter(worker -> worker.runs(namespace, name))
+        .map(PodWorker::address)
+        .findFirst();
   }
 
   @Override

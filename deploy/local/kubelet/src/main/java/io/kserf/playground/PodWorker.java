@@ -46,15 +46,24 @@ final class PodWorker implements Runnable {
     return Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
   }
 
+  boolean runs(String namespace, String name) {
+    return pod.getMetadata().getNamespace().equals(namespace) && name().equals(name);
+  }
+
+  String address() {
+    return isOnHostNetwork(pod) ? node.hostIp() : node.podIp();
+  }
+
   /** Ends the container gracefully. */
   void end() {
+    deletePod = false;
     endRequested.countDown();
   }
 
   /** As {@link #end}, for a deleted pod: the API server waits for the kubelet's confirmation. */
   void endAndConfirmDeletion() {
     deletePod = true;
-    end();
+    endRequested.countDown();
   }
 
   @Override
@@ -66,9 +75,7 @@ final class PodWorker implements Runnable {
       } catch (UnsupportedPod e) {
         reject(e);
       }
-      if (deletePod) {
-        confirmDeletion();
-      }
+      confirmDeletion();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -87,7 +94,7 @@ final class PodWorker implements Runnable {
   private void keepRunning() throws InterruptedException {
     var volumes =
         new Volumes(client, pod, folder(), options.state().resolve("hosts").resolve(node.name()));
-    while (!awaitVolumes(volumes)) {
+    while (options.isOff(node) || !awaitVolumes(volumes)) {
       report(new ContainerState.Waiting("ContainerCreating", "waits for a ConfigMap or Secret"));
       if (awaitEnd(TICK)) {
         return;
@@ -166,9 +173,8 @@ final class PodWorker implements Runnable {
 
   /** Returns when the process has exited or the pod must end. */
   private void watch(ContainerProcess process, Volumes volumes) throws InterruptedException {
-    String address = isOnHostNetwork(pod) ? node.hostIp() : node.podIp();
-    HttpProbe readiness = HttpProbe.of(container.getReadinessProbe(), container, address);
-    HttpProbe liveness = HttpProbe.of(container.getLivenessProbe(), container, address);
+    HttpProbe readiness = HttpProbe.of(container.getReadinessProbe(), container, address());
+    HttpProbe liveness = HttpProbe.of(container.getLivenessProbe(), container, address());
     for (int tick = 1; process.isAlive(); tick++) {
       if (readiness != null) {
         readiness.send();
@@ -223,8 +229,13 @@ final class PodWorker implements Runnable {
     }
   }
 
+  /** The pods of a node that is off stay Terminating, as on a real node. */
   private void confirmDeletion() throws InterruptedException {
-    while (true) {
+    while (deletePod) {
+      if (options.isOff(node)) {
+        Thread.sleep(TICK);
+        continue;
+      }
       try {
         client
             .pods()
@@ -250,7 +261,7 @@ final class PodWorker implements Runnable {
   }
 
   private Path log() {
-    return options.state().resolve("logs").resolve(fileName() + ".log");
+    return options.log(pod.getMetadata().getNamespace(), name());
   }
 
   private String name() {

@@ -10,7 +10,8 @@ import java.util.List;
  * The options of the command line.
  *
  * @param kubeconfig how to reach the API server
- * @param state where pods get their files, logs and pid files
+ * @param state where pods get their files, logs and pid files. It must contain {@code kubelet.crt}
+ *     and {@code kubelet.key}, with which the nodes serve TLS
  * @param nodes the nodes to stand in for
  * @param podNetwork the first three numbers of the loopback addresses that pods get
  * @param paths folders of the image and where they are on this machine
@@ -52,6 +53,11 @@ record StandInOptions(
    */
   boolean isOff(StandInNode node) {
     return Files.exists(state.resolve("off").resolve(node.name()));
+  }
+
+  /** Pods in different namespaces can have the same name. */
+  Path log(String namespace, String pod) {
+    return state.resolve("logs").resolve(namespace + "_" + pod + ".log");
   }
 
   /**
