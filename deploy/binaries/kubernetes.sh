@@ -29,7 +29,7 @@ kubernetes_advice() {
   if [[ -n ${KSERF_BINARIES_FROM:-} ]]; then
     advice
   elif [[ $why == *"cannot be downloaded"* ]]; then
-    echo "Check the network connection and https_proxy, install micromamba or Go 1.$GO_AT_LEAST or newer"
+    echo "Check the network connection and https_proxy"
   else
     echo "Install micromamba or Go 1.$GO_AT_LEAST or newer"
   fi
@@ -85,7 +85,7 @@ from_conda_forge() {
   if ! attempt "$what" env CONDA_PKGS_DIRS="$work/packages" {CONDA,MAMBA}_REGISTER_ENVS=false \
     {CONDA,MAMBA}_REMOTE_CONNECT_TIMEOUT_SECS=5 {CONDA,MAMBA}_REMOTE_MAX_RETRIES=1 \
     "$conda" create --yes --quiet --prefix "$work/environment" --override-channels --channel conda-forge "$@"; then
-    why=$(add_reason "${conda##*/} cannot get conda-forge's packages ($(last_line))")
+    why=$(add_reason "${conda##*/} cannot get $* from conda-forge")
     return 1
   fi
   for name in $programs; do
