@@ -102,6 +102,8 @@ final class ChartApiServer implements AutoCloseable {
     start(
         "kube-apiserver",
         "--etcd-servers=" + etcd,
+        // WatchList needs progress notifications, which conda-forge's etcd does not provide.
+        "--feature-gates=WatchList=false",
         "--bind-address=127.0.0.1",
         "--advertise-address=127.0.0.1",
         "--secure-port=" + port,

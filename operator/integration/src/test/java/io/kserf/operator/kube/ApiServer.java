@@ -398,6 +398,8 @@ public final class ApiServer implements AutoCloseable {
         List.of(
             binaries.resolve("kube-apiserver").toString(),
             "--etcd-servers=http://127.0.0.1:" + etcdPort,
+            // WatchList needs progress notifications, which conda-forge's etcd does not provide.
+            "--feature-gates=WatchList=false",
             "--bind-address=127.0.0.1",
             "--advertise-address=127.0.0.1",
             "--secure-port=" + port,
