@@ -146,8 +146,7 @@ class PlaygroundIT {
       assertThat(playground.everythingReadable()).doesNotContain(old).doesNotContain(fresh);
 
       vm.leave();
-      awaitThat(
-          "it has left", () -> members("left") == left + 1 && members("alive") == 3);
+      awaitThat("it has left", () -> members("left") == left + 1 && members("alive") == 3);
     }
   }
 
