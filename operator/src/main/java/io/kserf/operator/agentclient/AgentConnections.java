@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,9 @@ public final class AgentConnections implements AutoCloseable {
   /** The most partitions in which keys are still requested and changed. */
   private static final int MAX_PARTITIONS = 8;
 
+  /** Answers of polled agents are reported together: a new operator gets 100 per second. */
+  private static final Duration ANSWER_BATCH = Duration.ofSeconds(1);
+
   private final AgentTimeouts timeouts;
   private final Runnable changed;
   private final PollListener pollListener;
@@ -64,7 +68,9 @@ public final class AgentConnections implements AutoCloseable {
   private final CertificateTrustProbe certificateTrustProbe;
   private String token = ""; // guarded by this
   private Map<String, String> zones = Map.of(); // guarded by this
+  private List<AgentConnection> chosenObservers = List.of(); // guarded by this
   private boolean closed; // guarded by this
+  private boolean hasUnreportedAnswers; // guarded by this
   private List<String> agentsWhenClosed = List.of(); // guarded by this
 
   /** Sends further requests after each poll that an agent has answered. May block. */
@@ -105,12 +111,12 @@ public final class AgentConnections implements AutoCloseable {
     if (closed) {
       return;
     }
-    this.zones = Map.copyOf(zones);
+    this.zones = new HashMap<>(zones);
     var wanted = new HashSet<>(agents);
     boolean newToken = !credentials.token().equals(token);
     token = credentials.token();
     files.clientFor(credentials); // Existing connections use the new files when they reconnect.
-    boolean agentsChanged =
+    boolean hasRemovedAgents =
         connections
             .values()
             .removeIf(
@@ -122,13 +128,13 @@ public final class AgentConnections implements AutoCloseable {
                   return isObsolete;
                 });
     connectionPolicy.setAgentCount(agents.size());
-    for (var agent : agents) {
-      if (!connections.containsKey(agent.name())) {
-        agentsChanged = true;
-        connections.put(agent.name(), connect(agent, credentials));
-      }
-    }
-    if (agentsChanged) {
+    var added =
+        agents.stream()
+            .filter(agent -> !connections.containsKey(agent.name()))
+            .sorted(AgentSample.RANDOM_ORDER)
+            .toList();
+    added.forEach(agent -> connections.put(agent.name(), connect(agent, credentials)));
+    if (hasRemovedAgents || !added.isEmpty()) {
       chooseObservers();
     }
   }
@@ -337,6 +343,7 @@ public final class AgentConnections implements AutoCloseable {
       agentsWhenClosed = List.copyOf(connections.keySet());
     }
     connections.clear();
+    chosenObservers = List.of();
     certificateTrustProbe.close();
     files.close();
   }
@@ -369,7 +376,7 @@ public final class AgentConnections implements AutoCloseable {
 
   /** Agents that report their view. */
   private synchronized List<AgentConnection> observers() {
-    return connections.values().stream().filter(agent -> agent.report().view() != null).toList();
+    return chosenObservers.stream().filter(agent -> agent.report().view() != null).toList();
   }
 
   private void onChange(String agent) {
@@ -394,6 +401,28 @@ public final class AgentConnections implements AutoCloseable {
                 connections.values().forEach(AgentConnection::reconnectNow);
                 nodePortProber.onViewChange(view);
               });
+      if (connectionPolicy.isPolling()
+          && !connection.isObserver()
+          && connection.report().answers()) {
+        reportAnswersLater();
+        return;
+      }
+    }
+    changed.run();
+  }
+
+  private synchronized void reportAnswersLater() {
+    if (!hasUnreportedAnswers) {
+      hasUnreportedAnswers = true;
+      CompletableFuture.delayedExecutor(
+              ANSWER_BATCH.toMillis(), TimeUnit.MILLISECONDS, VIRTUAL_THREADS)
+          .execute(this::reportAnswers);
+    }
+  }
+
+  private void reportAnswers() {
+    synchronized (this) {
+      hasUnreportedAnswers = false;
     }
     changed.run();
   }
@@ -423,5 +452,6 @@ public final class AgentConnections implements AutoCloseable {
                             connection.report().view() != null))
                 .toList());
     connections.forEach((name, connection) -> connection.setObserver(chosen.contains(name)));
+    chosenObservers = connections.values().stream().filter(AgentConnection::isObserver).toList();
   }
 }

@@ -37,6 +37,7 @@ public final class ObserverSelection {
             agent ->
                 rankInZone.put(agent.name(), countByZone.merge(agent.zone(), 1, Integer::sum)));
     return agents.stream()
+        .filter(agent -> rankInZone.getOrDefault(agent.name(), 0) <= AgentConnections.MAX_OBSERVERS)
         .sorted(
             Comparator.<Candidate, Boolean>comparing(agent -> !agent.answers())
                 .thenComparing(agent -> rankInZone.getOrDefault(agent.name(), 0))

@@ -10,6 +10,7 @@ import io.kserf.rpc.RpcRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -383,6 +384,32 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     awaitThat(() -> all.stream().allMatch(agent -> agent.connections() > 0));
     assertThat(Duration.ofNanos(System.nanoTime() - began))
         .isGreaterThanOrEqualTo(ConnectionPolicy.ConnectionQueue.TURN.multipliedBy(agentCount));
+  }
+
+  @Test
+  void theSampleOfALargeClusterIsPolledFirst() {
+    var all = startMany(300);
+    var sample =
+        all.stream()
+            .sorted(Comparator.comparing(FakeAgent::agent, AgentSample.RANDOM_ORDER))
+            .limit(AgentSample.SIZE)
+            .toList();
+    // These would occupy all places for polls if they came first.
+    all.stream().filter(agent -> !sample.contains(agent)).forEach(FakeAgent::hangs);
+
+    patientClusterOf(all.toArray(FakeAgent[]::new));
+
+    awaitThat(() -> AgentSample.reachesMajority(cluster.reports()));
+  }
+
+  @Test
+  void answersOfPolledAgentsAreReportedTogether() {
+    var all = startMany(2 * ConnectionPolicy.MAX_CONNECTIONS);
+
+    patientClusterOf(all.toArray(FakeAgent[]::new));
+
+    awaitThat(() -> cluster.reports().stream().allMatch(AgentReport::answers));
+    assertThat(changes).hasValueLessThan(all.size());
   }
 
   @Test

@@ -63,6 +63,8 @@ public final class NodeHealthEvaluator {
       boolean isSilent,
       boolean isCertain,
       boolean isLeaseOverdue) {
+    static final Finding MEMBER_ALIVE = of(Diagnosis.HEALTHY, "its member is alive");
+
     public static Finding of(Diagnosis diagnosis, String evidence) {
       return new Finding(diagnosis, evidence, false, false, false);
     }
@@ -83,7 +85,7 @@ public final class NodeHealthEvaluator {
       case ALIVE ->
           node.fellSilentWithOthers()
               ? Finding.of(Diagnosis.UNREACHABLE, "its agent has stopped answering the operator")
-              : Finding.of(Diagnosis.HEALTHY, "its member is alive");
+              : Finding.MEMBER_ALIVE;
       case UNREACHABLE ->
           new Finding(Diagnosis.UNREACHABLE, observers(node), isSilent(node), false, false);
       case FAILED -> diagnoseFailed(node);

@@ -8,20 +8,18 @@ import io.kserf.api.v1alpha1.HealingEvidence;
 import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.agentclient.AgentReport;
+import io.kserf.operator.agentclient.AgentSample;
 import io.kserf.operator.agentclient.PortProbeResult;
 import io.kserf.operator.cluster.ClusterNode;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
 import io.kserf.operator.membership.AgentView;
-import io.kserf.operator.membership.MemberObservation;
 import io.kserf.rpc.RpcRequest;
-import io.netty.util.NetUtil;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -177,8 +175,8 @@ public final class NodeMonitor {
         .keySet()
         .retainAll(
             selected.stream().map(node -> node.getMetadata().getUid()).collect(Collectors.toSet()));
-    var zones = all.stream().collect(Collectors.toMap(ResourceNames::nameOf, NodeHealth::zoneOf));
-    var observed = observeMembers(selected, zones, agents.reports());
+    var firstViews = AgentReport.views(agents.reports());
+    var observed = observeMembers(selected, all, firstViews);
     var lost = observed.stream().filter(node -> node.history.member.isLost()).toList();
     verifyAgents(lost, observed);
     portProbes.request(nodesToProbe(observed, all, policy.evidence()));
@@ -195,7 +193,7 @@ public final class NodeMonitor {
     var insufficientData =
         Optional.of(
                 "the operator reaches %d of %d agents".formatted(answering.size(), reports.size()))
-            .filter(_ -> answering.size() * 2 <= reports.size());
+            .filter(_ -> !AgentSample.reachesMajority(reports));
     if (insufficientData.isPresent()) {
       portProbes.clear(); // The agents that probed may be the ones that are cut off.
     }
@@ -204,42 +202,57 @@ public final class NodeMonitor {
     }
     lastObservedAt = now;
     var evaluator = new NodeHealthEvaluator(policy.evidence(), now, leasesReadAt);
-    var withAgents =
-        reports.stream().map(report -> report.agent().name()).collect(Collectors.toSet());
-    boolean hasSeveralZones =
-        selected.stream()
-                .filter(node -> withAgents.contains(ResourceNames.nameOf(node)))
-                .map(NodeHealth::zoneOf)
-                .distinct()
-                .count()
-            > 1;
+    boolean hasSeveralZones = hasSeveralZones(selected, reports);
+    var views = AgentReport.views(reports);
     var nodes = new ArrayList<NodeHealth>();
-    for (var node : observeMembers(selected, zones, reports)) {
+    for (var node : views.equals(firstViews) ? observed : observeMembers(selected, all, views)) {
       var history = node.history;
-      history.lastAnswer = answering.contains(node.name()) ? now : history.lastAnswer;
+      boolean answers = answering.contains(node.name());
+      history.lastAnswer = answers ? now : history.lastAnswer;
+      boolean fellSilentWithOthers =
+          !lost.isEmpty() && !answers && now.isBefore(history.lastAnswer.plus(GOSSIP_DELAY));
+      // Nearly all nodes are alive, and need no further evidence.
       var snapshot =
-          new NodeSnapshot(
-              NodeHealth.zoneOf(node.node),
-              history.member,
-              history.memberSince,
-              node.reports,
-              hasSeveralZones,
-              answering.contains(node.name()),
-              leaseOf(node),
-              ClusterNode.isReady(node.node),
-              portProbes.of(node.name()),
-              Duration.between(history.awaySince.orElse(now), now),
-              now.isBefore(history.lastFalseAlarm.plus(FALSE_ALARM_MEMORY)),
-              !lost.isEmpty()
-                  && !answering.contains(node.name())
-                  && now.isBefore(history.lastAnswer.plus(GOSSIP_DELAY)));
+          history.member == MemberState.ALIVE && !fellSilentWithOthers
+              ? Optional.<NodeSnapshot>empty()
+              : Optional.of(snapshotOf(node, hasSeveralZones, answers, fellSilentWithOthers, now));
       var finding =
           insufficientData
               .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
-              .orElseGet(() -> evaluator.diagnose(snapshot));
+              .orElseGet(() -> snapshot.map(evaluator::diagnose).orElse(Finding.MEMBER_ALIVE));
       nodes.add(record(node, snapshot, finding, evaluator, now));
     }
     return new Findings(now, nodes, reports.size(), insufficientData);
+  }
+
+  private NodeSnapshot snapshotOf(
+      Observed node, boolean hasOtherZones, boolean answers, boolean fellSilent, Instant now) {
+    var history = node.history;
+    return new NodeSnapshot(
+        NodeHealth.zoneOf(node.node),
+        history.member,
+        history.memberSince,
+        node.reports,
+        hasOtherZones,
+        answers,
+        leaseOf(node),
+        ClusterNode.isReady(node.node),
+        portProbes.of(node.name()),
+        Duration.between(history.awaySince.orElse(now), now),
+        now.isBefore(history.lastFalseAlarm.plus(FALSE_ALARM_MEMORY)),
+        fellSilent);
+  }
+
+  private static boolean hasSeveralZones(List<Node> selected, List<AgentReport> reports) {
+    var withAgents =
+        reports.stream().map(report -> report.agent().name()).collect(Collectors.toSet());
+    return selected.stream()
+        .filter(node -> withAgents.contains(ResourceNames.nameOf(node)))
+        .map(NodeHealth::zoneOf)
+        .distinct()
+        .skip(1)
+        .findAny()
+        .isPresent();
   }
 
   /**
@@ -255,15 +268,13 @@ public final class NodeMonitor {
   }
 
   private List<Observed> observeMembers(
-      List<Node> selected, Map<String, String> zones, List<AgentReport> reports) {
-    var views = reports.stream().flatMap(report -> report.viewIfAsked().stream()).toList();
+      List<Node> selected, List<Node> all, List<AgentView> views) {
+    var observers = new Observers(views, all);
     var now = clock.instant();
-    return selected.stream().map(node -> observeMember(node, views, zones, now)).toList();
+    return selected.stream().map(node -> observeMember(node, observers, now)).toList();
   }
 
-  private Observed observeMember(
-      Node node, List<AgentView> views, Map<String, String> zones, Instant now) {
-    var name = node.getMetadata().getName();
+  private Observed observeMember(Node node, Observers observers, Instant now) {
     var history =
         historyByUid.computeIfAbsent(
             node.getMetadata().getUid(),
@@ -271,23 +282,14 @@ public final class NodeMonitor {
                 new History(
                     now,
                     Instant.parse(node.getMetadata().getCreationTimestamp()).isAfter(startedAt)));
-    var reports = new ArrayList<PeerReport>();
-    var address = "";
-    for (var view : views) {
-      if (!view.agent().equals(name)
-          && view.members().get(name) instanceof MemberObservation member
-          && hasAddress(node, ipOf(member))) {
-        reports.add(new PeerReport(zones.getOrDefault(view.agent(), ""), stateOf(member)));
-        address = ipOf(member);
-      }
-    }
+    var member = observers.memberOf(node);
     // Agents that have restarted do not list a member that failed before.
     var state =
-        reports.isEmpty()
-            ? (history.member == MemberState.FAILED || views.isEmpty()
+        member.reports().isEmpty()
+            ? (history.member == MemberState.FAILED || observers.isEmpty()
                 ? history.member
                 : MemberState.ABSENT)
-            : majority(reports);
+            : member.majority();
     history.ignoresMember &= state != MemberState.ALIVE;
     if (history.ignoresMember) {
       return new Observed(node, history, List.of(), "");
@@ -299,45 +301,7 @@ public final class NodeMonitor {
       history.member = state;
       history.memberSince = now;
     }
-    return new Observed(node, history, reports, address);
-  }
-
-  private static MemberState stateOf(MemberObservation member) {
-    return switch (member.status()) {
-      case ALIVE -> member.isUnreachable() ? MemberState.UNREACHABLE : MemberState.ALIVE;
-      case FAILED -> MemberState.FAILED;
-      case LEAVING, LEFT -> MemberState.ABSENT;
-    };
-  }
-
-  private static MemberState majority(List<PeerReport> reports) {
-    Predicate<Predicate<MemberState>> most =
-        is -> reports.stream().map(PeerReport::state).filter(is).count() * 2 > reports.size();
-    if (most.test(MemberState::isLost)) {
-      return most.test(MemberState.FAILED::equals) ? MemberState.FAILED : MemberState.UNREACHABLE;
-    }
-    return most.test(MemberState.ABSENT::equals) ? MemberState.ABSENT : MemberState.ALIVE;
-  }
-
-  private static String ipOf(MemberObservation member) {
-    return member
-        .address()
-        .substring(0, member.address().lastIndexOf(':'))
-        .replace("[", "")
-        .replace("]", "");
-  }
-
-  /** A Node may write an IPv6 address in another form than a member. */
-  private static boolean hasAddress(Node node, String ip) {
-    return node.getStatus().getAddresses().stream()
-        .map(NodeAddress::getAddress)
-        .anyMatch(
-            address ->
-                address.equals(ip)
-                    || (ip.contains(":")
-                        && Arrays.equals(
-                            NetUtil.createByteArrayFromIpAddressString(address),
-                            NetUtil.createByteArrayFromIpAddressString(ip))));
+    return new Observed(node, history, member.reports(), member.address());
   }
 
   /** Once Kubernetes has given a node up, only its further addresses still matter. */
@@ -359,10 +323,10 @@ public final class NodeMonitor {
                 evidence.addressTags().isEmpty()
                     ? node.history.member.isLost() && !isGivenUp.test(node)
                     : node.history.member.isLost() || isGivenUp.test(node))
-        .filter(node -> all.stream().noneMatch(other -> hasTakenAddress(other, node)))
         // As many as agents probe at once: those that were lost last. For the others, their Leases
         // count.
         .sorted(Comparator.comparing((Observed node) -> node.history.memberSince).reversed())
+        .filter(node -> all.stream().noneMatch(other -> hasTakenAddress(other, node)))
         .limit(RpcRequest.ProbePort.MAX_NODES)
         .map(Observed::name)
         .toList();
@@ -374,7 +338,7 @@ public final class NodeMonitor {
                 .getCreationTimestamp()
                 .compareTo(lost.node.getMetadata().getCreationTimestamp())
             > 0
-        && hasAddress(other, lost.address);
+        && Observers.hasAddress(other, lost.address);
   }
 
   private Optional<NodeSnapshot.Lease> leaseOf(Observed node) {
@@ -427,10 +391,12 @@ public final class NodeMonitor {
   /**
    * Any sign of life, and any time without a diagnosis, restarts the time that a node has been
    * away.
+   *
+   * @param snapshot may be empty only if the member is alive
    */
   private static NodeHealth record(
       Observed node,
-      NodeSnapshot snapshot,
+      Optional<NodeSnapshot> snapshot,
       Finding finding,
       NodeHealthEvaluator evaluator,
       Instant now) {
@@ -445,10 +411,10 @@ public final class NodeMonitor {
             || diagnosis == Diagnosis.NODE_DOWN;
     history.awaySince = isAway ? history.awaySince.or(() -> Optional.of(now)) : Optional.empty();
     if (diagnosis == Diagnosis.NODE_DOWN
-        && !evaluator.isPortSilentFor(snapshot, Duration.ZERO)
-        && snapshot.lease().isPresent()) {
+        && !evaluator.isPortSilentFor(snapshot.orElseThrow(), Duration.ZERO)
+        && snapshot.get().lease().isPresent()) {
       // Without a probe, the machine may have run until just before its next renewal was due.
-      var lease = snapshot.lease().get();
+      var lease = snapshot.get().lease().get();
       var nextRenewal = lease.lastRenewal().plus(lease.interval());
       history.awaySince =
           history.awaySince.map(
@@ -457,7 +423,8 @@ public final class NodeMonitor {
     }
     boolean isUp =
         diagnosis != Diagnosis.INSUFFICIENT_DATA
-            && (history.member == MemberState.ALIVE || evaluator.isKubeletAlive(snapshot));
+            && (history.member == MemberState.ALIVE
+                || evaluator.isKubeletAlive(snapshot.orElseThrow()));
     history.upSince = isUp ? history.upSince.or(() -> Optional.of(now)) : Optional.empty();
     var address =
         node.address.isEmpty()

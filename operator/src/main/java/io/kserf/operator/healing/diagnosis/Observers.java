@@ -1,0 +1,114 @@
+package io.kserf.operator.healing.diagnosis;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.kserf.operator.ResourceNames;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
+import io.kserf.operator.membership.AgentView;
+import io.kserf.operator.membership.MemberObservation;
+import io.netty.util.NetUtil;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * What the agents that stream their view report about the member of each Node, at one moment. A
+ * member counts only if it has an address of the Node. Pure.
+ */
+final class Observers {
+  private final List<AgentView> views;
+  private final Map<String, String> zoneByAgent = new HashMap<>();
+
+  /**
+   * @param reports of the other agents that list the member
+   * @param address of the member; empty if there are no reports
+   */
+  record ReportedMember(List<PeerReport> reports, String address) {
+    MemberState majority() {
+      if (most(MemberState::isLost)) {
+        return most(MemberState.FAILED::equals) ? MemberState.FAILED : MemberState.UNREACHABLE;
+      }
+      return most(MemberState.ABSENT::equals) ? MemberState.ABSENT : MemberState.ALIVE;
+    }
+
+    private boolean most(Predicate<MemberState> agrees) {
+      int agreeing = 0;
+      for (var report : reports) {
+        agreeing += agrees.test(report.state()) ? 1 : 0;
+      }
+      return agreeing * 2 > reports.size();
+    }
+  }
+
+  /**
+   * @param nodes all Nodes
+   */
+  Observers(List<AgentView> views, List<Node> nodes) {
+    this.views = views;
+    views.forEach(view -> zoneByAgent.put(view.agent(), ""));
+    nodes.forEach(
+        node ->
+            zoneByAgent.computeIfPresent(
+                ResourceNames.nameOf(node), (_, _) -> NodeHealth.zoneOf(node)));
+  }
+
+  boolean isEmpty() {
+    return views.isEmpty();
+  }
+
+  ReportedMember memberOf(Node node) {
+    var name = ResourceNames.nameOf(node);
+    var reports = new ArrayList<PeerReport>(views.size());
+    var ip = "";
+    var checked = ""; // Agents nearly always agree on the address, so it is parsed once.
+    for (var view : views) {
+      if (view.agent().equals(name)
+          || !(view.members().get(name) instanceof MemberObservation member)) {
+        continue;
+      }
+      if (!member.address().equals(checked)) {
+        var candidate = ipOf(member);
+        if (!hasAddress(node, candidate)) {
+          continue;
+        }
+        checked = member.address();
+        ip = candidate;
+      }
+      reports.add(new PeerReport(zoneByAgent.getOrDefault(view.agent(), ""), stateOf(member)));
+    }
+    return new ReportedMember(reports, ip);
+  }
+
+  private static MemberState stateOf(MemberObservation member) {
+    return switch (member.status()) {
+      case ALIVE -> member.isUnreachable() ? MemberState.UNREACHABLE : MemberState.ALIVE;
+      case FAILED -> MemberState.FAILED;
+      case LEAVING, LEFT -> MemberState.ABSENT;
+    };
+  }
+
+  private static String ipOf(MemberObservation member) {
+    return member
+        .address()
+        .substring(0, member.address().lastIndexOf(':'))
+        .replace("[", "")
+        .replace("]", "");
+  }
+
+  /** A Node may write an IPv6 address in another form than a member. */
+  static boolean hasAddress(Node node, String ip) {
+    for (var address : node.getStatus().getAddresses()) {
+      if (address.getAddress().equals(ip)
+          || (ip.contains(":")
+              && Arrays.equals(
+                  NetUtil.createByteArrayFromIpAddressString(address.getAddress()),
+                  NetUtil.createByteArrayFromIpAddressString(ip)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
