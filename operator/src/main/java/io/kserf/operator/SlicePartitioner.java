@@ -3,6 +3,7 @@ package io.kserf.operator;
 import io.kserf.api.v1alpha1.ObservedMember;
 import io.kserf.api.v1alpha1.SerfMemberSlice;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -24,7 +25,7 @@ public final class SlicePartitioner {
   public static SortedMap<Integer, List<ObservedMember>> distribute(
       Map<Integer, ? extends Collection<ObservedMember>> current,
       Collection<ObservedMember> members) {
-    var byName = new TreeMap<String, ObservedMember>();
+    var byName = HashMap.<String, ObservedMember>newHashMap(members.size());
     members.forEach(member -> byName.put(member.name(), member));
     return distribute(current, ObservedMember::name, byName, SerfMemberSlice.CAPACITY);
   }
@@ -40,9 +41,9 @@ public final class SlicePartitioner {
   public static <B, T> SortedMap<Integer, List<T>> distribute(
       Map<Integer, ? extends Collection<B>> current,
       Function<B, String> key,
-      SortedMap<String, T> items,
+      Map<String, T> items,
       int capacity) {
-    var unassigned = new TreeMap<>(items);
+    var remaining = new HashMap<>(items);
     var slices = new TreeMap<Integer, SortedMap<String, T>>();
     new TreeMap<>(current)
         .forEach(
@@ -50,12 +51,13 @@ public final class SlicePartitioner {
               var kept = new TreeMap<String, T>();
               for (var previous : slice) {
                 var name = key.apply(previous);
-                if (kept.size() < capacity && unassigned.containsKey(name)) {
-                  kept.put(name, unassigned.remove(name));
+                if (kept.size() < capacity && remaining.containsKey(name)) {
+                  kept.put(name, remaining.remove(name));
                 }
               }
               slices.put(index, kept);
             });
+    var unassigned = new TreeMap<>(remaining);
     for (int index = 0; !unassigned.isEmpty(); index++) {
       var slice = slices.computeIfAbsent(index, empty -> new TreeMap<>());
       while (slice.size() < capacity && !unassigned.isEmpty()) {

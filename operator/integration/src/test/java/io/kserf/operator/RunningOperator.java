@@ -5,6 +5,7 @@ import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.agentclient.AgentTimeouts;
+import io.kserf.operator.cluster.NodeWatch;
 import io.kserf.operator.cluster.SerfClusterReconciler;
 import io.kserf.operator.handler.HandlerRegistry;
 import io.kserf.operator.handler.SerfHandlerReconciler;
@@ -97,6 +98,7 @@ final class RunningOperator implements AutoCloseable {
                     .withMetrics(new FailureLog(Clock.systemUTC()))
                     .checkingCRDAndValidateLocalModel(false));
     var agents = new AgentEventSource(AGENT_TIMEOUTS);
+    var nodes = new NodeWatch(SerfHealingPolicyReconciler.nodeStore());
     var handlers = new HandlerRegistry(agents, Clock.systemUTC());
     var settings =
         new OperatorSettings(
@@ -109,7 +111,7 @@ final class RunningOperator implements AutoCloseable {
             AGENT_TIMEOUTS);
     for (var reconciler :
         List.of(
-            new SerfClusterReconciler(settings, agents, Clock.systemUTC()),
+            new SerfClusterReconciler(settings, agents, nodes, Clock.systemUTC()),
             new SerfHandlerReconciler(settings, handlers, Clock.systemUTC()),
             new SerfEventReconciler(agents, handlers, Clock.systemUTC()),
             new SerfQueryReconciler(agents, handlers, Clock.systemUTC()),
@@ -117,7 +119,7 @@ final class RunningOperator implements AutoCloseable {
       operator.register(reconciler, controller -> controller.settingNamespaces(namespaces));
     }
     var verdicts = new Verdicts(Clock.systemUTC());
-    operator.register(new SerfHealingPolicyReconciler(settings, agents, verdicts));
+    operator.register(new SerfHealingPolicyReconciler(settings, agents, nodes, verdicts));
     operator.register(new SerfHealingReconciler(settings, verdicts));
     SchedulerWorkaround.limitThreads(operator);
     return operator;

@@ -154,6 +154,9 @@ record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
 
   private static Optional<AgentCommand> tagChange(
       String agent, Map<String, String> desired, Map<String, String> actual) {
+    if (desired.equals(actual)) {
+      return Optional.empty();
+    }
     var set =
         desired.entrySet().stream()
             .filter(tag -> !tag.getValue().equals(actual.get(tag.getKey())))
@@ -161,8 +164,6 @@ record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
     var delete = new ArrayList<>(actual.keySet());
     delete.removeAll(desired.keySet());
     delete.sort(null);
-    return set.isEmpty() && delete.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new AgentCommand.SetTags(agent, set, delete));
+    return Optional.of(new AgentCommand.SetTags(agent, set, delete));
   }
 }

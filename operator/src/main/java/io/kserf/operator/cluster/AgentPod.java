@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -55,12 +56,12 @@ record AgentPod(
    * deleted.
    */
   static List<AgentPod> onePerNode(Collection<AgentPod> pods) {
-    return pods.stream()
-        .sorted(Comparator.comparing(AgentPod::deleting).thenComparing(AgentPod::uid))
-        .collect(Collectors.toMap(AgentPod::node, Function.identity(), (a, b) -> a, TreeMap::new))
-        .values()
-        .stream()
-        .toList();
+    var preferred =
+        BinaryOperator.minBy(Comparator.comparing(AgentPod::deleting).thenComparing(AgentPod::uid));
+    return List.copyOf(
+        pods.stream()
+            .collect(Collectors.toMap(AgentPod::node, Function.identity(), preferred, TreeMap::new))
+            .values());
   }
 
   /** Empty if the pod is meant for no node. */

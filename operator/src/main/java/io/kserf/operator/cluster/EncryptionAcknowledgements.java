@@ -22,8 +22,8 @@ record EncryptionAcknowledgements(SortedMap<String, Instant> confirmed, List<Str
       KeyringState keys, Collection<AgentPod> pods, AgentConnections connections) {
     var confirmed = new TreeMap<String, Instant>();
     var refusals = new ArrayList<String>();
-    for (var command :
-        keys.stored().map(stored -> commands(stored.content(), pods)).orElse(List.of())) {
+    var changing = keys.stored().filter(stored -> !stored.content().stage().settled());
+    for (var command : changing.map(stored -> commands(stored.content(), pods)).orElse(List.of())) {
       connections.succeededAt(command).ifPresent(at -> confirmed.put(command.agent(), at));
       connections
           .failure(command)

@@ -3,18 +3,16 @@ package io.kserf.operator.cluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.filter.OnUpdateFilter;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.operator.ResourceNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Watches of objects that the operator does not own: nodes, and the agents' pods. */
 public final class EventSources {
@@ -24,31 +22,9 @@ public final class EventSources {
   private EventSources() {}
 
   /** Heartbeats trigger nothing. */
-  static InformerEventSource<Node, SerfCluster> nodeSource(
-      EventSourceContext<SerfCluster> context) {
-    return nodeSource(
-        SerfCluster.class,
-        EventSources::isRelevantChange,
-        TrimmedItemStore.ofClusterNodes(),
-        context);
-  }
-
-  /** Watches all nodes. A relevant change of one triggers every object of the primary type. */
-  public static <P extends HasMetadata> InformerEventSource<Node, P> nodeSource(
-      Class<P> primary,
-      OnUpdateFilter<Node> isRelevant,
-      TrimmedItemStore<Node> store,
-      EventSourceContext<P> context) {
-    return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(Node.class, primary)
-            .withName("nodes")
-            .withWatchAllNamespaces()
-            .withSecondaryToPrimaryMapper(node -> everyPrimary(context))
-            .withOnUpdateFilter(isRelevant)
-            .withItemStore(store)
-            .withInformerListLimit(PAGE_SIZE)
-            .build(),
-        context);
+  static EventSource<Node, SerfCluster> nodeSource(
+      NodeWatch nodes, EventSourceContext<SerfCluster> context) {
+    return nodes.eventSource(EventSources::isRelevantChange, context);
   }
 
   static List<InformerEventSource<Pod, SerfCluster>> podSources(
@@ -58,8 +34,8 @@ public final class EventSources {
   }
 
   /** Every node there is. */
-  static List<ClusterNode> nodes(Context<SerfCluster> context) {
-    return of(Node.class, context).list().map(TrimmedItemStore::clusterNode).toList();
+  static List<ClusterNode> nodes(NodeWatch nodes) {
+    return nodes.list().stream().map(TrimmedItemStore::clusterNode).toList();
   }
 
   /** The pods of a cluster's agents; not as a set, for which thousands of pods would be hashed. */
@@ -90,14 +66,6 @@ public final class EventSources {
         .get(ResourceID.fromResource(object))
         .filter(there -> there.getMetadata().getUid().equals(object.getMetadata().getUid()))
         .isEmpty();
-  }
-
-  private static Set<ResourceID> everyPrimary(EventSourceContext<? extends HasMetadata> context) {
-    return context
-        .getPrimaryCache()
-        .list()
-        .map(ResourceID::fromResource)
-        .collect(Collectors.toSet());
   }
 
   private static boolean isRelevantChange(Node updated, Node old) {

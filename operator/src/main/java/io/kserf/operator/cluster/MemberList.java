@@ -10,10 +10,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The members of a cluster with their history, and the latest changes.
@@ -39,13 +38,15 @@ record MemberList(List<ObservedMember> members, List<MembershipChange> changes) 
       ClusterView view,
       NodeMetadata nodeMetadata,
       Instant now) {
-    var known = new TreeMap<String, ObservedMember>();
+    var known = LinkedHashMap.<String, ObservedMember>newLinkedHashMap(knownMembers.size());
     knownMembers.forEach(member -> known.put(member.name(), member));
+    // The known members are nearly in order already, which makes sorting cheap.
+    var names = new ArrayList<>(known.keySet());
+    view.members().keySet().stream().filter(name -> !known.containsKey(name)).forEach(names::add);
+    names.sort(null);
     if (view.isUnknown()) {
-      return new MemberList(List.copyOf(known.values()), List.of());
+      return new MemberList(names.stream().map(known::get).toList(), List.of());
     }
-    var names = new TreeSet<>(known.keySet());
-    names.addAll(view.members().keySet());
     var members = new ArrayList<ObservedMember>();
     var changes = new ArrayList<MembershipChange>();
     for (var name : names) {

@@ -24,15 +24,19 @@ record NodeMetadata(
 
   static NodeMetadata of(List<ClusterNode> nodes, List<AgentPod> pods, RttEstimates rttEstimates) {
     return new NodeMetadata(
-        nodes.stream().map(ClusterNode::name).collect(Collectors.toUnmodifiableSet()),
-        nodes.stream()
-            .filter(node -> !node.zone().isEmpty())
-            .collect(Collectors.toUnmodifiableMap(ClusterNode::name, ClusterNode::zone)),
+        nodes.stream().map(ClusterNode::name).collect(Collectors.toSet()),
+        zonesOf(nodes),
         pods.stream()
             .filter(pod -> pod.version().isPresent())
-            .collect(
-                Collectors.toUnmodifiableMap(AgentPod::node, pod -> pod.version().orElseThrow())),
+            .collect(Collectors.toMap(AgentPod::node, pod -> pod.version().orElseThrow())),
         rttEstimates);
+  }
+
+  /** By node, without nodes that have no zone. */
+  static Map<String, String> zonesOf(List<ClusterNode> nodes) {
+    return nodes.stream()
+        .filter(node -> !node.zone().isEmpty())
+        .collect(Collectors.toMap(ClusterNode::name, ClusterNode::zone));
   }
 
   /** Only the names of the nodes that run agents. */

@@ -80,15 +80,11 @@ record ObservedState(
   static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(8);
 
   List<AgentView> views() {
-    return views(reports);
-  }
-
-  static List<AgentView> views(Collection<AgentReport> reports) {
-    return reports.stream().flatMap(report -> report.viewIfAsked().stream()).toList();
+    return AgentReport.views(reports);
   }
 
   Set<String> nodeNames() {
-    return nodes.stream().map(ClusterNode::name).collect(Collectors.toUnmodifiableSet());
+    return nodes.stream().map(ClusterNode::name).collect(Collectors.toSet());
   }
 
   /** Whether agents have just begun to disagree. */

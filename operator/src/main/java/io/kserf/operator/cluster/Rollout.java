@@ -5,8 +5,7 @@ import io.kserf.operator.Durations;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -175,10 +174,7 @@ record Rollout(int updated, int total, List<String> podsToDelete, Optional<Updat
   }
 
   private static AgentState agentState(
-      ClusterNode node,
-      Optional<AgentPod> pod,
-      SortedSet<String> inCluster,
-      ObservedState observed) {
+      ClusterNode node, Optional<AgentPod> pod, Set<String> inCluster, ObservedState observed) {
     var stage =
         pod.filter(current -> !current.deleting())
             .map(
@@ -199,12 +195,12 @@ record Rollout(int updated, int total, List<String> podsToDelete, Optional<Updat
    * UIDs of the pods whose agent answers and is alive in the cluster. The agent of an earlier pod
    * on the same node does not count.
    */
-  private static SortedSet<String> inCluster(ObservedState observed) {
+  private static Set<String> inCluster(ObservedState observed) {
     var view = observed.view();
     return observed.reports().stream()
         .filter(report -> report.answers() && view.isAlive(report.agent().name()))
         .map(report -> report.agent().podUid())
-        .collect(Collectors.toCollection(TreeSet::new));
+        .collect(Collectors.toSet());
   }
 
   private static boolean isUpdated(AgentPod pod, ObservedState observed) {

@@ -3,6 +3,7 @@ package io.kserf.operator.cluster;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ final class RttText {
 
   private static final double NANOS_PER_MILLI = 1e6;
   private static final String UNIT = "ms";
+  private static final Pattern FORMAT = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,9})?" + UNIT);
 
   private RttText() {}
 
@@ -50,7 +52,7 @@ final class RttText {
 
   /** Empty if it has another form. */
   private static Optional<Double> millis(@Nullable String text) {
-    if (text == null || !text.matches("[0-9]{1,9}(\\.[0-9]{1,9})?" + UNIT)) {
+    if (text == null || !FORMAT.matcher(text).matches()) {
       return Optional.empty();
     }
     return Optional.of(Double.valueOf(text.substring(0, text.length() - UNIT.length())));

@@ -43,14 +43,12 @@ final class SeedList {
             .map(SerfClusterStatus::seeds)
             .map(Set::copyOf)
             .orElse(Set.of());
-    var currentSeedsFirst =
-        Comparator.comparing((ClusterNode node) -> !currentSeeds.contains(address(node, spec)))
-            .thenComparing(ClusterNode::name);
-    var candidates =
+    var byIsCurrent =
         nodes.stream()
             .filter(node -> node.address().isPresent())
-            .sorted(currentSeedsFirst)
-            .toList();
+            .sorted(Comparator.comparing(ClusterNode::name))
+            .collect(Collectors.partitioningBy(node -> currentSeeds.contains(address(node, spec))));
+    var candidates = Stream.of(true, false).map(byIsCurrent::get).flatMap(List::stream).toList();
     var alive = candidates.stream().filter(node -> !notAlive.contains(node.name())).toList();
     var others = candidates.stream().filter(node -> notAlive.contains(node.name())).toList();
     var nodeSeeds =

@@ -20,6 +20,7 @@ import io.kserf.operator.SecretCache;
 import io.kserf.operator.StatusPatcher;
 import io.kserf.operator.agentclient.AgentConnections;
 import io.kserf.operator.agentclient.AgentEventSource;
+import io.kserf.operator.agentclient.AgentReport;
 import io.kserf.operator.agentclient.RpcCredentials;
 import io.kserf.operator.certificates.CertificateRotation;
 import io.kserf.operator.certificates.CertificateRotation.CertificateState;
@@ -57,6 +58,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
 
   private final OperatorSettings settings;
   private final AgentEventSource agents;
+  private final NodeWatch nodes;
   private final Clock clock;
   private final StatusPatcher<SerfCluster, SerfClusterStatus> statusPatcher;
   private final SecureRandom random = new SecureRandom();
@@ -71,9 +73,11 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final ScriptFailures scriptFailures;
   private final ExternalClusterReconciler externalClusterReconciler;
 
-  public SerfClusterReconciler(OperatorSettings settings, AgentEventSource agents, Clock clock) {
+  public SerfClusterReconciler(
+      OperatorSettings settings, AgentEventSource agents, NodeWatch nodes, Clock clock) {
     this.settings = settings;
     this.agents = agents;
+    this.nodes = nodes;
     this.clock = clock;
     this.statusPatcher = new StatusPatcher<>(SerfCluster::new, clock);
     var membershipEventRecorder = new MembershipEventRecorder(settings.instance());
@@ -198,7 +202,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
             daemonSet.isPresent(),
             context.getClient(),
             now);
-    var allNodes = EventSources.nodes(context);
+    var allNodes = EventSources.nodes(nodes);
     return new Resources(
         cluster,
         now,
@@ -213,11 +217,9 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
 
   /** Connects to the current agents with the current credentials. */
   private static void connect(Resources resources, AgentConnections connections) {
-    var zones =
-        NodeMetadata.of(resources.nodes(), resources.pods(), connections.rttEstimates()).zones();
     connections.update(
         resources.pods().stream().flatMap(pod -> pod.endpoint().stream()).toList(),
-        zones,
+        NodeMetadata.zonesOf(resources.nodes()),
         rpcCredentials(
             resources.cluster(), resources.credentials(), resources.certificates().certificates()));
   }
@@ -231,7 +233,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     var cluster = resources.cluster();
     var knownMembers = MemberSliceStore.read(context);
     var reports = connections.reports();
-    var view = ClusterView.merge(ObservedState.views(reports));
+    var view = ClusterView.merge(AgentReport.views(reports));
     return ObservedStateBuilder.builder()
         .cluster(cluster)
         .now(resources.now())
@@ -326,7 +328,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     sources.addAll(MemberSliceStore.sources(context));
     sources.addAll(
         List.of(
-            EventSources.nodeSource(context),
+            EventSources.nodeSource(nodes, context),
             KeySecretPoller.source(context),
             externalClusterReconciler.eventSource(),
             agents));

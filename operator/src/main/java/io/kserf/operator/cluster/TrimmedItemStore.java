@@ -6,18 +6,20 @@ import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.kserf.operator.ResourceNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,25 +28,57 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Objects are changed in place, as the informer passes the same object to its event handlers.
  */
-public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStore<R> {
+public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<R> {
   /** Of the annotations that the operator reads. Subdomains match, too: healing.kserf.io/. */
   private static final String ANNOTATION_DOMAIN = "kserf.io/";
 
-  /** The additional property that holds a record in place of spec and status. */
+  /** The additional property that holds a record with the essentials of spec and status. */
   private static final String SUMMARY = "summary";
+
+  /** Sorted, so that readers who need the objects by name do not have to sort thousands. */
+  private final Map<String, R> byKey = new ConcurrentSkipListMap<>();
 
   private final Consumer<R> trim;
 
   private TrimmedItemStore(Consumer<R> trim) {
-    super(Cache::metaNamespaceKeyFunc);
     this.trim = trim;
   }
 
   @Override
-  public R put(String key, R object) {
+  public @Nullable R put(String key, R object) {
     object.getMetadata().setManagedFields(List.of());
     trim.accept(object);
-    return super.put(key, object);
+    return byKey.put(key, object);
+  }
+
+  @Override
+  public String getKey(R object) {
+    return Cache.metaNamespaceKeyFunc(object);
+  }
+
+  @Override
+  public @Nullable R get(String key) {
+    return byKey.get(key);
+  }
+
+  @Override
+  public @Nullable R remove(String key) {
+    return byKey.remove(key);
+  }
+
+  @Override
+  public Stream<String> keySet() {
+    return byKey.keySet().stream();
+  }
+
+  @Override
+  public Stream<R> values() {
+    return byKey.values().stream();
+  }
+
+  @Override
+  public int size() {
+    return byKey.size();
   }
 
   /** Keeps everything except managed fields, which are larger than the rest if lists are long. */
@@ -90,18 +124,7 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
     return type.cast(Objects.requireNonNull(trimmed.getAdditionalProperties().get(SUMMARY)));
   }
 
-  /** Keeps {@link #clusterNode}. Spec and status become null. */
-  static TrimmedItemStore<Node> ofClusterNodes() {
-    return new TrimmedItemStore<>(
-        node -> {
-          node.setAdditionalProperties(summary(ClusterNode.of(node)));
-          keepMetadata(node, _ -> false, _ -> false);
-          node.setSpec(null);
-          node.setStatus(null);
-        });
-  }
-
-  /** What {@link ClusterNode#of} returned for a node of {@link #ofClusterNodes}. */
+  /** What {@link ClusterNode#of} returned for a node of {@link #ofNodes}. */
   static ClusterNode clusterNode(Node trimmed) {
     return (ClusterNode) Objects.requireNonNull(trimmed.getAdditionalProperties().get(SUMMARY));
   }
@@ -111,8 +134,8 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
   }
 
   /**
-   * Keeps labels, taints, IP addresses, Kserf's annotations, and whether a node is ready and
-   * schedulable.
+   * Keeps {@link #clusterNode}, labels, taints, IP addresses, Kserf's annotations, and whether a
+   * node is ready and schedulable.
    *
    * @param annotations further annotations to keep
    * @param conditions types of further conditions to keep
@@ -124,6 +147,7 @@ public final class TrimmedItemStore<R extends HasMetadata> extends BasicItemStor
               node,
               _ -> true,
               name -> name.contains(ANNOTATION_DOMAIN) || annotations.contains(name));
+          node.setAdditionalProperties(summary(ClusterNode.of(node)));
           var spec = new NodeSpec();
           spec.setTaints(List.copyOf(node.getSpec().getTaints()));
           spec.setUnschedulable(node.getSpec().getUnschedulable());

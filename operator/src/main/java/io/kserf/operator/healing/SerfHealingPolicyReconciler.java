@@ -38,6 +38,7 @@ import io.kserf.operator.StatusPatcher;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.cluster.ClusterNode;
 import io.kserf.operator.cluster.EventSources;
+import io.kserf.operator.cluster.NodeWatch;
 import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.cluster.TrimmedItemStore;
 import io.kserf.operator.healing.diagnosis.AgentProbes;
@@ -63,9 +64,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +86,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
 
   private final Set<String> namespaces;
   private final AgentEventSource agents;
+  private final NodeWatch nodeWatch;
   private final Verdicts verdicts;
   private final Clock clock;
   private final StatusPatcher<SerfHealingPolicy, SerfHealingPolicyStatus> statusPatcher;
@@ -107,9 +107,10 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
       Set<String> writeProblems) {}
 
   public SerfHealingPolicyReconciler(
-      OperatorSettings settings, AgentEventSource agents, Verdicts verdicts) {
+      OperatorSettings settings, AgentEventSource agents, NodeWatch nodeWatch, Verdicts verdicts) {
     this.namespaces = settings.namespaces();
     this.agents = agents;
+    this.nodeWatch = nodeWatch;
     this.verdicts = verdicts;
     clock = verdicts.clock();
     statusPatcher = new StatusPatcher<>(SerfHealingPolicy::new, clock);
@@ -160,7 +161,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     eventRecorder.metrics().register(policy.getSpec().steps());
     state.probes().use(policy.getSpec().evidence());
 
-    var nodes = policies().nodes.list().toList();
+    var nodes = nodeWatch.list();
     var result = state.controller().run(policy, nodes, healings);
     verdicts.publish(policy, Optional.of(result.verdicts()), healings);
     boolean isWriting = policies().conditions.report(policy, result.findings().nodes());
@@ -213,8 +214,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
             .steps(List.of())
             .build());
     policies().leases.startWatch();
-    return Optional.of(
-        state.controller().run(observing, policies().nodes.list().toList(), healings).verdicts());
+    return Optional.of(state.controller().run(observing, nodeWatch.list(), healings).verdicts());
   }
 
   private static void create(SerfHealing healing, KubernetesClient client) {
@@ -343,9 +343,16 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
       EventSourceContext<SerfHealingPolicy> context) {
     policies = new Policies(context);
     // These watches start before the policies do, which read them.
-    policies.nodes.setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
+    var nodes = nodeWatch.eventSource(SerfHealingPolicyReconciler::isRelevant, context);
     policies.healings.setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
-    return List.of(policies.nodes, policies.healings, policies.leases, policies);
+    return List.of(nodes, policies.healings, policies.leases, policies);
+  }
+
+  /** The store for the {@link NodeWatch}, which keeps what healing reads of a Node. */
+  public static TrimmedItemStore<Node> nodeStore() {
+    var conditions = new HashSet<>(NodeExemption.conditions());
+    conditions.add(NodeConditionReporter.TYPE);
+    return TrimmedItemStore.ofNodes(NodeExemption.annotations(), conditions);
   }
 
   private Policies policies() {
@@ -365,7 +372,6 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   private final class Policies extends AbstractEventSource<State, SerfHealingPolicy>
       implements ResourceEventAware<SerfHealingPolicy>, NodeMonitor.Leases {
     final ResourceCache<SerfHealingPolicy> all;
-    final InformerEventSource<Node, SerfHealingPolicy> nodes;
     final InformerEventSource<SerfHealing, SerfHealingPolicy> healings;
     final NodeLeaseTracker leases;
     final NodeConditionReporter conditions;
@@ -377,15 +383,6 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
       super(State.class, "policies");
       all = context.getPrimaryCache();
       client = context.getClient();
-      var keptConditions =
-          Stream.concat(NodeExemption.conditions().stream(), Stream.of(NodeConditionReporter.TYPE))
-              .collect(Collectors.toSet());
-      nodes =
-          EventSources.nodeSource(
-              SerfHealingPolicy.class,
-              SerfHealingPolicyReconciler::isRelevant,
-              TrimmedItemStore.ofNodes(NodeExemption.annotations(), keptConditions),
-              context);
       healings =
           new InformerEventSource<>(
               InformerEventSourceConfiguration.from(SerfHealing.class, SerfHealingPolicy.class)
@@ -451,14 +448,14 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
             }
           });
       // A policy may have been deleted while no operator was running.
-      conditions.removeOthers(all.list().toList(), nodes.list().toList());
+      conditions.removeOthers(all.list().toList(), nodeWatch.list());
     }
 
     void removeConditionsWithout(SerfHealingPolicy policy) {
       conditions.removeOthers(
           all.list(other -> !other.getMetadata().getUid().equals(policy.getMetadata().getUid()))
               .toList(),
-          nodes.list().toList());
+          nodeWatch.list());
     }
 
     @Override

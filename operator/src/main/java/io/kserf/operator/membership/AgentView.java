@@ -1,6 +1,7 @@
 package io.kserf.operator.membership;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,8 @@ import java.util.stream.Collectors;
 public record AgentView(String agent, Map<String, MemberObservation> members) {
 
   public AgentView {
-    members = Map.copyOf(members);
+    // Map.copyOf probes linearly, which is slow for thousands of consecutively numbered names.
+    members = Collections.unmodifiableMap(new HashMap<>(members));
   }
 
   public static AgentView of(String agent, Collection<MemberObservation> members) {

@@ -9,7 +9,9 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.kserf.operator.OperatorSettings;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.agentclient.AgentTimeouts;
+import io.kserf.operator.cluster.NodeWatch;
 import io.kserf.operator.handler.HandlerRegistry;
+import io.kserf.operator.healing.SerfHealingPolicyReconciler;
 import io.kserf.operator.healing.Verdicts;
 import io.quarkiverse.operatorsdk.runtime.QuarkusConfigurationService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,6 +43,12 @@ final class OperatorProducers {
   @Singleton
   AgentEventSource agents(OperatorSettings settings) {
     return new AgentEventSource(settings.agentTimeouts());
+  }
+
+  @Produces
+  @Singleton
+  NodeWatch nodes() {
+    return new NodeWatch(SerfHealingPolicyReconciler.nodeStore());
   }
 
   @Produces

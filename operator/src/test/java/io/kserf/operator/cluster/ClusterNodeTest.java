@@ -14,6 +14,7 @@ import io.kserf.api.v1alpha1.NodePlacement;
 import io.kserf.api.v1alpha1.Toleration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -159,7 +160,7 @@ class ClusterNodeTest {
 
   /** From the nodes as the reconciler reads them. */
   private static List<ClusterNode> select(NodePlacement placement, List<Node> nodes) {
-    var store = TrimmedItemStore.ofClusterNodes();
+    var store = TrimmedItemStore.ofNodes(Set.of(), Set.of());
     nodes.forEach(node -> store.put(node.getMetadata().getName(), new NodeBuilder(node).build()));
     return ClusterNode.select(
         placement, store.values().map(TrimmedItemStore::clusterNode).toList());

@@ -259,7 +259,7 @@ final class Observed {
   }
 
   ObservedState now() {
-    var view = ClusterView.merge(ObservedState.views(reports));
+    var view = ClusterView.merge(AgentReport.views(reports));
     return ObservedStateBuilder.builder()
         .cluster(cluster)
         .now(SampleMembers.NOON)
