@@ -740,13 +740,16 @@
     </profile>
     <!--
       How soon a member's change is in the API server, and what the operator needs for it; see docs/performance.md:
-      ./mvnw -Poperator-benchmark -pl operator/integration -am verify [-Dmembership.sizes=100,5000] [-Dmembership.changes=100]
+      ./mvnw -Poperator-benchmark -pl operator/integration -am verify [-Dmembership.sizes=100,5000] [-Dmembership.changes=25]
+        [-Dmembership.baseline=/another/checkout/operator]
     -->
     <profile>
       <id>operator-benchmark</id>
       <properties>
         <membership.sizes>100,5000</membership.sizes>
-        <membership.changes>100</membership.changes>
+        <membership.changes>25</membership.changes>
+        <membership.warmup>30</membership.warmup>
+        <membership.baseline/>
         <membership.limit>384m</membership.limit>
         <membership.options/>
       </properties>
@@ -771,6 +774,8 @@
               <systemPropertyVariables>
                 <membership.sizes>${membership.sizes}</membership.sizes>
                 <membership.changes>${membership.changes}</membership.changes>
+                <membership.warmup>${membership.warmup}</membership.warmup>
+                <membership.baseline>${membership.baseline}</membership.baseline>
                 <membership.limit>${membership.limit}</membership.limit>
                 <membership.options>${membership.options}</membership.options>
               </systemPropertyVariables>

@@ -1,31 +1,33 @@
 package io.kserf.operator;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
+import io.kserf.api.v1alpha1.Condition;
 import io.kserf.api.v1alpha1.ObservedMember;
 import io.kserf.api.v1alpha1.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.SerfCluster;
+import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.SerfMemberSlice;
 import io.kserf.binaries.Repository;
 import io.kserf.operator.agentclient.FakeAgent;
 import io.kserf.operator.kube.ApiServer;
-import io.kserf.operator.kube.LoggedProcess;
 import io.kserf.operator.kube.ManyNodes;
 import io.kserf.rpc.RpcMember;
+import io.netty.util.NetUtil;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -33,42 +35,42 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * How long it takes from a member's change at the agents until status and slices in the API server
- * show it, and how much memory the operator uses, which runs as it is shipped in its own process.
- * No figure is asserted: run it on a quiet machine with the profile {@code operator-benchmark}, see
- * docs/performance.md.
+ * Measures the packaged operator in a cluster with a SerfHealingPolicy: how soon it can heal after
+ * a cold start and after the leader's machine has died, how soon a member's change is in the API
+ * server, and its CPU time and memory. With {@code membership.baseline}, another build is measured
+ * in the same cluster. No result is asserted: run it on a quiet machine with the profile {@code
+ * operator-benchmark}, see docs/performance.md.
  */
 @Isolated("ManyNodesBenchmark uses the same addresses, and would change the times")
 class MembershipBenchmark {
-  private static final Path OPERATOR = Repository.path("operator");
-  private static final Path JAR = OPERATOR.resolve("target/quarkus-app/quarkus-run.jar");
-  private static final int CHANGES = Integer.getInteger("membership.changes", 100);
+  private static final Path THIS_BUILD = Repository.path("operator");
+
+  /** The directory {@code operator} of another checkout; empty for none. */
+  private static final String BASELINE = System.getProperty("membership.baseline", "");
+
+  private static final int CHANGES = Integer.getInteger("membership.changes", 25);
 
   /** Warm-up, until the JVM has compiled the code for a change; an operator runs for months. */
-  private static final int FIRST_CHANGES = 30;
-
-  /** The container's limit of memory, from which the heap follows; by default the chart's. */
-  private static final String LIMIT = System.getProperty("membership.limit", "384m");
+  private static final int FIRST_CHANGES = Integer.getInteger("membership.warmup", 30);
 
   /** Number of external members. Only these fail and come back. */
   private static final int OUTSIDE = 20;
 
   private static final Duration START = Duration.ofMinutes(15);
   private static final Duration DEADLINE = Duration.ofMinutes(1);
-  private static final Pattern HEAP_USED = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
+
+  /** Covers each kind of periodic work at least once. */
+  private static final Duration AT_REST = Duration.ofSeconds(30);
 
   /** Pause after a change was seen, so that the next write does not have to wait. */
-  private static final int LEAST_PAUSE_MILLIS = 3000;
+  private static final int MIN_PAUSE_MILLIS = 3000;
 
-  private static final int MOST_PAUSE_MILLIS = 4000;
-
-  private final SplittableRandom random = new SplittableRandom(1);
+  private static final int MAX_PAUSE_MILLIS = 4000;
 
   static List<Integer> sizes() {
     return Pattern.compile(",")
@@ -79,109 +81,207 @@ class MembershipBenchmark {
 
   @ParameterizedTest(name = "{0} members")
   @MethodSource("sizes")
-  void aChangeUntilItIsInTheApiServer(int size) throws Exception {
-    var log = Files.createTempFile("kserf-operator-", ".log");
+  void startChangesAndFailover(int size) throws Exception {
     try (var api = ApiServer.start();
         var fixture = new ClusterFixture(api, "bench");
-        var manyNodes = new ManyNodes(fixture.client, fixture.namespace, size - OUTSIDE)) {
-      manyNodes.createNodes();
-      try (var operator = startOperator(api, log)) {
-        fixture.cluster("tags: {role: node}");
-        fixture.startAgents(manyNodes);
-        measure(fixture, manyNodes, operator);
-      } catch (Throwable e) {
-        System.out.println(Files.readString(log));
-        throw e;
+        var nodes = new ManyNodes(fixture.client, fixture.namespace, size - OUTSIDE)) {
+      var cluster = new Cluster(fixture, nodes);
+      cluster.create();
+      var results = cluster.measure(THIS_BUILD);
+      if (BASELINE.isEmpty()) {
+        print("%-60s %10s", size + " members", "this build");
+        results.forEach((name, value) -> print("%-60s %10.1f", name, value));
+        return;
       }
-    } finally {
-      Files.deleteIfExists(log);
+      var baseline = cluster.measure(Path.of(BASELINE));
+      print("%-60s %10s %10s %6s", size + " members", "this build", "baseline", "ratio");
+      results.forEach(
+          (name, value) ->
+              print(
+                  "%-60s %10.1f %10.1f %6.2f",
+                  name, value, baseline.get(name), value / baseline.get(name)));
     }
   }
 
-  private void measure(ClusterFixture fixture, ManyNodes manyNodes, LoggedProcess operator)
-      throws Exception {
-    int size = manyNodes.names().size() + OUTSIDE;
-    var outside = IntStream.range(0, OUTSIDE).mapToObj("outside-%02d"::formatted);
-    var members =
-        Stream.concat(manyNodes.names().stream(), outside)
-            .map(name -> FakeAgent.member(name, "alive", Map.of("role", "node")))
-            .collect(Collectors.toCollection(ArrayList::new));
-    long start = System.nanoTime();
-    report(manyNodes, members, 0);
-    fixture.awaitStatus(START, status -> ClusterFixture.has(status, size, 0));
-    print("%d members: all in status %.1f s after agents reported them", size, seconds(start));
-    settle(operator);
-    var inStatus = new ArrayList<Double>();
-    var inSlices = new ArrayList<Double>();
-    for (int i = 0; i < FIRST_CHANGES; i++) {
-      Thread.sleep(LEAST_PAUSE_MILLIS);
-      change(fixture, manyNodes, members, inStatus, inSlices);
-    }
-    print(
-        "%d members, the first %d changes: in status after ms p50 %.0f, p99 %.0f",
-        size, FIRST_CHANGES, at(inStatus, 0.5), at(inStatus, 0.99));
-    inStatus.clear();
-    inSlices.clear();
-    long cpu = cpuMillis(operator);
-    long began = System.nanoTime();
-    for (int i = 0; i < CHANGES; i++) {
-      Thread.sleep(random.nextInt(LEAST_PAUSE_MILLIS, MOST_PAUSE_MILLIS));
-      change(fixture, manyNodes, members, inStatus, inSlices);
-    }
-    print(
-        "%d members, %d changes: in status after ms p50 %.0f, p90 %.0f, p99 %.0f; in its slice p50 %.0f, p90"
-            + " %.0f, p99 %.0f; processor time for a change and the %.1f s until the next %.0f ms",
-        size,
-        CHANGES,
-        at(inStatus, 0.5),
-        at(inStatus, 0.9),
-        at(inStatus, 0.99),
-        at(inSlices, 0.5),
-        at(inSlices, 0.9),
-        at(inSlices, 0.99),
-        seconds(began) / CHANGES,
-        (cpuMillis(operator) - cpu) / (double) CHANGES);
-    print(
-        "%d members: operator with a limit of %s, %.1f MB of heap alive after a full collection, %.0f MB of memory in all",
-        size, LIMIT, liveHeapBytes(operator) / 1e6, ownBytes(operator) / 1e6);
-    assertThat(operator.isAlive()).isTrue();
-  }
+  /** The nodes, their fake agents, and the members that all agents report. */
+  static final class Cluster {
+    private final ClusterFixture fixture;
+    private final ManyNodes nodes;
+    private final List<RpcMember> members = new ArrayList<>();
+    private final SplittableRandom random = new SplittableRandom(1);
 
-  /** One member fails or comes back, and all agents report it at once. */
-  private void change(
-      ClusterFixture fixture,
-      ManyNodes manyNodes,
-      List<RpcMember> members,
-      List<Double> inStatus,
-      List<Double> inSlices) {
-    int index = members.size() - 1 - random.nextInt(OUTSIDE);
-    var name = members.get(index).name();
-    boolean fails = members.get(index).status().equals("alive");
-    members.set(index, FakeAgent.member(name, fails ? "failed" : "alive", Map.of("role", "node")));
-    int failed = (int) members.stream().filter(member -> member.status().equals("failed")).count();
-    var status = new Awaited<SerfCluster>(cluster -> hasFailed(cluster, failed));
-    var wanted = fails ? ObservedMemberStatus.FAILED : ObservedMemberStatus.ALIVE;
-    var slice = new Awaited<SerfMemberSlice>(written -> hasMember(written, name, wanted));
-    try (var _ =
-            fixture
-                .client
-                .resources(SerfCluster.class)
-                .inNamespace(fixture.namespace)
-                .watch(status);
-        var _ =
-            fixture
-                .client
-                .resources(SerfMemberSlice.class)
-                .inNamespace(fixture.namespace)
-                .watch(slice)) {
+    /** Milliseconds from a change until a watch showed it. */
+    private record Latency(double slice, double status) {}
+
+    Cluster(ClusterFixture fixture, ManyNodes nodes) {
+      this.fixture = fixture;
+      this.nodes = nodes;
+      IntStream.range(0, nodes.names().size() + OUTSIDE)
+          .forEach(index -> members.add(member(index, "alive")));
+    }
+
+    void create() throws IOException {
+      nodes.createNodes();
+      try (var _ = start(THIS_BUILD, 0)) {
+        fixture.cluster("tags: {role: node}");
+        fixture.startAgents(nodes);
+        report(0, "alive");
+        fixture.awaitStatus(START, status -> ClusterFixture.has(status, members.size(), 0));
+      }
+    }
+
+    /** The results by their names. */
+    SequencedMap<String, Double> measure(Path build) throws IOException, InterruptedException {
+      var results = new LinkedHashMap<String, Double>();
+      // A new policy has no status, and without a Lease the first operator leads at once.
+      fixture.healingPolicy("heal").delete();
+      fixture.policy("heal", "nodeCondition: {enabled: false}");
+      fixture.client.leases().inNamespace("kserf-system").delete();
       long start = System.nanoTime();
-      report(manyNodes, members, index);
-      inSlices.add((slice.seen() - start) / 1e6);
-      inStatus.add((status.seen() - start) / 1e6);
+      try (var leader = start(build, 0)) {
+        awaitHealingAllowed(leader, 0);
+        results.put("from a cold start until it can heal, s", seconds(start));
+        leader.awaitIdle();
+        measureChanges(leader, results);
+        results.put("live heap, MB", leader.liveHeapBytes() / 1e6);
+        results.put(
+            "from the leader's death until the standby can heal, s", failOver(leader, build));
+      }
+      return results;
+    }
+
+    private MeasuredOperator start(Path build, int node) throws IOException {
+      return new MeasuredOperator(build, fixture.api.operatorKubeconfig(), nodes.names().get(node));
+    }
+
+    /** The leader's machine dies. The time that gossip needs to report that is not included. */
+    private double failOver(MeasuredOperator leader, Path build) throws IOException {
+      try (var standby = start(build, 1)) {
+        standby.awaitIdle();
+        leader.assertAlive();
+        long start = System.nanoTime();
+        leader.kill();
+        nodes.agents().getFirst().hangs();
+        report(0, "failed");
+        awaitHealingAllowed(standby, 1);
+        return seconds(start);
+      } finally {
+        nodes.agents().getFirst().wakes();
+        report(0, "alive");
+      }
+    }
+
+    private void awaitHealingAllowed(MeasuredOperator operator, int failedNodes) {
+      await("the policy allows healing")
+          .atMost(START)
+          .failFast(operator::assertAlive)
+          .until(
+              () ->
+                  fixture.healingPolicy("heal").get().getStatus()
+                          instanceof SerfHealingPolicyStatus status
+                      && status
+                          .condition("HealingAllowed")
+                          .filter(allowed -> allowed.status() == Condition.Status.TRUE)
+                          .isPresent()
+                      && status.nodes().failed() == failedNodes);
+    }
+
+    private void measureChanges(MeasuredOperator operator, Map<String, Double> results)
+        throws InterruptedException {
+      for (int i = 0; i < FIRST_CHANGES; i++) {
+        changeAndPause();
+      }
+      var latencies = new ArrayList<Latency>();
+      var resident = new ArrayList<Double>();
+      long start = System.nanoTime();
+      long cpuAtStart = operator.cpuMillis();
+      for (int i = 0; i < CHANGES; i++) {
+        latencies.add(changeAndPause());
+        resident.add(operator.residentBytes() / 1e6);
+      }
+      double elapsed = seconds(start);
+      long cpuAtEnd = operator.cpuMillis();
+      Thread.sleep(AT_REST);
+      double atRest = (operator.cpuMillis() - cpuAtEnd) / (double) AT_REST.toSeconds();
+      double cpu = cpuAtEnd - cpuAtStart;
+      results.put("CPU time for a member's change and the pause after it, ms", cpu / CHANGES);
+      results.put("  of it more than at rest, ms", (cpu - atRest * elapsed) / CHANGES);
+      results.put("CPU time at rest, ms per second", atRest);
+      results.put("resident memory, p50, MB", at(resident, 0.5));
+      results.put("resident memory, maximum, MB", at(resident, 1));
+      var inSlice = latencies.stream().map(Latency::slice).toList();
+      var inStatus = latencies.stream().map(Latency::status).toList();
+      results.put("from a change until its slice shows it, p50, ms", at(inSlice, 0.5));
+      results.put("from a change until its slice shows it, p99, ms", at(inSlice, 0.99));
+      results.put("from a change until the status shows it, p50, ms", at(inStatus, 0.5));
+      results.put("from a change until the status shows it, p99, ms", at(inStatus, 0.99));
+    }
+
+    private Latency changeAndPause() throws InterruptedException {
+      var latency = change();
+      Thread.sleep(random.nextInt(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
+      return latency;
+    }
+
+    /** One external member fails or comes back, and all agents report it at once. */
+    private Latency change() {
+      int index = members.size() - 1 - random.nextInt(OUTSIDE);
+      var name = members.get(index).name();
+      boolean fails = isAlive(members.get(index));
+      long failed = members.stream().filter(member -> !isAlive(member)).count() + (fails ? 1 : -1);
+      var status = new Awaited<SerfCluster>(cluster -> hasFailed(cluster, failed));
+      var wanted = fails ? ObservedMemberStatus.FAILED : ObservedMemberStatus.ALIVE;
+      var slice = new Awaited<SerfMemberSlice>(written -> hasMember(written, name, wanted));
+      try (var _ = watch(SerfCluster.class, status);
+          var _ = watch(SerfMemberSlice.class, slice)) {
+        long start = System.nanoTime();
+        report(index, fails ? "failed" : "alive");
+        return new Latency((slice.seen() - start) / 1e6, (status.seen() - start) / 1e6);
+      }
+    }
+
+    private <T extends HasMetadata> Watch watch(Class<T> kind, Watcher<T> watcher) {
+      return fixture.client.resources(kind).inNamespace(fixture.namespace).watch(watcher);
+    }
+
+    /** The machines of alive members answer port probes. */
+    private void report(int index, String status) {
+      members.set(index, member(index, status));
+      var now = List.copyOf(members);
+      var reachable =
+          now.stream()
+              .filter(MembershipBenchmark::isAlive)
+              .map(RpcMember::name)
+              .collect(Collectors.toUnmodifiableSet());
+      for (FakeAgent agent : nodes.agents()) {
+        agent.reaches(reachable);
+        agent.seesChange(now, now.get(index));
+      }
+    }
+
+    private RpcMember member(int index, String status) {
+      int outside = index - nodes.names().size();
+      return new RpcMember(
+          outside < 0 ? nodes.names().get(index) : "outside-%02d".formatted(outside),
+          NetUtil.createByteArrayFromIpAddressString(ManyNodes.address(index)),
+          7946,
+          Map.of("role", "node"),
+          status,
+          status.equals("failed") ? "unreachable" : "",
+          1,
+          5,
+          2,
+          2,
+          5,
+          4);
     }
   }
 
-  private static boolean hasFailed(SerfCluster cluster, int failed) {
+  private static boolean isAlive(RpcMember member) {
+    return member.status().equals("alive");
+  }
+
+  private static boolean hasFailed(SerfCluster cluster, long failed) {
     var counts = cluster.getStatus() == null ? null : cluster.getStatus().members();
     return counts != null && counts.failed() == failed;
   }
@@ -192,11 +292,6 @@ class MembershipBenchmark {
         .filter(member -> member.name().equals(name))
         .map(ObservedMember::status)
         .anyMatch(status::equals);
-  }
-
-  private static void report(ManyNodes manyNodes, List<RpcMember> members, int changed) {
-    var now = List.copyOf(members);
-    manyNodes.agents().forEach(agent -> agent.seesChange(now, now.get(changed)));
   }
 
   /** Watches an object, and records when it first has the awaited state. */
@@ -222,80 +317,6 @@ class MembershipBenchmark {
     @Override
     public void onClose(WatcherException cause) {
       seen.completeExceptionally(new KubernetesClientException("the watch ended", cause));
-    }
-  }
-
-  /** Waits until the operator does only its periodic work. */
-  private static void settle(LoggedProcess operator) {
-    var last = new long[] {cpuMillis(operator)};
-    await()
-        .atMost(START)
-        .pollDelay(Duration.ofSeconds(10))
-        .pollInterval(Duration.ofSeconds(10))
-        .until(
-            () -> {
-              long now = cpuMillis(operator);
-              long used = now - last[0];
-              last[0] = now;
-              return used < 1500;
-            });
-  }
-
-  private static LoggedProcess startOperator(ApiServer api, Path log) {
-    assertThat(JAR).as("run ./mvnw package first").exists();
-    return LoggedProcess.start(
-        log,
-        Map.of(
-            "JDK_JAVA_OPTIONS",
-            System.getProperty("membership.options", ""),
-            "KUBECONFIG",
-            api.operatorKubeconfig().toString(),
-            "QUARKUS_HTTP_HOST",
-            "127.0.0.1",
-            "QUARKUS_HTTP_PORT",
-            "0"),
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin/java").toString(),
-            "@" + OPERATOR.resolve("jvm.options"),
-            "-XX:TrimNativeHeapInterval=30000",
-            "-XX:MaxRAM=" + LIMIT,
-            "-jar",
-            JAR.toString()));
-  }
-
-  private static long liveHeapBytes(LoggedProcess operator)
-      throws IOException, InterruptedException {
-    var jcmd =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin/jcmd").toString(),
-                String.valueOf(operator.pid()),
-                "GC.class_histogram")
-            .redirectErrorStream(true)
-            .start();
-    var text = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    jcmd.waitFor();
-    text.lines().limit(25).forEach(System.out::println);
-    var total = HEAP_USED.matcher(text);
-    assertThat(total.find()).as(text).isTrue();
-    return Long.parseLong(total.group(1));
-  }
-
-  /** Resident memory without files, for which a container's limit has to suffice. */
-  private static long ownBytes(LoggedProcess operator) {
-    return (proc(operator, "statm", 1) - proc(operator, "statm", 2)) * 4096;
-  }
-
-  /** User and system time; a tick is a hundredth of a second. */
-  private static long cpuMillis(LoggedProcess operator) {
-    return (proc(operator, "stat", 13) + proc(operator, "stat", 14)) * 10;
-  }
-
-  private static long proc(LoggedProcess operator, String file, int field) {
-    try {
-      var text = Files.readString(Path.of("/proc", String.valueOf(operator.pid()), file));
-      return Long.parseLong(text.strip().split(" ")[field]);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

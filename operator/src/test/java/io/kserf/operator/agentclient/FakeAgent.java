@@ -178,7 +178,11 @@ public final class FakeAgent implements AutoCloseable {
 
   /** Sets the nodes that answer its port probes. */
   public void reaches(String... nodes) {
-    reachable = Set.of(nodes);
+    reaches(Set.of(nodes));
+  }
+
+  public void reaches(Set<String> nodes) {
+    reachable = nodes;
   }
 
   /** Sets the nodes whose second address never answers it. */

@@ -86,7 +86,8 @@ public final class ManyNodes implements AutoCloseable {
     agents.forEach(agent -> agent.seesChange(members, members.getFirst()));
   }
 
-  private static String address(int i) {
+  /** The address of the node with this index. */
+  public static String address(int i) {
     return "127.%d.%d.%d".formatted(LOOPBACK_NETWORK, i / 250, 1 + i % 250);
   }
 
