@@ -66,6 +66,7 @@ public final class AgentConnections implements AutoCloseable {
   private final SortedMap<String, AgentConnection> connections = new TreeMap<>(); // guarded by this
   private final TlsFiles files = new TlsFiles();
   private final CertificateTrustProbe certificateTrustProbe;
+  private volatile List<String> controlPlaneNodes = List.of();
   private String token = ""; // guarded by this
   private Map<String, String> zones = Map.of(); // guarded by this
   private List<AgentConnection> chosenObservers = List.of(); // guarded by this
@@ -156,6 +157,15 @@ public final class AgentConnections implements AutoCloseable {
    */
   public synchronized List<String> agentsNotAccepting(RpcCredentials credentials) {
     return closed ? agentsWhenClosed : certificateTrustProbe.agentsNotAccepting(credentials, all());
+  }
+
+  /** Sets the names of the nodes that run an API server. */
+  public void setControlPlaneNodes(List<String> nodes) {
+    controlPlaneNodes = List.copyOf(nodes);
+  }
+
+  List<String> controlPlaneNodes() {
+    return controlPlaneNodes;
   }
 
   /** Stops trying credentials. */

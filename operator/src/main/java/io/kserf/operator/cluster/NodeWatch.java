@@ -13,6 +13,7 @@ import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.EventSourceStartPriority;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
@@ -41,6 +42,11 @@ public final class NodeWatch {
   /** All Nodes, trimmed. The list is complete once an event source has started. */
   public List<Node> list() {
     return store.values().toList();
+  }
+
+  /** A Node, trimmed; empty if there is none with this name. */
+  public Optional<Node> get(String name) {
+    return Optional.ofNullable(store.get(name));
   }
 
   /**

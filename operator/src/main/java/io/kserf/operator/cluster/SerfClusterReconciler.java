@@ -28,6 +28,7 @@ import io.kserf.operator.certificates.ClusterCertificates;
 import io.kserf.operator.encryption.KeySecretPoller;
 import io.kserf.operator.encryption.KeyringResolver;
 import io.kserf.operator.encryption.KeyringState;
+import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.DisagreementTracker;
 import jakarta.inject.Singleton;
@@ -40,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +61,9 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final OperatorSettings settings;
   private final AgentEventSource agents;
   private final NodeWatch nodes;
+  private final Leadership leadership;
+  private final SecretCache secrets;
+  private final AtomicBoolean hasStoodBy = new AtomicBoolean();
   private final Clock clock;
   private final StatusPatcher<SerfCluster, SerfClusterStatus> statusPatcher;
   private final SecureRandom random = new SecureRandom();
@@ -74,8 +79,13 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final ExternalClusterReconciler externalClusterReconciler;
 
   public SerfClusterReconciler(
-      OperatorSettings settings, AgentEventSource agents, NodeWatch nodes, Clock clock) {
+      OperatorSettings settings,
+      AgentEventSource agents,
+      NodeWatch nodes,
+      Leadership leadership,
+      Clock clock) {
     this.settings = settings;
+    this.leadership = leadership;
     this.agents = agents;
     this.nodes = nodes;
     this.clock = clock;
@@ -86,7 +96,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     this.scriptFailures = new ScriptFailures(settings.instance());
     this.crdVersionCheck = new CrdVersionCheck(clock);
     this.externalClusterReconciler = new ExternalClusterReconciler(statusWriter, clock);
-    var secrets = new SecretCache(clock);
+    this.secrets = new SecretCache(clock);
     this.rpcTokenProvider = new RpcTokenProvider(secrets, random);
     this.certificateRotation = new CertificateRotation(secrets, random, clock);
     this.owned = new OwnedResources(secrets, clock);
@@ -96,12 +106,20 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   public UpdateControl<SerfCluster> reconcile(SerfCluster cluster, Context<SerfCluster> context) {
     var external = cluster.getSpec().external();
     if (external != null) {
-      return externalClusterReconciler.reconcile(cluster, external, context);
+      return leadership.leads()
+          ? externalClusterReconciler.reconcile(cluster, external, context)
+          : UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(settings.resync());
     }
     var connections = agents.of(cluster);
     if (EventSources.isDeleted(cluster, context)) {
       agents.onResourceDeleted(cluster);
       return UpdateControl.noUpdate();
+    }
+    if (!leadership.leads()) {
+      return standBy(cluster, connections, context);
+    }
+    if (hasStoodBy.getAndSet(false)) {
+      secrets.clear(); // The previous leader may have written since they were read.
     }
     if (!cluster.getSpec().suspend()) {
       certificateRotation.request(cluster, context.getClient());
@@ -145,10 +163,24 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         cluster, memberList, status, nextReconcileIn(observed, plan, keyPlans), context);
   }
 
+  /** Keeps the connections to the agents, so that healing can observe. Writes nothing. */
+  private UpdateControl<SerfCluster> standBy(
+      SerfCluster cluster, AgentConnections connections, Context<SerfCluster> context) {
+    try {
+      connect(read(cluster, connections, context), connections);
+    } finally {
+      hasStoodBy.set(true);
+    }
+    return UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(settings.resync());
+  }
+
   /** Reports a missing right or definition, without which a reconcile may not reach the status. */
   @Override
   public ErrorStatusUpdateControl<SerfCluster> updateErrorStatus(
       SerfCluster cluster, Context<SerfCluster> context, Exception failure) {
+    if (!leadership.leads()) {
+      return ErrorStatusUpdateControl.defaultErrorProcessing();
+    }
     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     ApiServerErrors.missingRight(failure)
         .or(() -> crdVersionCheck.problem(context.getClient()))
@@ -217,6 +249,11 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
 
   /** Connects to the current agents with the current credentials. */
   private static void connect(Resources resources, AgentConnections connections) {
+    connections.setControlPlaneNodes(
+        resources.nodes().stream()
+            .filter(node -> ClusterNode.isControlPlane(node.labels()))
+            .map(ClusterNode::name)
+            .toList());
     connections.update(
         resources.pods().stream().flatMap(pod -> pod.endpoint().stream()).toList(),
         NodeMetadata.zonesOf(resources.nodes()),
