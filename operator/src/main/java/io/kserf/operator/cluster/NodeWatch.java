@@ -102,8 +102,8 @@ public final class NodeWatch {
     public void start() {
       super.start();
       var watch = NodeWatch.this.start(context.getClient());
-      watch.informer().addEventHandler(this);
       watch.listed().toCompletableFuture().join();
+      watch.informer().addEventHandler(this);
     }
 
     @Override
