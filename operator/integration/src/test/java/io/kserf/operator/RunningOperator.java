@@ -21,6 +21,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** The operator in the test's own process, without Quarkus. */
@@ -47,6 +48,7 @@ final class RunningOperator implements AutoCloseable {
 
   private final Operator operator;
   private final Controllers controllers;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
 
   private RunningOperator(Operator operator) {
     this.operator = operator;
@@ -147,6 +149,9 @@ final class RunningOperator implements AutoCloseable {
 
   @Override
   public void close() {
+    if (isClosed.getAndSet(true)) {
+      return;
+    }
     try (var _ = operator.getKubernetesClient()) {
       controllers.stop();
     }
