@@ -22,6 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** The operator in the test's own process, without Quarkus. */
@@ -48,6 +49,7 @@ final class RunningOperator implements AutoCloseable {
 
   private final Operator operator;
   private final Controllers controllers;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
 
   private RunningOperator(Operator operator) {
     this.operator = operator;
@@ -150,6 +152,9 @@ final class RunningOperator implements AutoCloseable {
 
   @Override
   public void close() {
+    if (isClosed.getAndSet(true)) {
+      return;
+    }
     try (var _ = operator.getKubernetesClient()) {
       controllers.stop();
     }
