@@ -114,7 +114,7 @@ class ApiServerFaultsIT {
 
   /** One list of 5,000 whole nodes does not fit into the operator's heap. */
   @Test
-  void nodesAndPodsAreListedInPages() {
+  void nodesAreListedOnceAndLikePodsInPages() {
     operator.close();
     var lists = new CopyOnWriteArrayList<String>();
     proxy.answers(
@@ -127,9 +127,8 @@ class ApiServerFaultsIT {
 
     operator = RunningOperator.start(() -> fixture.api.newOperatorClient(proxy), fixture.namespace);
 
-    await("pods, and nodes for clusters and for healing")
-        .atMost(SOON)
-        .until(() -> lists.size() >= 3);
+    await("pods and nodes").atMost(SOON).until(() -> lists.size() >= 2);
+    assertThat(lists).filteredOn(line -> line.contains("/nodes")).hasSize(1);
     assertThat(lists).allMatch(line -> line.contains("limit="));
   }
 

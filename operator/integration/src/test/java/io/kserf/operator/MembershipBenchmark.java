@@ -88,9 +88,9 @@ class MembershipBenchmark {
       var cluster = new Cluster(fixture, nodes);
       cluster.create();
       var results = cluster.measure(THIS_BUILD);
+      print("%-60s %10s", size + " members", "this build");
+      results.forEach((name, value) -> print("%-60s %10.1f", name, value));
       if (BASELINE.isEmpty()) {
-        print("%-60s %10s", size + " members", "this build");
-        results.forEach((name, value) -> print("%-60s %10.1f", name, value));
         return;
       }
       var baseline = cluster.measure(Path.of(BASELINE));
