@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.leadership.Leadership;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,26 @@ class HealingWithoutLeadersIT {
       standby.lead();
       healing.awaitSteps("heal", StepState.DONE);
       await().atMost(SOON).until(() -> !isReady("elsewhere"));
+    }
+  }
+
+  @Test
+  @OwnOperator
+  void aPausedLeaderSendsNothingUntilItContinues() {
+    healing.stopOperator();
+    var role = new Standby();
+    role.leads = true;
+    var fixture = healing.fixture;
+    try (var _ = RunningOperator.start(fixture.api::newOperatorClient, fixture.namespace, role)) {
+      fixture.event("before", "");
+      await().atMost(SOON).until(() -> healing.events().size() == 1);
+
+      role.leads = false;
+      fixture.event("meanwhile", "");
+      await().during(Duration.ofSeconds(3)).atMost(SOON).until(() -> healing.events().size() == 1);
+
+      role.leads = true;
+      await().atMost(SOON).until(() -> healing.events().size() == 2);
     }
   }
 

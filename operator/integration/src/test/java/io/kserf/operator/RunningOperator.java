@@ -132,10 +132,10 @@ final class RunningOperator implements AutoCloseable {
     for (var reconciler :
         List.of(
             new SerfClusterReconciler(settings, agents, nodes, leadership, Clock.systemUTC()),
-            new SerfHandlerReconciler(settings, handlers, Clock.systemUTC()),
-            new SerfEventReconciler(agents, handlers, Clock.systemUTC()),
-            new SerfQueryReconciler(agents, handlers, Clock.systemUTC()),
-            new SerfServiceReconciler(Clock.systemUTC()))) {
+            new SerfHandlerReconciler(settings, handlers, leadership, Clock.systemUTC()),
+            new SerfEventReconciler(agents, handlers, leadership, Clock.systemUTC()),
+            new SerfQueryReconciler(agents, handlers, leadership, Clock.systemUTC()),
+            new SerfServiceReconciler(leadership, Clock.systemUTC()))) {
       operator.register(reconciler, controller -> controller.settingNamespaces(namespaces));
     }
     var verdicts = new Verdicts(Clock.systemUTC());

@@ -108,7 +108,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     if (external != null) {
       return leadership.leads()
           ? externalClusterReconciler.reconcile(cluster, external, context)
-          : UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(settings.resync());
+          : Leadership.postponed();
     }
     var connections = agents.of(cluster);
     if (EventSources.isDeleted(cluster, context)) {

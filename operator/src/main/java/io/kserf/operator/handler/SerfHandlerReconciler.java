@@ -24,6 +24,7 @@ import io.kserf.operator.WebhookSecret;
 import io.kserf.operator.cluster.EventSources;
 import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.handler.ClusterHandlers.PodState;
+import io.kserf.operator.leadership.Leadership;
 import jakarta.inject.Singleton;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -51,12 +52,15 @@ public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
   private static final String HANDLER_FAILED = "HandlerFailed";
 
   private final HandlerRegistry registry;
+  private final Leadership leadership;
   private final Clock clock;
   private final EventRecorder eventRecorder;
   private final StatusPatcher<SerfHandler, SerfHandlerStatus> statusPatcher;
   private @Nullable PodWatches podWatches;
 
-  public SerfHandlerReconciler(OperatorSettings settings, HandlerRegistry registry, Clock clock) {
+  public SerfHandlerReconciler(
+      OperatorSettings settings, HandlerRegistry registry, Leadership leadership, Clock clock) {
+    this.leadership = leadership;
     this.registry = registry;
     this.clock = clock;
     eventRecorder = new EventRecorder(settings.instance());
@@ -65,6 +69,9 @@ public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
 
   @Override
   public UpdateControl<SerfHandler> reconcile(SerfHandler handler, Context<SerfHandler> context) {
+    if (!leadership.leads()) {
+      return Leadership.postponed();
+    }
     Optional<SerfHandlerStatus> status;
     try {
       status = register(handler, context.getClient());

@@ -445,7 +445,9 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
           .ifPresent(state -> state.probes().close());
       if (isRunning()) {
         verdicts.publish(policy, Optional.empty(), healings.list().toList());
-        removeConditionsWithout(policy);
+        if (leadership.leads()) {
+          removeConditionsWithout(policy);
+        }
       }
     }
 

@@ -28,6 +28,7 @@ import io.kserf.operator.OperatorSettings;
 import io.kserf.operator.RequestTimeout;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.StatusPatcher;
+import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.healing.HealingPlanner.Decision;
 import io.kserf.operator.healing.HealingPlanner.Diagnosed;
@@ -93,6 +94,9 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
 
   @Override
   public UpdateControl<SerfHealing> reconcile(SerfHealing healing, Context<SerfHealing> context) {
+    if (!leadership.leads()) {
+      return Leadership.postponed();
+    }
     if (isOfAnotherOperator(healing)) {
       return UpdateControl.noUpdate();
     }
@@ -120,6 +124,9 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   public DeleteControl cleanup(SerfHealing healing, Context<SerfHealing> context) {
     if (isOfAnotherOperator(healing)) {
       return DeleteControl.noFinalizerRemoval();
+    }
+    if (!leadership.leads()) {
+      return DeleteControl.noFinalizerRemoval().rescheduleAfter(Leadership.RECHECK_INTERVAL);
     }
     return HealingPlanner.isActive(healing)
         ? DeleteControl.noFinalizerRemoval()
@@ -201,12 +208,14 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
       return Optional.empty();
     }
     var others =
-        context
-            .getClient()
-            .resources(SerfHealing.class)
-            .withoutLabel(SerfHealing.FINISHED_LABEL)
-            .list()
-            .getItems();
+        UrgentRequests.send(
+            context.getClient(),
+            urgent ->
+                urgent
+                    .resources(SerfHealing.class)
+                    .withoutLabel(SerfHealing.FINISHED_LABEL)
+                    .list()
+                    .getItems());
     var blocker =
         HealingBudget.controlPlaneBlocker(
             spec.node().name(), spec.mode(), others.stream().filter(HealingPlanner::hasStarted));

@@ -164,6 +164,9 @@ public final class LeaderElection implements Leadership {
   public Role poll() {
     try {
       var lease = store.read();
+      if (isFailing) {
+        lastFailure = clock.instant(); // The outage may have lasted until this answer.
+      }
       if (held != null && lease.filter(this::isStillHeld).isEmpty()) {
         LOG.error("this operator has lost the Lease: exiting, because another one may lead now");
         renewedAt = Instant.MIN;

@@ -1,5 +1,8 @@
 package io.kserf.operator.leadership;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The role of this operator among several. Thread-safe; no method blocks. */
@@ -22,6 +25,14 @@ public interface Leadership {
           return Optional.empty();
         }
       };
+
+  /** How often an operator that does not lead checks whether it may reconcile an object. */
+  Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
+
+  /** The result of a reconcile that does nothing, because this operator does not lead. */
+  static <P extends HasMetadata> UpdateControl<P> postponed() {
+    return UpdateControl.<P>noUpdate().rescheduleAfter(RECHECK_INTERVAL);
+  }
 
   /** Whether this operator acts. If it does not, it only observes. */
   boolean leads();

@@ -13,6 +13,7 @@ import io.kserf.api.v1alpha1.SerfEventStatus;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.handler.HandlerRegistry;
+import io.kserf.operator.leadership.Leadership;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,11 +29,14 @@ public final class SerfEventReconciler implements Reconciler<SerfEvent> {
   /** How long the next event waits for the agents at most. Gossip has reached them by then. */
   private static final Duration SPREAD_TIME = Duration.ofSeconds(3);
 
+  private final Leadership leadership;
   private final Clock clock;
   private final MessageSender<SerfEvent, SerfEventStatus> sender;
   private @Nullable EventOrder eventOrder;
 
-  public SerfEventReconciler(AgentEventSource agents, HandlerRegistry registry, Clock clock) {
+  public SerfEventReconciler(
+      AgentEventSource agents, HandlerRegistry registry, Leadership leadership, Clock clock) {
+    this.leadership = leadership;
     this.clock = clock;
     sender =
         new MessageSender<>(
@@ -46,6 +50,9 @@ public final class SerfEventReconciler implements Reconciler<SerfEvent> {
 
   @Override
   public UpdateControl<SerfEvent> reconcile(SerfEvent event, Context<SerfEvent> context) {
+    if (!leadership.leads()) {
+      return Leadership.postponed();
+    }
     var status = sender.advance(event, context);
     if (isOnItsWay(event)) {
       eventOrder().onSent(event);

@@ -12,6 +12,7 @@ import io.kserf.api.v1alpha1.SerfQueryStatus;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.handler.HandlerRegistry;
+import io.kserf.operator.leadership.Leadership;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -26,10 +27,13 @@ import java.util.Optional;
 @GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
 @ControllerConfiguration(name = "serfquery", fieldManager = ResourceNames.MANAGER)
 public final class SerfQueryReconciler implements Reconciler<SerfQuery> {
+  private final Leadership leadership;
   private final Clock clock;
   private final MessageSender<SerfQuery, SerfQueryStatus> sender;
 
-  public SerfQueryReconciler(AgentEventSource agents, HandlerRegistry registry, Clock clock) {
+  public SerfQueryReconciler(
+      AgentEventSource agents, HandlerRegistry registry, Leadership leadership, Clock clock) {
+    this.leadership = leadership;
     this.clock = clock;
     sender =
         new MessageSender<>(
@@ -43,6 +47,9 @@ public final class SerfQueryReconciler implements Reconciler<SerfQuery> {
 
   @Override
   public UpdateControl<SerfQuery> reconcile(SerfQuery query, Context<SerfQuery> context) {
+    if (!leadership.leads()) {
+      return Leadership.postponed();
+    }
     var transitions =
         new QueryStatusTransitions(query, clock.instant().truncatedTo(ChronoUnit.SECONDS));
     var status =

@@ -7,6 +7,7 @@ import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.Event;
 import io.kserf.api.v1alpha1.SerfCluster;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.operator.leadership.Leadership;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -15,8 +16,12 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Consumer;
 
 /**
- * Starts, pauses and stops the controllers. The SDK's own {@link Operator#start} cannot do this:
- * with its leader election, a standby reconciles nothing, and a leader cannot pause.
+ * Starts and stops the controllers. The SDK's own {@link Operator#start} cannot do this: with its
+ * leader election, a standby reconciles nothing, and a leader cannot pause.
+ *
+ * <p>During a pause the controllers keep running, and each reconciler checks {@link
+ * Leadership#leads} itself. If the SDK's event processor is stopped during a reconcile, it never
+ * reconciles that object again.
  */
 public final class Controllers {
   /**
@@ -64,13 +69,6 @@ public final class Controllers {
     }
   }
 
-  /** Starts no further reconciles that write. Those under way are not stopped. */
-  void pause() {
-    all.stream()
-        .filter(controller -> !isWarm(controller))
-        .forEach(controller -> controller.getEventProcessor().stop());
-  }
-
   /**
    * Stops the watches, and waits a short time for reconciles that are under way.
    *
@@ -90,13 +88,15 @@ public final class Controllers {
   SortedSet<String> brokenWatches() {
     var broken = new TreeSet<String>();
     for (var controller : all) {
-      controller
-          .getControllerHealthInfo()
+      var prefix = controller.getConfiguration().getName() + "/";
+      var health = controller.getControllerHealthInfo();
+      health.unhealthyEventSources().keySet().forEach(name -> broken.add(prefix + name));
+      health
           .informerEventSourceHealthIndicators()
           .forEach(
               (name, source) -> {
                 if (!isWatching(source)) {
-                  broken.add(controller.getConfiguration().getName() + "/" + name);
+                  broken.add(prefix + name);
                 }
               });
     }

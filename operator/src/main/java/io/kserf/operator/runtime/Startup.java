@@ -103,20 +103,17 @@ final class Startup {
 
   /** Takes part in the election until the operator stops. */
   private void follow(LeaderElection election) throws InterruptedException {
-    var previous = LeaderElection.Role.STANDBY;
+    boolean hasLed = false;
     do {
-      boolean hadLed = previous == LeaderElection.Role.LEADER && election.leads();
-      previous = election.poll();
-      switch (previous) {
-        case STANDBY, PAUSED -> controllers.pause();
-        case LEADER -> {
-          if (!hadLed) {
-            controllers.lead();
-          }
-        }
+      var role = election.poll();
+      if (role == LeaderElection.Role.DEPOSED) {
         // At once: unfinished work must not overlap with that of the next leader.
-        case DEPOSED -> Runtime.getRuntime().halt(1);
+        Runtime.getRuntime().halt(1);
       }
+      if (role == LeaderElection.Role.LEADER && !hasLed) {
+        controllers.lead();
+      }
+      hasLed = role == LeaderElection.Role.LEADER;
     } while (!stopping.await(election.pollInterval().toMillis(), TimeUnit.MILLISECONDS));
   }
 

@@ -27,6 +27,7 @@ import io.kserf.operator.cluster.EventSources;
 import io.kserf.operator.cluster.OwnedObjectWatches;
 import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.cluster.TrimmedItemStore;
+import io.kserf.operator.leadership.Leadership;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -55,16 +56,21 @@ public final class SerfServiceReconciler implements Reconciler<SerfService> {
   /** The cause may be removed in a place that is not watched. */
   private static final Duration RETRY_WHEN_NOT_READY = Duration.ofSeconds(3);
 
+  private final Leadership leadership;
   private final Clock clock;
   private final StatusPatcher<SerfService, SerfServiceStatus> statusPatcher;
 
-  public SerfServiceReconciler(Clock clock) {
+  public SerfServiceReconciler(Leadership leadership, Clock clock) {
+    this.leadership = leadership;
     this.clock = clock;
     statusPatcher = new StatusPatcher<>(SerfService::new, clock);
   }
 
   @Override
   public UpdateControl<SerfService> reconcile(SerfService service, Context<SerfService> context) {
+    if (!leadership.leads()) {
+      return Leadership.postponed();
+    }
     var serviceName =
         Optional.ofNullable(service.getSpec().serviceName()).orElse(ResourceNames.nameOf(service));
     var statusFactory =

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.javaoperatorsdk.operator.health.Status;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.kserf.api.v1alpha1.SerfHealingPolicy;
 import io.kserf.operator.ResourceNames;
@@ -112,6 +113,11 @@ public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHeali
       informer = null;
     }
     seen.clear();
+  }
+
+  @Override
+  public synchronized Status getStatus() {
+    return informer == null || informer.isWatching() ? Status.HEALTHY : Status.UNHEALTHY;
   }
 
   @Override

@@ -72,7 +72,7 @@ final class EvictionExecutor implements StepExecutor {
    */
   private List<Pod> podsToEvict(String node) {
     var pods =
-        client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems().stream()
+        PodRequests.podsOn(node, client).stream()
             .filter(EvictionExecutor::isToBeEvicted)
             .collect(Collectors.toCollection(ArrayList::new));
     Collections.shuffle(pods);

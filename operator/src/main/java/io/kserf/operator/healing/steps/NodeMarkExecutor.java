@@ -109,8 +109,16 @@ public final class NodeMarkExecutor implements StepExecutor {
     if (request.isOutdated()) {
       return StepRequest.OUTDATED;
     }
-    patch(request.step(), node.get(), annotation.with(request.step()));
-    return StepOutcome.completed(StepState.DONE);
+    var change = stepChange(request.step(), node.get(), annotation.with(request.step()));
+    return UrgentRequests.send(
+        client,
+        urgent -> {
+          if (!request.leadership().isExclusive()) {
+            return StepRequest.OUTDATED; // An earlier attempt has taken too long.
+          }
+          send(change, node.get(), urgent);
+          return StepOutcome.completed(StepState.DONE);
+        });
   }
 
   private StepOutcome undoNow(StepRequest request) {
@@ -214,13 +222,7 @@ public final class NodeMarkExecutor implements StepExecutor {
 
   /** Updates the annotation of a node, and changes nothing else. */
   private void writeAnnotation(Node node, AppliedStepsAnnotation annotation) {
-    UrgentRequests.send(
-        client,
-        urgent ->
-            urgent
-                .nodes()
-                .resource(node)
-                .patch(PatchContext.of(PatchType.JSON_MERGE), change(node, annotation).toString()));
+    UrgentRequests.send(client, urgent -> send(change(node, annotation), node, urgent));
   }
 
   private Optional<Node> read(String name) {
@@ -278,6 +280,17 @@ public final class NodeMarkExecutor implements StepExecutor {
    * annotation lists the step, and reverts it otherwise.
    */
   private void patch(HealingStep step, Node node, AppliedStepsAnnotation annotation) {
+    UrgentRequests.send(client, urgent -> send(stepChange(step, node, annotation), node, urgent));
+  }
+
+  private static Node send(ObjectNode change, Node node, KubernetesClient client) {
+    return client
+        .nodes()
+        .resource(node)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), change.toString());
+  }
+
+  private ObjectNode stepChange(HealingStep step, Node node, AppliedStepsAnnotation annotation) {
     boolean isApplied = annotation.has(step);
     var change = change(node, annotation);
     var spec = change.putObject("spec");
@@ -291,13 +304,7 @@ public final class NodeMarkExecutor implements StepExecutor {
         }
       }
     }
-    UrgentRequests.send(
-        client,
-        urgent ->
-            urgent
-                .nodes()
-                .resource(node)
-                .patch(PatchContext.of(PatchType.JSON_MERGE), change.toString()));
+    return change;
   }
 
   /** Refused by the API server if the node has changed since it was read. */

@@ -13,6 +13,7 @@ import io.kserf.operator.Durations;
 import io.kserf.operator.Json;
 import io.kserf.operator.Listing;
 import io.kserf.operator.ResourceNames;
+import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.cluster.TolerationMatcher;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class OutOfServiceExecutor implements StepExecutor {
     if (!(taintOutcome instanceof StepOutcome.Completed)) {
       return taintOutcome;
     }
-    var pods = podsOn(request.node());
+    var pods = PodRequests.podsOn(request.node(), client);
     if (request.isOutdated()) {
       return StepRequest.OUTDATED;
     }
@@ -77,10 +78,6 @@ final class OutOfServiceExecutor implements StepExecutor {
         : new StepOutcome.Running(
             "Kubernetes has not marked %d pods for deletion yet: %s"
                 .formatted(unmarked.size(), names(unmarked)));
-  }
-
-  private List<Pod> podsOn(String node) {
-    return client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems();
   }
 
   private static boolean isMarkedForDeletion(Pod pod) {
@@ -135,19 +132,25 @@ final class OutOfServiceExecutor implements StepExecutor {
             Map.of("uid", metadata.getUid()),
             "status",
             Map.of("phase", "Failed", "conditions", List.of(disruption)));
-    client
-        .pods()
-        .inNamespace(metadata.getNamespace())
-        .withName(metadata.getName())
-        .subresource("status")
-        .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), Json.write(failed));
-    client.raw(
-        "/api/v1/namespaces/%s/pods/%s".formatted(metadata.getNamespace(), metadata.getName()),
-        "DELETE",
-        new DeleteOptionsBuilder()
-            .withGracePeriodSeconds(0L)
-            .withNewPreconditions(null, metadata.getUid())
-            .build());
+    UrgentRequests.send(
+        client,
+        urgent ->
+            urgent
+                .pods()
+                .resource(pod)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), Json.write(failed)));
+    UrgentRequests.send(
+        client,
+        urgent ->
+            urgent.raw(
+                "/api/v1/namespaces/%s/pods/%s"
+                    .formatted(metadata.getNamespace(), metadata.getName()),
+                "DELETE",
+                new DeleteOptionsBuilder()
+                    .withGracePeriodSeconds(0L)
+                    .withNewPreconditions(null, metadata.getUid())
+                    .build()));
   }
 
   /**

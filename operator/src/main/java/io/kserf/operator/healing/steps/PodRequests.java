@@ -1,9 +1,11 @@
 package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.operator.ApiServerErrors;
 import io.kserf.operator.ResourceNames;
+import io.kserf.operator.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
 import java.util.Collection;
 import java.util.List;
@@ -39,6 +41,14 @@ public final class PodRequests {
       Thread.currentThread().interrupt();
       return List.of("interrupted");
     }
+  }
+
+  /** Lists the pods of a node as they are now, not from a cache. */
+  static List<Pod> podsOn(String node, KubernetesClient client) {
+    return UrgentRequests.send(
+        client,
+        urgent ->
+            urgent.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems());
   }
 
   private static Optional<String> problem(Future<Optional<String>> result) {

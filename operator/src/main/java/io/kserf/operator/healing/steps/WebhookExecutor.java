@@ -5,6 +5,7 @@ import io.kserf.api.v1alpha1.HealingWebhook;
 import io.kserf.api.v1alpha1.StepState;
 import io.kserf.operator.Json;
 import io.kserf.operator.WebhookSecret;
+import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.rpc.http.WebhookSignature;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -49,7 +50,9 @@ final class WebhookExecutor implements StepExecutor {
   }
 
   private StepOutcome send(String type, StepRequest request, StepState newState) {
-    var secret = WebhookSecret.read(webhook.secretRef(), request.namespace(), client);
+    var secret =
+        UrgentRequests.send(
+            client, urgent -> WebhookSecret.read(webhook.secretRef(), request.namespace(), urgent));
     var problem = urlProblem(webhook).or(secret::problem);
     if (problem.isPresent()) {
       return new StepOutcome.Retry(problem.get());

@@ -13,11 +13,16 @@ import io.kserf.operator.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.steps.PodRequests;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,6 +40,7 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
   public static final String REASON = "SerfMemberFailed";
 
   private static final String READY = "Ready";
+  private static final Duration SLOW_POD = Duration.ofMillis(500);
 
   private final PodRequests podRequests = new PodRequests();
   private final KubernetesClient client;
@@ -74,19 +80,35 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
           new ConcurrentLinkedQueue<>(
               pods.stream().filter(pod -> !ready && isMarked(pod)).toList());
       var problems =
-          podRequests.forEach(
-              toChange(pods, scope),
-              pod -> {
-                mark(pod, ready);
-                written.add(pod);
-              });
+          CompletableFuture.supplyAsync(
+              () ->
+                  podRequests.forEach(
+                      toChange(pods, scope),
+                      pod -> {
+                        mark(pod, ready);
+                        written.add(pod);
+                      }),
+              Thread::startVirtualThread);
       if (isControlPlane.test(node)) {
-        new EndpointReadiness(client).set(List.copyOf(written), ready);
+        // A webhook that hangs for one pod must not delay the endpoints of the others.
+        problems
+            .copy()
+            .completeOnTimeout(List.of(), SLOW_POD.toMillis(), TimeUnit.MILLISECONDS)
+            .join();
+        writeEndpoints(written, ready);
+        problems.join();
+        writeEndpoints(written, ready);
       }
-      return problems;
+      return problems.join();
     } catch (RuntimeException e) {
       return List.of(ApiServerErrors.of(e));
     }
+  }
+
+  /** Removes the pods from the queue. */
+  private void writeEndpoints(Queue<Pod> written, boolean ready) {
+    new EndpointReadiness(client)
+        .set(Stream.generate(written::poll).takeWhile(Objects::nonNull).toList(), ready);
   }
 
   /**
