@@ -1,7 +1,6 @@
 package io.kserf.operator;
 
 import io.fabric8.kubernetes.client.CustomResource;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -84,16 +82,13 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
             .withFieldManager(context.getControllerConfiguration().fieldManager())
             .withForce(true)
             .build();
-    Function<KubernetesClient, P> request =
-        client -> client.resource(patch).subresource("status").patch(options);
+    Supplier<P> request =
+        () -> context.getClient().resource(patch).subresource("status").patch(options);
     return context
         .resourceOperations()
         .resourcePatch(
             patch,
-            _ ->
-                isUrgent
-                    ? UrgentRequests.send(context.getClient(), request)
-                    : request.apply(context.getClient()),
+            _ -> isUrgent ? UrgentRequests.send(request) : request.get(),
             context.eventSourceRetriever().getControllerEventSource());
   }
 

@@ -111,7 +111,7 @@ class ApiConnectionsIT {
 
       var created =
           CompletableFuture.supplyAsync(
-              () -> UrgentRequests.send(patient, urgent -> urgent.resource(configMap()).create()),
+              () -> UrgentRequests.send(() -> patient.resource(configMap()).create()),
               Thread::startVirtualThread);
 
       assertThat(created).succeedsWithin(SOON);
@@ -125,8 +125,7 @@ class ApiConnectionsIT {
     assertThatThrownBy(
             () ->
                 UrgentRequests.send(
-                    api.client(),
-                    _ -> {
+                    () -> {
                       attempts.incrementAndGet();
                       return api.client().resource(configMap()).unlock().update();
                     }))

@@ -238,7 +238,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
 
   private static void create(SerfHealing healing, KubernetesClient client) {
     try {
-      UrgentRequests.send(client, urgent -> urgent.resource(healing).create());
+      UrgentRequests.send(() -> client.resource(healing).create());
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) { // An earlier request has succeeded.
         throw e;
@@ -460,9 +460,8 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
                   name ->
                       Optional.ofNullable(
                           UrgentRequests.send(
-                              client,
-                              urgent ->
-                                  urgent
+                              () ->
+                                  client
                                       .leases()
                                       .inNamespace(ResourceNames.NODE_LEASES)
                                       .withName(name)

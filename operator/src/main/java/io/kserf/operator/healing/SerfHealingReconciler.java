@@ -209,9 +209,9 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
     }
     var others =
         UrgentRequests.send(
-            context.getClient(),
-            urgent ->
-                urgent
+            () ->
+                context
+                    .getClient()
                     .resources(SerfHealing.class)
                     .withoutLabel(SerfHealing.FINISHED_LABEL)
                     .list()

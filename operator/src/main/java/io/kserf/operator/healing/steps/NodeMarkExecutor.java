@@ -111,12 +111,11 @@ public final class NodeMarkExecutor implements StepExecutor {
     }
     var change = stepChange(request.step(), node.get(), annotation.with(request.step()));
     return UrgentRequests.send(
-        client,
-        urgent -> {
+        () -> {
           if (!request.leadership().isExclusive()) {
             return StepRequest.OUTDATED; // An earlier attempt has taken too long.
           }
-          send(change, node.get(), urgent);
+          send(change, node.get());
           return StepOutcome.completed(StepState.DONE);
         });
   }
@@ -222,7 +221,7 @@ public final class NodeMarkExecutor implements StepExecutor {
 
   /** Updates the annotation of a node, and changes nothing else. */
   private void writeAnnotation(Node node, AppliedStepsAnnotation annotation) {
-    UrgentRequests.send(client, urgent -> send(change(node, annotation), node, urgent));
+    UrgentRequests.send(() -> send(change(node, annotation), node));
   }
 
   private Optional<Node> read(String name) {
@@ -280,10 +279,10 @@ public final class NodeMarkExecutor implements StepExecutor {
    * annotation lists the step, and reverts it otherwise.
    */
   private void patch(HealingStep step, Node node, AppliedStepsAnnotation annotation) {
-    UrgentRequests.send(client, urgent -> send(stepChange(step, node, annotation), node, urgent));
+    UrgentRequests.send(() -> send(stepChange(step, node, annotation), node));
   }
 
-  private static Node send(ObjectNode change, Node node, KubernetesClient client) {
+  private Node send(ObjectNode change, Node node) {
     return client
         .nodes()
         .resource(node)

@@ -133,17 +133,15 @@ final class OutOfServiceExecutor implements StepExecutor {
             "status",
             Map.of("phase", "Failed", "conditions", List.of(disruption)));
     UrgentRequests.send(
-        client,
-        urgent ->
-            urgent
+        () ->
+            client
                 .pods()
                 .resource(pod)
                 .subresource("status")
                 .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), Json.write(failed)));
     UrgentRequests.send(
-        client,
-        urgent ->
-            urgent.raw(
+        () ->
+            client.raw(
                 "/api/v1/namespaces/%s/pods/%s"
                     .formatted(metadata.getNamespace(), metadata.getName()),
                 "DELETE",

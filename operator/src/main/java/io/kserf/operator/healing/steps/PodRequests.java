@@ -46,9 +46,7 @@ public final class PodRequests {
   /** Lists the pods of a node as they are now, not from a cache. */
   static List<Pod> podsOn(String node, KubernetesClient client) {
     return UrgentRequests.send(
-        client,
-        urgent ->
-            urgent.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems());
+        () -> client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems());
   }
 
   private static Optional<String> problem(Future<Optional<String>> result) {

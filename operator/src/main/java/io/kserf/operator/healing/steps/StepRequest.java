@@ -75,8 +75,7 @@ public record StepRequest(
 
   /** Reads the healing's Node; empty if it was deleted, or if another Node has its name. */
   Optional<Node> readNode(KubernetesClient client) {
-    return Optional.ofNullable(
-            UrgentRequests.send(client, urgent -> urgent.nodes().withName(node()).get()))
+    return Optional.ofNullable(UrgentRequests.send(() -> client.nodes().withName(node()).get()))
         .filter(found -> found.getMetadata().getUid().equals(healing.getSpec().node().uid()));
   }
 

@@ -52,7 +52,7 @@ final class WebhookExecutor implements StepExecutor {
   private StepOutcome send(String type, StepRequest request, StepState newState) {
     var secret =
         UrgentRequests.send(
-            client, urgent -> WebhookSecret.read(webhook.secretRef(), request.namespace(), urgent));
+            () -> WebhookSecret.read(webhook.secretRef(), request.namespace(), client));
     var problem = urlProblem(webhook).or(secret::problem);
     if (problem.isPresent()) {
       return new StepOutcome.Retry(problem.get());

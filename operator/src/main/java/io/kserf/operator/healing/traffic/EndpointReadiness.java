@@ -68,9 +68,8 @@ final class EndpointReadiness {
 
   private List<EndpointSlice> slicesIn(String namespace) {
     return UrgentRequests.send(
-            client,
-            urgent ->
-                urgent
+            () ->
+                client
                     .resources(EndpointSlice.class)
                     .inNamespace(namespace)
                     .withLabels(OF_KUBERNETES)
@@ -83,9 +82,8 @@ final class EndpointReadiness {
     var metadata = slice.getMetadata();
     Service service =
         UrgentRequests.send(
-            client,
-            urgent ->
-                urgent
+            () ->
+                client
                     .services()
                     .inNamespace(metadata.getNamespace())
                     .withName(metadata.getLabels().getOrDefault(SERVICE_LABEL, metadata.getName()))
@@ -95,8 +93,7 @@ final class EndpointReadiness {
       return false;
     }
     var patch = patch(slice, pods, ready).toString();
-    UrgentRequests.send(
-        client, urgent -> urgent.resource(slice).patch(PatchContext.of(PatchType.JSON), patch));
+    UrgentRequests.send(() -> client.resource(slice).patch(PatchContext.of(PatchType.JSON), patch));
     return true;
   }
 

@@ -197,14 +197,13 @@ public final class NodeConditionReporter {
     }
     try {
       // The watch may be late.
-      var node = UrgentRequests.send(client, urgent -> urgent.nodes().withName(name).get());
+      var node = UrgentRequests.send(() -> client.nodes().withName(name).get());
       if (node != null
           && node.getMetadata().getUid().equals(watched.getMetadata().getUid())
           && !report.isOn(node)) {
         UrgentRequests.send(
-            client,
-            urgent ->
-                urgent
+            () ->
+                client
                     .nodes()
                     .resource(node)
                     .subresource("status")

@@ -66,9 +66,8 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
     try {
       var pods =
           UrgentRequests.send(
-                  client,
-                  urgent ->
-                      urgent
+                  () ->
+                      client
                           .pods()
                           .inAnyNamespace()
                           .withField("spec.nodeName", node)
@@ -166,9 +165,8 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
 
   private void mark(Pod pod, boolean ready) {
     UrgentRequests.send(
-        client,
-        urgent ->
-            urgent
+        () ->
+            client
                 .pods()
                 .resource(pod)
                 .subresource("status")
