@@ -1,4 +1,4 @@
-# One pod a node on the host's network, from the image that the cluster brings: it answers on port 8080 with its node's name.
+# A Service with one pod per node, on the host network and from the image that the cluster brings: it answers on port 8080 with the name of its node.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: hello}
@@ -18,3 +18,10 @@ spec:
           ports: [{containerPort: 8080}]
           readinessProbe: {httpGet: {path: /, port: 8080}, periodSeconds: 1}
           securityContext: {runAsNonRoot: true, readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, seccompProfile: {type: RuntimeDefault}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: hello}
+spec:
+  selector: {app: hello}
+  ports: [{port: 8080}]

@@ -1,16 +1,15 @@
-# Shared by cluster, machine, control-plane and node. Sourced, not run.
+# Shared by cluster, machine, switch and node. Sourced, not run.
 # shellcheck shell=bash disable=SC2034
 
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 ROOT=$(cd "$HERE/../.." && pwd)
 RUN=$(realpath -m -- "${KSERF_E2E:-$HERE/run}") # kubelet wants a full path
 
-# These addresses exist only inside the cluster's network namespaces, so any number of clusters may use them at once.
-NETWORK=10.77.0  # the control plane is .1, node-1 is .11
-SERVICES=10.96.0 # the API server's Service is .1
-SITE=10.78.0     # the other site's machines are .2 and .3
-PODS=10.244      # node-1 gives its pods 10.244.1.x
 MOST_NODES=20
+CONTROL_PLANE=(node-1 node-2 node-3)
+API_PORT=6443
+ETCD=http://127.0.0.1:2379 # on each control plane node
+SITE=10.78.0               # the other site's machines are .2 and .3
 IMAGE=localhost/kserf-e2e:1 # contains only the helper: holds pods' namespaces, and answers requests
 
 say() { printf '%s\n' "$*" >&2; }
@@ -20,8 +19,46 @@ die() {
   exit 1
 }
 
-number_of() { printf '%s\n' "${1#node-}"; }
-address_of() { printf '%s\n' "$NETWORK.$((10 + ${1#node-}))"; }
+# --- addresses: they exist only inside the cluster's network namespaces, so any number of clusters may use them at once ---
+
+is_ipv6() { [[ -e $RUN/ipv6 ]]; }
+
+# The switch is host 1 of NETWORK, and node-1 is host 11.
+choose_addresses() {
+  local services
+  if is_ipv6; then
+    NETWORK=fd77:: PREFIX_LENGTH=64 DEFAULT_ROUTE=::/0 POD_NETWORK=fd44::/32 NODE_POD_NETWORK=fd44:0:N::/64
+    services=fd96:: SERVICE_NETWORK=fd96::/120
+  else
+    NETWORK=10.77.0. PREFIX_LENGTH=24 DEFAULT_ROUTE=0.0.0.0/0 POD_NETWORK=10.244.0.0/16 NODE_POD_NETWORK=10.244.N.0/24
+    services=10.96.0. SERVICE_NETWORK=10.96.0.0/24
+  fi
+  SWITCH=${NETWORK}1 API_SERVICE=${services}1 DNS_SERVICE=${services}10
+}
+choose_addresses
+
+address_of() { if [[ $1 == switch ]]; then printf '%s\n' "$SWITCH"; else printf '%s\n' "$NETWORK$((10 + ${1#node-}))"; fi; }
+pod_network_of() { printf '%s\n' "${NODE_POD_NETWORK/N/${1#node-}}"; }
+
+# host_of NAME: the machine's address as it is written before a port.
+host_of() { if is_ipv6; then printf '[%s]\n' "$(address_of "$1")"; else address_of "$1"; fi; }
+
+is_control_plane() { [[ " ${CONTROL_PLANE[*]} " == *" $1 "* ]]; }
+
+# api_server_of NODE: the node's own API server, or the load balancer if it has none.
+api_server_of() { if is_control_plane "$1"; then echo "$(host_of "$1"):$API_PORT"; else echo "$(host_of switch):$API_PORT"; fi; }
+
+# Duplicate address detection would make each new IPv6 address unusable for a second.
+enable_forwarding() {
+  if is_ipv6; then
+    echo 0 >/proc/sys/net/ipv6/conf/default/accept_dad
+    echo 1 >/proc/sys/net/ipv6/conf/all/forwarding
+  else
+    echo 1 >/proc/sys/net/ipv4/ip_forward
+  fi
+}
+
+# --- programs ----------------------------------------------------------------------------------------------------------
 
 # await SECONDS WHAT COMMAND...: waits until COMMAND succeeds, and prints a line every 5 s.
 await() {
@@ -84,7 +121,7 @@ on_network_of() {
   nsenter --net="/proc/$pid/ns/net" "$@"
 }
 
-# keep NAME COMMAND...: runs a machine's program and starts it again when it ends, as systemd would.
+# keep NAME COMMAND...: runs a machine's program and starts it again when it ends, as systemd would, but not while /run/NAME.hold exists.
 keep() {
   local name=$1
   shift
@@ -92,5 +129,6 @@ keep() {
     "$@" </dev/null >>"/var/log/$name.log" 2>&1 3<&- 4<&- || true
     say "$(date +%T) $name ended, starts again in 1 s"
     sleep 1
+    while [[ -e /run/$name.hold ]]; do sleep 0.2; done
   done &
 }

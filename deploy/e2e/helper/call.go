@@ -2,20 +2,18 @@ package main
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"net/http"
 	"os"
 	"os/signal"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
 )
 
-// call sends twenty requests a second, each to a random one of the addresses that a file lists now, as a Service's clients do. At the
-// end it prints how many there were, and how many got no answer within a second.
-func call(file string) error {
+// call sends twenty requests per second, each on a new connection. At the end it prints how many there were, and how many got no
+// answer within a second.
+func call(url string) error {
 	ended := make(chan os.Signal, 1)
 	signal.Notify(ended, syscall.SIGINT, syscall.SIGTERM)
 	client := http.Client{Timeout: time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
@@ -29,19 +27,9 @@ func call(file string) error {
 			return nil
 		case <-tick.C:
 		}
-		text, err := os.ReadFile(file)
-		if err != nil {
-			return err
-		}
-		addresses := strings.Fields(string(text))
 		sent.Add(1)
-		if len(addresses) == 0 {
-			lost.Add(1)
-			continue
-		}
-		address := addresses[rand.IntN(len(addresses))]
 		underWay.Go(func() {
-			answer, err := client.Get("http://" + address)
+			answer, err := client.Get(url)
 			if err != nil {
 				lost.Add(1)
 				return

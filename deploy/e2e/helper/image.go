@@ -7,28 +7,26 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"path/filepath"
 	"runtime"
 )
 
-// writeImage writes an image of one layer that holds this program as /helper, in the format that `docker load` and
+// writeImage writes an image of one layer that holds only a static program, in the format that `docker load` and
 // `ctr images import` read. The same program gives the same bytes.
-func writeImage(file, reference string) error {
-	self, err := os.Executable()
+func writeImage(file, reference, programFile string, defaultArguments []string) error {
+	name := filepath.Base(programFile)
+	program, err := os.ReadFile(programFile)
 	if err != nil {
 		return err
 	}
-	program, err := os.ReadFile(self)
-	if err != nil {
-		return err
-	}
-	layer, err := archive(entry{"helper", program, 0o755})
+	layer, err := archive(entry{name, program, 0o755})
 	if err != nil {
 		return err
 	}
 	config, err := json.Marshal(map[string]any{
 		"architecture": runtime.GOARCH,
 		"os":           "linux",
-		"config":       map[string]any{"Entrypoint": []string{"/helper"}, "Cmd": []string{"pause"}, "User": "65532:65532"},
+		"config":       map[string]any{"Entrypoint": []string{"/" + name}, "Cmd": defaultArguments, "User": "65532:65532"},
 		"rootfs":       map[string]any{"type": "layers", "diff_ids": []string{fmt.Sprintf("sha256:%x", sha256.Sum256(layer))}},
 	})
 	if err != nil {

@@ -1,7 +1,8 @@
-// Helper does for the test cluster what a shell cannot. It is also the only file of the images that the cluster brings.
+// Helper does for the test cluster what a shell cannot. It is also the only file in the image of the tests' pods.
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"log"
@@ -17,13 +18,14 @@ import (
 
 const usage = `usage: helper listen NUMBER ADDRESS COMMAND...   listens, and runs COMMAND with the socket as its file NUMBER
        helper forward NUMBER ADDRESS      joins each connection that file NUMBER accepts to ADDRESS
+       helper balance NUMBER LINK=ADDRESS...  joins each to the first API server that is ready and whose link is up
        helper device NUMBER NAME COMMAND...   makes a network device, and runs COMMAND with its packets as file NUMBER
        helper line NUMBER NAME DELAY LOSS     joins that device to a new one here; a share LOSS of the packets is lost
-       helper image FILE NAME:TAG         writes an image (docker archive) of this program alone
+       helper image FILE NAME:TAG PROGRAM ARGUMENT...   writes an image (docker archive) of that program alone
        helper pause                       waits for a signal: what holds a pod's namespaces
        helper hello PORT                  says over HTTP on which node it runs
        helper receive PORT FILE           prints the events that are posted to it, and each change of a file
-       helper call FILE                   calls the addresses in a file, and counts lost requests until a signal ends it
+       helper call URL                    sends 20 requests per second, and counts lost requests until a signal ends it
        helper write FOLDER PORT           adds a numbered line a second to a file; ends if one is missing
        helper wait DURATION               ends after that time`
 
@@ -37,12 +39,14 @@ func main() {
 		failure = listen(number(arguments[1]), arguments[2], arguments[3:])
 	case len(arguments) == 3 && arguments[0] == "forward":
 		failure = forward(number(arguments[1]), arguments[2])
+	case len(arguments) >= 3 && arguments[0] == "balance":
+		failure = balance(number(arguments[1]), arguments[2:])
 	case len(arguments) >= 4 && arguments[0] == "device":
 		failure = makeDevice(number(arguments[1]), arguments[2], arguments[3:])
 	case len(arguments) == 5 && arguments[0] == "line":
 		failure = line(number(arguments[1]), arguments[2], arguments[3], arguments[4])
-	case len(arguments) == 3 && arguments[0] == "image":
-		failure = writeImage(arguments[1], arguments[2])
+	case len(arguments) >= 4 && arguments[0] == "image":
+		failure = writeImage(arguments[1], arguments[2], arguments[3], arguments[4:])
 	case len(arguments) == 1 && arguments[0] == "pause":
 		pause()
 	case len(arguments) == 2 && arguments[0] == "hello":
@@ -108,6 +112,11 @@ func runWith(open, file int, command []string) error {
 }
 
 func forward(file int, address string) error {
+	return accept(file, func(client *net.TCPConn) { join(context.Background(), client, address) })
+}
+
+// accept handles and then closes each connection to the listening socket that is open as this file.
+func accept(file int, handle func(*net.TCPConn)) error {
 	listener, err := net.FileListener(os.NewFile(uintptr(file), "listener"))
 	if err != nil {
 		return fmt.Errorf("file %d is no listening socket: %w", file, err)
@@ -117,23 +126,28 @@ func forward(file int, address string) error {
 		if err != nil {
 			return err
 		}
-		go join(client.(*net.TCPConn), address)
+		go func() {
+			defer client.Close()
+			handle(client.(*net.TCPConn))
+		}()
 	}
 }
 
-func join(client *net.TCPConn, address string) {
-	defer client.Close()
-	server, err := net.Dial("tcp", address)
+// join copies in both directions until the server closes the connection or the context ends. It reports whether it could connect.
+func join(usable context.Context, client *net.TCPConn, address string) bool {
+	server, err := new(net.Dialer).DialContext(usable, "tcp", address)
 	if err != nil {
-		return // the client sees its connection closed, and tries again
+		return false
 	}
 	defer server.Close()
+	defer context.AfterFunc(usable, func() { server.Close() })()
 	go func() {
 		io.Copy(server, client)
 		server.(*net.TCPConn).CloseWrite()
 	}()
 	io.Copy(client, server)
 	client.CloseWrite()
+	return true
 }
 
 func pause() {
