@@ -940,5 +940,39 @@
         <module>deploy/e2e</module>
       </modules>
     </profile>
+    <!--
+      How soon the pods of a dead control plane node leave the EndpointSlices, with Kserf and with Kubernetes alone, on that cluster:
+      ./mvnw -Pcontrol-plane -pl deploy/e2e -am verify [-Dcontrol-plane.cuts=10] [-Dcontrol-plane.baseline=5]
+    -->
+    <profile>
+      <id>control-plane</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <kserf.aot.skip>true</kserf.aot.skip>
+        <control-plane.cuts>10</control-plane.cuts>
+        <control-plane.baseline>5</control-plane.baseline>
+      </properties>
+      <modules>
+        <module>deploy/images</module>
+        <module>deploy/e2e</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/ControlPlaneBenchmark.java</include>
+              </includes>
+              <systemPropertyVariables>
+                <control-plane.cuts>${control-plane.cuts}</control-plane.cuts>
+                <control-plane.baseline>${control-plane.baseline}</control-plane.baseline>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -20,6 +20,8 @@
     <e2e.keep>false</e2e.keep>
     <!-- Whether its kubelets report every second, and Kubernetes notices a dead node after 6 s. -->
     <e2e.fast>false</e2e.fast>
+    <!-- Whether its nodes, pods and Services have only IPv6 addresses. -->
+    <e2e.ipv6>false</e2e.ipv6>
     <!-- What the images are called. -->
     <e2e.registry>ghcr.io/kserf</e2e.registry>
     <e2e.tag>${project.version}</e2e.tag>
@@ -99,6 +101,7 @@
             <e2e.kubeconfig>${e2e.kubeconfig}</e2e.kubeconfig>
             <e2e.keep>${e2e.keep}</e2e.keep>
             <e2e.fast>${e2e.fast}</e2e.fast>
+            <e2e.ipv6>${e2e.ipv6}</e2e.ipv6>
             <e2e.registry>${e2e.registry}</e2e.registry>
             <e2e.tag>${e2e.tag}</e2e.tag>
           </systemPropertyVariables>

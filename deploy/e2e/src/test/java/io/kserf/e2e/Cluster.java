@@ -51,6 +51,26 @@ interface Cluster extends AutoCloseable {
     throw cannot("its nodes keep their power");
   }
 
+  /** The node that leads etcd, kube-controller-manager and kube-scheduler, by these names. */
+  default Map<String, String> leaders() {
+    throw cannot("its control plane is out of reach");
+  }
+
+  /** Makes a node the leader of all three. Returns when the control plane is healthy again. */
+  default void moveLeadersTo(String node) {
+    throw cannot("its control plane is out of reach");
+  }
+
+  /** Returns when the control plane is healthy on all nodes that have power. */
+  default void awaitControlPlane() {
+    throw cannot("its control plane is out of reach");
+  }
+
+  /** The client's address of each connection to a node's API server. */
+  default List<String> apiServerClients(String node) {
+    throw cannot("its control plane is out of reach");
+  }
+
   default void unplug(String node) {
     throw cannot("its nodes keep their network");
   }
@@ -97,12 +117,17 @@ interface Cluster extends AutoCloseable {
     throw cannot("its network is out of reach");
   }
 
-  /** {@code deploy/e2e/helper}, for {@link #startOutside}. */
+  /** Starts a program in a node's network, where kube-proxy routes it to Services. */
+  default Process startOn(String node, Path log, List<String> command) {
+    throw cannot("its network is out of reach");
+  }
+
+  /** {@code deploy/e2e/helper}, for {@link #startOn}. */
   default Path helper() {
     throw cannot("its network is out of reach");
   }
 
-  /** The address that such a program has. */
+  /** The address of a program that {@link #startOutside} has started. */
   default String outside() {
     throw cannot("its network is out of reach");
   }

@@ -11,6 +11,7 @@ import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The pods of a StatefulSet move to another node when their node has lost its power, one of them
- * with its disk. Kubernetes alone never moves them.
+ * with its disk. Kubernetes alone never moves them. The node also runs the leading operator.
  */
 @ExtendWith(OnCluster.class)
 @Order(6)
@@ -37,7 +38,7 @@ final class FailoverIT {
   @BeforeEach
   void theNodeUsesItsDisk() throws IOException {
     fleet.cluster.requireDisks();
-    node = fleet.nodeWithoutOperator();
+    node = fleet.nodeOfLeadingOperator();
     var resources = Files.createTempFile("failover", ".yaml");
     Files.writeString(resources, Files.readString(RESOURCES).replace("NODE]", node + "]"));
     fleet.kubectl("apply", "-f", resources.toString());
@@ -60,6 +61,8 @@ final class FailoverIT {
 
   @Test
   void podsAndTheirDisksMoveWhenTheMachineIsOff() {
+    fleet.times.note("leaders before the cut of " + node, fleet.leaders().toString());
+    var cut = Instant.now();
     var loss = fleet.times.after("power cut, with a policy that releases the node");
     fleet.cluster.cutPower(node);
     loss.expect("SerfCluster: Failed", () -> fleet.isUnhealthy(node))
@@ -78,6 +81,7 @@ final class FailoverIT {
     assertThat(healing().steps().getLast().detail())
         .as("outOfService reports a machine that has not rebooted")
         .isNull();
+    fleet.awaitRecovery(node, cut);
   }
 
   private SerfHealingStatus healing() {

@@ -23,7 +23,7 @@ final class FirewallIT {
 
   @BeforeEach
   void chooseANode() {
-    node = fleet.nodeWithoutOperator();
+    node = fleet.nodes().getLast();
   }
 
   @AfterEach

@@ -1,22 +1,41 @@
 package io.kserf.e2e;
 
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceList;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.kserf.api.v1alpha1.Condition;
 import io.kserf.api.v1alpha1.KserfClient;
 import io.kserf.api.v1alpha1.MemberCounts;
 import io.kserf.api.v1alpha1.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.SerfClusterStatus;
 import io.kserf.binaries.Repository;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A SerfCluster on every node of a real Kubernetes cluster, as the Helm chart installs it. */
 final class Fleet implements AutoCloseable {
   static final String NAMESPACE = "kserf-system";
+
+  /** The name of the operator's Deployment and of its Lease. */
+  static final String OPERATOR = "kserf-operator";
 
   final Cluster cluster;
   final Times times = new Times();
@@ -30,22 +49,38 @@ final class Fleet implements AutoCloseable {
     kubectl = Program.kubectl(cluster);
     helm = Program.helm(cluster);
     var config = Config.fromKubeconfig(cluster.kubeconfig().toFile());
+    // A watch whose API server has died must be back before the changes that the tests time.
+    config.setWatchReconnectInterval(100);
     api = new KubernetesClientBuilder().withConfig(config).build();
     kserf = KserfClient.in(NAMESPACE, api);
   }
 
-  /** Returns when the operators are ready. */
-  static Fleet install() {
+  /** Starts the cluster, and installs nothing. */
+  static Fleet withoutKserf() {
     var cluster = Cluster.start();
     try {
-      var fleet = new Fleet(cluster);
-      var chart = cluster.publish();
-      fleet.times.measure("helm install --wait", () -> fleet.install(chart));
-      return fleet;
+      return new Fleet(cluster);
     } catch (RuntimeException | Error e) {
       cluster.close();
       throw e;
     }
+  }
+
+  /** Starts the cluster, and returns when the operators are ready. */
+  static Fleet install() {
+    var fleet = withoutKserf();
+    try {
+      fleet.installKserf();
+      return fleet;
+    } catch (RuntimeException | Error e) {
+      fleet.close();
+      throw e;
+    }
+  }
+
+  void installKserf() {
+    var chart = cluster.publish();
+    times.measure("helm install --wait", () -> install(chart));
   }
 
   private void install(List<String> chart) {
@@ -103,6 +138,37 @@ final class Fleet implements AutoCloseable {
         .orElse("");
   }
 
+  boolean isCordoned(String node) {
+    return Boolean.TRUE.equals(api.nodes().withName(node).get().getSpec().getUnschedulable());
+  }
+
+  /** The nodes that get connections to a Service. */
+  List<String> endpoints(String service) {
+    return endpointSlices(service).list().getItems().stream().flatMap(Fleet::readyNodes).toList();
+  }
+
+  FilterWatchListDeletable<EndpointSlice, EndpointSliceList, Resource<EndpointSlice>>
+      endpointSlices(String service) {
+    return api.discovery()
+        .v1()
+        .endpointSlices()
+        .inNamespace(NAMESPACE)
+        .withLabel("kubernetes.io/service-name", service);
+  }
+
+  static Stream<String> readyNodes(EndpointSlice slice) {
+    return slice.getEndpoints().stream()
+        .filter(endpoint -> !Boolean.FALSE.equals(endpoint.getConditions().getReady()))
+        .map(Endpoint::getNodeName)
+        .filter(Objects::nonNull);
+  }
+
+  /** The number of API servers behind Service kubernetes. */
+  int apiServers() {
+    var slices = api.discovery().v1().endpointSlices().inNamespace("default");
+    return slices.withName("kubernetes").get().getEndpoints().size();
+  }
+
   List<Pod> agents() {
     return pods("kserf-agent");
   }
@@ -120,7 +186,7 @@ final class Fleet implements AutoCloseable {
   }
 
   List<Pod> operators() {
-    return pods("kserf-operator");
+    return pods(OPERATOR);
   }
 
   private List<Pod> pods(String name) {
@@ -131,10 +197,96 @@ final class Fleet implements AutoCloseable {
         .getItems();
   }
 
-  /** A node on which no operator runs: another test covers the failover of the operator. */
-  String nodeWithoutOperator() {
-    var busy = operators().stream().map(pod -> pod.getSpec().getNodeName()).toList();
-    return nodes().stream().filter(node -> !busy.contains(node)).findFirst().orElseThrow();
+  /** The IDs of the operators' running containers. An operator that exits loses its ID. */
+  List<String> operatorContainersExceptOn(String node) {
+    return operators().stream()
+        .filter(pod -> !node.equals(pod.getSpec().getNodeName()))
+        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+        .filter(container -> container.getState().getRunning() != null)
+        .map(ContainerStatus::getContainerID)
+        .toList();
+  }
+
+  /** The node that leads each component: etcd, and those of {@link #leaseHolders}. */
+  Map<String, String> leaders() {
+    var leaders = new TreeMap<>(cluster.leaders());
+    leaders.putAll(leaseHolders());
+    return leaders;
+  }
+
+  /**
+   * The node that holds the Lease of kube-controller-manager, kube-scheduler and {@link #OPERATOR}.
+   * A Lease without a holder is left out.
+   */
+  Map<String, String> leaseHolders() {
+    var nodes = new TreeMap<String, String>();
+    for (var lease : List.of("kube-controller-manager", "kube-scheduler")) {
+      holder("kube-system", lease).ifPresent(id -> nodes.put(lease, id.replaceFirst("_.*", "")));
+    }
+    holder(NAMESPACE, OPERATOR)
+        .map(pod -> api.pods().inNamespace(NAMESPACE).withName(pod).get())
+        .ifPresent(pod -> nodes.put(OPERATOR, pod.getSpec().getNodeName()));
+    return nodes;
+  }
+
+  private Optional<String> holder(String namespace, String lease) {
+    return Optional.ofNullable(api.leases().inNamespace(namespace).withName(lease).get())
+        .map(found -> found.getSpec().getHolderIdentity())
+        .filter(holder -> !holder.isEmpty());
+  }
+
+  String nodeOfLeadingOperator() {
+    return await("an operator leads")
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> leaseHolders().get(OPERATOR), Objects::nonNull);
+  }
+
+  /** Makes sure that a node leads no part of the control plane. */
+  void moveLeadersFrom(String node) {
+    if (cluster.leaders().containsValue(node)) {
+      var other = nodes().stream().filter(name -> !name.equals(node)).toList().getLast();
+      cluster.moveLeadersTo(leaseHolders().getOrDefault(OPERATOR, other));
+    }
+  }
+
+  /**
+   * Returns when the cluster can lose a node again: the control plane is healthy, and the
+   * containers of all pods are ready.
+   *
+   * @param powerCut the node's containers must have started after this time, because their status
+   *     is stale until the kubelet is back; {@link Instant#MIN} if the node kept its power
+   */
+  void awaitRecovery(String node, Instant powerCut) {
+    cluster.awaitControlPlane();
+    await("all pods are ready after the loss of " + node)
+        .atMost(Duration.ofMinutes(5))
+        .pollInterval(Duration.ofMillis(500))
+        .ignoreExceptionsInstanceOf(KubernetesClientException.class)
+        .until(
+            () ->
+                apiServers() == nodes().size()
+                    && condition(node, "Ready").equals("True")
+                    && api.pods().inAnyNamespace().list().getItems().stream()
+                        .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                        .filter(pod -> pod.getSpec().getRestartPolicy().equals("Always"))
+                        .allMatch(
+                            pod ->
+                                isReadyAndStartedAfter(
+                                    pod,
+                                    node.equals(pod.getSpec().getNodeName())
+                                        ? powerCut
+                                        : Instant.MIN)));
+  }
+
+  private static boolean isReadyAndStartedAfter(Pod pod, Instant time) {
+    return Readiness.isPodReady(pod)
+        && pod.getStatus().getContainerStatuses().stream()
+            .allMatch(
+                container ->
+                    container.getReady()
+                        && container.getState().getRunning() != null
+                        && Instant.parse(container.getState().getRunning().getStartedAt())
+                            .isAfter(time));
   }
 
   /** Applies the object in a file of deploy/samples, and returns its name. */

@@ -1,10 +1,10 @@
 package io.kserf.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
-import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
-import java.util.List;
+import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -12,12 +12,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A node loses its power or its network link: the cluster reports it, endpoints and healing follow,
- * and all is undone when the node is back. Also measures how long Kubernetes alone takes.
+ * The node of the leading operator loses its power or its network link: the cluster reports it,
+ * endpoints and healing follow, and all is undone when the node is back. Also measures how long
+ * Kubernetes alone takes.
  */
 @ExtendWith(OnCluster.class)
 @Order(5)
 final class LostNodeIT {
+  private static final String PODS_REMOVED = "any Service without its pods";
+  private static final String KUBERNETES_NOTICED = "Kubernetes: Ready=Unknown";
+
   private final Fleet fleet;
 
   LostNodeIT(Fleet fleet) {
@@ -54,71 +58,70 @@ final class LostNodeIT {
     fleet.times.until(
         "SerfService changed, all are endpoints",
         () ->
-            endpoints("web").containsAll(fleet.nodes())
-                && endpoints("requests").containsAll(fleet.nodes())
+            fleet.endpoints("web").containsAll(fleet.nodes())
+                && fleet.endpoints("requests").containsAll(fleet.nodes())
                 && fleet.nodes().stream().allMatch(node -> isReachable(node, "True")));
   }
 
+  /** The worst case: etcd, the controller-manager, the scheduler and the operators all elect. */
   @Test
   @Order(1)
-  void powerIsCutAndComesBack() {
-    loseAndRegain("power", fleet.cluster::cutPower, fleet.cluster::boot);
+  void theNodeThatLeadsEverythingLosesItsPower() {
+    var node = fleet.nodeOfLeadingOperator();
+    fleet.cluster.moveLeadersTo(node);
+    assertThat(fleet.leaders().values()).hasSize(4).containsOnly(node);
+
+    loseAndRegain("power", node, fleet.cluster::cutPower, fleet.cluster::boot, Instant.now());
   }
 
   @Test
   @Order(2)
   void theLinkIsCutAndComesBack() {
-    loseAndRegain("link", fleet.cluster::unplug, fleet.cluster::plug);
+    var node = fleet.nodeOfLeadingOperator();
+
+    loseAndRegain("link", node, fleet.cluster::unplug, fleet.cluster::plug, Instant.MIN);
   }
 
-  private void loseAndRegain(String what, Consumer<String> cut, Consumer<String> restore) {
-    var node = fleet.nodeWithoutOperator();
+  private void loseAndRegain(
+      String what, String node, Consumer<String> cut, Consumer<String> restore, Instant powerCut) {
+    fleet.times.note("leaders before the cut of " + node, fleet.leaders().toString());
+    var livingOperators = fleet.operatorContainersExceptOn(node);
+    assertThat(livingOperators).as("operators on other nodes").isNotEmpty();
 
     var loss = fleet.times.after(what + " cut");
     cut.accept(node);
-    loss.expect("SerfCluster: Failed", () -> fleet.isUnhealthy(node))
-        .expect("SerfService without it", () -> !endpoints("web").contains(node))
-        .expect("any Service without its pods", () -> !endpoints("requests").contains(node))
-        .expect("SerfReachable=False", () -> isReachable(node, "False"))
-        .expect("cordoned", () -> isCordoned(node))
-        .expect("Kubernetes: Ready=Unknown", () -> fleet.condition(node, "Ready").equals("Unknown"))
-        .await();
+    try {
+      loss.expect("SerfCluster: Failed", () -> fleet.isUnhealthy(node))
+          .expect("SerfService without it", () -> !fleet.endpoints("web").contains(node))
+          .expect(PODS_REMOVED, () -> !fleet.endpoints("requests").contains(node))
+          .expect("SerfReachable=False", () -> isReachable(node, "False"))
+          .expect("cordoned", () -> fleet.isCordoned(node))
+          .expect(KUBERNETES_NOTICED, () -> fleet.condition(node, "Ready").equals("Unknown"))
+          .await();
+    } finally {
+      regain(what, node, restore);
+    }
+    fleet.awaitRecovery(node, powerCut);
 
+    assertThat(loss.seconds(PODS_REMOVED)).isLessThan(loss.seconds(KUBERNETES_NOTICED) / 2);
+    assertThat(fleet.operatorContainersExceptOn(node))
+        .as("running containers of the operators on other nodes")
+        .containsAll(livingOperators);
+  }
+
+  private void regain(String what, String node, Consumer<String> restore) {
     var end = fleet.times.after(what + " back");
     restore.accept(node);
     end.expect("SerfCluster: Alive", () -> !fleet.isUnhealthy(node))
-        .expect("SerfService with it", () -> endpoints("web").contains(node))
-        .expect("any Service with its pods", () -> endpoints("requests").contains(node))
+        .expect("SerfService with it", () -> fleet.endpoints("web").contains(node))
+        .expect("any Service with its pods", () -> fleet.endpoints("requests").contains(node))
         .expect("Kubernetes: Ready=True", () -> fleet.condition(node, "Ready").equals("True"))
         .expect("SerfReachable=True", () -> isReachable(node, "True"))
-        .expect("healing undone", () -> !isCordoned(node))
+        .expect("healing undone", () -> !fleet.isCordoned(node))
         .await();
   }
 
   private boolean isReachable(String node, String status) {
     return fleet.condition(node, "SerfReachable").equals(status);
-  }
-
-  private boolean isCordoned(String node) {
-    return Boolean.TRUE.equals(fleet.api.nodes().withName(node).get().getSpec().getUnschedulable());
-  }
-
-  /** Nodes that get connections to a Service. */
-  private List<String> endpoints(String service) {
-    return fleet
-        .api
-        .discovery()
-        .v1()
-        .endpointSlices()
-        .inNamespace(Fleet.NAMESPACE)
-        .withLabel("kubernetes.io/service-name", service)
-        .list()
-        .getItems()
-        .stream()
-        .flatMap(slice -> slice.getEndpoints().stream())
-        .filter(endpoint -> !Boolean.FALSE.equals(endpoint.getConditions().getReady()))
-        .map(Endpoint::getNodeName)
-        .filter(Objects::nonNull)
-        .toList();
   }
 }

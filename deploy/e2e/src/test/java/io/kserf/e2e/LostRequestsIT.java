@@ -3,117 +3,83 @@ package io.kserf.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.ServiceBuilder;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
-/** How many requests a Service's clients lose when a node fails, with Kserf and without. */
+/**
+ * How many requests a Service's client loses when a node fails, with Kserf and without. The client
+ * is on a living node, and kube-proxy routes its requests.
+ */
 @ExtendWith(OnCluster.class)
 @Order(7)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class LostRequestsIT {
   private static final String HELLO = Repository.path("deploy/e2e/hello.yaml").toString();
-  private static final int PORT = 8080;
 
   private final Fleet fleet;
 
-  /** The Service's ready endpoints, as a proxy on each node would have them. */
-  private final Path endpoints;
+  /** The node that fails. It leads nothing, so that the cuts with and without Kserf are alike. */
+  private String node;
 
-  LostRequestsIT(Fleet fleet) throws IOException {
+  private String clientNode;
+  private String url;
+
+  @TempDir Path folder;
+
+  LostRequestsIT(Fleet fleet) {
     this.fleet = fleet;
-    this.endpoints = Files.createTempFile("endpoints", "");
   }
 
   @BeforeEach
   void aServiceWithAPodOnEachNode() {
     fleet.cluster.helper(); // Skips the test where its client cannot run.
     fleet.kubectl("apply", "-f", HELLO);
-    fleet
-        .api
-        .resource(
-            new ServiceBuilder()
-                .withNewMetadata()
-                .withName("hello")
-                .withNamespace(Fleet.NAMESPACE)
-                .endMetadata()
-                .withNewSpec()
-                .withSelector(Map.of("app", "hello"))
-                .addNewPort()
-                .withPort(PORT)
-                .endPort()
-                .endSpec()
-                .build())
-        .serverSideApply();
     // An older policy remembers earlier failures, and keeps the pods of a flapping node not ready.
     fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
     fleet.apply("report-lost-nodes.yaml");
     fleet.kubectl("wait", "--for=condition=Ready", "serfhealingpolicy/report");
-    fleet
-        .api
-        .discovery()
-        .v1()
-        .endpointSlices()
-        .inNamespace(Fleet.NAMESPACE)
-        .withLabel("kubernetes.io/service-name", "hello")
-        .inform(
-            new ResourceEventHandler<EndpointSlice>() {
-              @Override
-              public void onAdd(EndpointSlice slice) {
-                write(slice);
-              }
-
-              @Override
-              public void onUpdate(EndpointSlice before, EndpointSlice slice) {
-                write(slice);
-              }
-
-              @Override
-              public void onDelete(EndpointSlice slice, boolean unknown) {}
-            });
-    fleet.times.until(
-        "a Service with a pod on each node", () -> endpoints().size() == fleet.nodes().size());
+    clientNode = fleet.nodeOfLeadingOperator();
+    node =
+        fleet.nodes().stream().filter(name -> !name.equals(clientNode)).findFirst().orElseThrow();
+    var address = fleet.kubectl("get", "service/hello", "--output=jsonpath={.spec.clusterIP}");
+    url = (address.contains(":") ? "http://[%s]:8080" : "http://%s:8080").formatted(address);
+    fleet.times.until("a Service with a pod on each node", () -> hasAllEndpoints() && answers());
   }
 
-  /** In one step, as the client reads it all the time. */
-  private void write(EndpointSlice slice) {
-    var text =
-        slice.getEndpoints().stream()
-            .filter(endpoint -> !Boolean.FALSE.equals(endpoint.getConditions().getReady()))
-            .map(endpoint -> endpoint.getAddresses().getFirst() + ":" + PORT)
-            .collect(Collectors.joining("\n"));
-    try {
-      var next = endpoints.resolveSibling(endpoints.getFileName() + ".next");
-      Files.writeString(next, text);
-      Files.move(next, endpoints, StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private boolean hasAllEndpoints() {
+    return fleet.endpoints("hello").containsAll(fleet.nodes());
   }
 
-  private List<String> endpoints() {
-    try {
-      return Files.readAllLines(endpoints);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Whether 20 requests in a row succeed, which is unlikely while kube-proxy uses a dead pod. */
+  private boolean answers() {
+    var curl =
+        List.of(
+            "curl",
+            "-fs",
+            "--fail-early",
+            "--noproxy",
+            "*",
+            "--max-time",
+            "1",
+            "--header",
+            "Connection: close",
+            url + "/[1-20]");
+    var client = fleet.cluster.startOn(clientNode, folder.resolve("answers"), curl);
+    return client.onExit().join().exitValue() == 0;
   }
 
   @Test
@@ -141,48 +107,53 @@ final class LostRequestsIT {
   @Test
   @Order(2)
   void aNodeLosesItsLink() {
-    lostRequests("link lost", () -> loseAndRegain(fleet.cluster::unplug, fleet.cluster::plug));
+    lostRequests("link lost", () -> lose(fleet.cluster::unplug, fleet.cluster::plug));
+    fleet.awaitRecovery(node, Instant.MIN);
   }
 
   @Test
   @Order(3)
   void aNodeLosesItsPower() {
-    int with = lostRequests("power cut, with Kserf", this::cutPower);
+    int with = lostInPowerCut("power cut, with Kserf");
     fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
-    int without = lostRequests("power cut, without", this::cutPower);
+    int without = lostInPowerCut("power cut, without");
 
     assertThat(with).isLessThan(without);
   }
 
-  private void cutPower() {
-    loseAndRegain(fleet.cluster::cutPower, fleet.cluster::boot);
+  private int lostInPowerCut(String what) {
+    var cut = Instant.now();
+    int lost = lostRequests(what, () -> lose(fleet.cluster::cutPower, fleet.cluster::boot));
+    fleet.awaitRecovery(node, cut);
+    return lost;
   }
 
-  /** Until the Service sends the node no requests any more. */
-  private void loseAndRegain(Consumer<String> lose, Consumer<String> regain) {
-    var node = fleet.nodeWithoutOperator();
-    lose.accept(node);
+  /** Until kube-proxy sends the node no requests any more. */
+  private void lose(Consumer<String> cut, Consumer<String> restore) {
+    cut.accept(node);
     try {
       fleet.times.until(
-          "node lost: no requests to it", () -> endpoints().size() < fleet.nodes().size());
+          "node lost: no requests to it",
+          () -> !fleet.endpoints("hello").contains(node) && answers());
     } finally {
-      regain.accept(node);
+      restore.accept(node);
     }
-    fleet.times.until(
-        "node back: all well", () -> fleet.isWhole() && endpoints().size() == fleet.nodes().size());
+    fleet.times.until("node back: all well", () -> fleet.isWhole() && hasAllEndpoints());
   }
 
   private int lostRequests(String what, Runnable fault) {
+    fleet.moveLeadersFrom(node);
     try {
-      var counts = Files.createTempFile("requests", "");
-      var client =
-          fleet.cluster.startOutside(
-              counts, List.of(fleet.cluster.helper().toString(), "call", endpoints.toString()));
-      fault.run();
-      client.destroy();
+      var counts = folder.resolve("counts");
+      var call = List.of(fleet.cluster.helper().toString(), "call", url);
+      var client = fleet.cluster.startOn(clientNode, counts, call);
+      try {
+        fault.run();
+      } finally {
+        client.destroy();
+      }
       client.waitFor();
       var numbers = Files.readString(counts, StandardCharsets.UTF_8).strip().split(" ");
-      Files.delete(counts);
       fleet.times.note(what + ": requests lost", "%s of %s".formatted(numbers[1], numbers[0]));
       return Integer.parseInt(numbers[1]);
     } catch (IOException e) {

@@ -10,12 +10,16 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What {@code deploy/e2e/cluster} runs: kubelets in namespaces of this machine. */
+/**
+ * What {@code deploy/e2e/cluster} runs: a stacked control plane and kubelets in namespaces of this
+ * machine.
+ */
 final class NamespaceCluster implements Cluster {
   private static final Path FOLDER = Repository.path("deploy/e2e");
   private static final Path STATE = FOLDER.resolve("target/cluster");
@@ -25,6 +29,9 @@ final class NamespaceCluster implements Cluster {
 
   /** Whether kubelets report every second, and Kubernetes notices a dead node after 6 s. */
   private static final boolean FAST = Boolean.getBoolean("e2e.fast");
+
+  /** Whether nodes, pods and Services have only IPv6 addresses. */
+  private static final boolean IPV6 = Boolean.getBoolean("e2e.ipv6");
 
   /** Replaces all rules by an empty chain. */
   private static final String FIREWALL =
@@ -42,11 +49,14 @@ final class NamespaceCluster implements Cluster {
     }
     var cluster = new NamespaceCluster();
     cluster.close();
+    var command = new ArrayList<>(List.of("up", String.valueOf(nodes)));
     if (FAST) {
-      cluster.run("up", String.valueOf(nodes), "--fast");
-    } else {
-      cluster.run("up", String.valueOf(nodes));
+      command.add("--fast");
     }
+    if (IPV6) {
+      command.add("--ipv6");
+    }
+    run(process(command));
     return cluster;
   }
 
@@ -85,6 +95,33 @@ final class NamespaceCluster implements Cluster {
   @Override
   public void boot(String node) {
     run("node", "boot", node);
+  }
+
+  @Override
+  public Map<String, String> leaders() {
+    return run("leaders")
+        .lines()
+        .map(line -> line.split(" ", 2))
+        .collect(Collectors.toMap(words -> words[0], words -> words[1]));
+  }
+
+  @Override
+  public void moveLeadersTo(String node) {
+    run("lead", node);
+  }
+
+  @Override
+  public void awaitControlPlane() {
+    run("healthy");
+  }
+
+  /** Each line ends with the client, such as {@code [::ffff:10.244.1.2]:40000}. */
+  @Override
+  public List<String> apiServerClients(String node) {
+    return run("network", node, "ss", "-Htn", "state", "established", "sport = :6443")
+        .lines()
+        .map(line -> line.strip().replaceFirst(".* \\[?(?:::ffff:)?([^]]+)]?:\\d+$", "$1"))
+        .toList();
   }
 
   @Override
@@ -129,10 +166,15 @@ final class NamespaceCluster implements Cluster {
     return STATE.resolve("helper");
   }
 
-  /** In the network of the API server. */
+  /** In the network of the switch that connects the nodes. */
   @Override
   public Process startOutside(Path log, List<String> command) {
-    return startIn("control-plane", log, command);
+    return startIn("switch", log, command);
+  }
+
+  @Override
+  public Process startOn(String node, Path log, List<String> command) {
+    return startIn(node, log, command);
   }
 
   private static Process startIn(String network, Path log, List<String> command) {
@@ -146,7 +188,7 @@ final class NamespaceCluster implements Cluster {
 
   @Override
   public String outside() {
-    return "10.77.0.1";
+    return IPV6 ? "[fd77::1]" : "10.77.0.1";
   }
 
   @Override

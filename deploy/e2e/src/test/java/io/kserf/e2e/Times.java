@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 
@@ -70,6 +71,11 @@ final class Times {
       } finally {
         expected.keySet().forEach(what -> add(after, what, seconds.getOrDefault(what, Double.NaN)));
       }
+    }
+
+    /** How long one of the conditions took, after {@link #await}. */
+    double seconds(String what) {
+      return Objects.requireNonNull(seconds.get(what), what);
     }
 
     private boolean isOver() {
