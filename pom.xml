@@ -81,7 +81,6 @@
     <selenium.version>4.55.0</selenium.version>
     <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jib.version>0.28.1</jib.version>
     <helm-java.version>0.0.21</helm-java.version>
 
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
@@ -900,8 +899,8 @@
       </build>
     </profile>
     <!--
-      Container images of agent and operator in deploy/images/target, made and tried without Docker; see docs/images.md:
-      ./mvnw -Pimages -pl deploy/images -am package
+      Container images of agent and operator in deploy/images/target, built from the Dockerfile and tested; see docs/images.md:
+      ./mvnw -Pimages -pl deploy/images -am verify
     -->
     <profile>
       <id>images</id>

@@ -12,7 +12,7 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
-  # On each processor, as images hold recordings of a start there.
+  # On each architecture, because the native executable and the AOT cache are built by running code.
   images:
     strategy:
       matrix:
@@ -25,11 +25,6 @@ jobs:
           persist-credentials: false
       - name: The tag is the version of the sources
         run: grep --fixed-strings "<revision>${GITHUB_REF_NAME#v}</revision>" pom.xml
-      - uses: graalvm/setup-graalvm@0def53c0fd8534bc13416c9469f5be45265824fd # v1.6.3
-        with:
-          distribution: graalvm-community
-          java-version: "25"
-      # GRAALVM_HOME stays: GraalVM makes the agent's executable, and the operator runs on this.
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
@@ -38,18 +33,18 @@ jobs:
         with:
           go-version-file: deploy/binaries/release-tools/go.mod
           cache: false
-      - run: sudo apt-get update && sudo apt-get install --yes zlib1g-dev # for the executable
-      - run: ./mvnw -B -ntp -Pnative -pl agent/daemon -am package -DskipTests
-      - run: mkdir native && mv agent/daemon/target/kserf "native/linux-$(dpkg --print-architecture)"
       # Profile e2e leaves out the tests of other modules: job test runs them, and some need programs that arm64 lacks.
-      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/images -am verify -Dimages.native="$(echo native/*)"
+      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/images -am verify -Dimages.native=true
+      - name: The packages and the kubectl plugin get the executable of the image
+        run: |
+          mkdir native
+          docker cp "$(docker create "ghcr.io/kserf/kserf:${GITHUB_REF_NAME#v}"):/opt/kserf/bin/kserf" "native/linux-$(dpkg --print-architecture)"
       - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Ppackages -pl deploy/packages -am verify -Dpackages.program="$(echo native/*)"
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: images-${{ matrix.runner }}
           path: |
             deploy/images/target/*.tar
-            deploy/images/target/*.cdx.json
             deploy/packages/target/*.deb
             deploy/packages/target/*.rpm
             native

@@ -28,7 +28,7 @@ crds:
   install: true
 
 operator:
-  # How many operators run. One leads; another takes over within 5 s.
+  # How many operators run. One leads, and the others stand by.
   replicas: 2
   image:
     # The operator's image, without its tag.

@@ -127,37 +127,48 @@ wrap_zsh() {
 # shellcheck disable=SC2016
 wrap_fish() { ln -s ../etc "$work/out/root/usr/etc" && wrap fish 'exec "$root/usr/bin/fish" "$@"'; }
 
-# image_base: the packages that contain the images' libc. Packages older than a week may lack a security update.
-image_base() {
+# Buildah starts itself again without LD_LIBRARY_PATH. So its libraries are mounted over those of the system, for its processes only. This needs root.
+# shellcheck disable=SC2016
+wrap_buildah() {
+  wrap buildah 'libraries=/usr/lib/$(uname -m)-linux-gnu' 'mkdir -p "$root$libraries" "$root${libraries#/usr}"' \
+    'exec unshare --mount sh -ec '\''mount -t overlay overlay -o "lowerdir=$1:$0$1:$0${1#/usr}" "$1"; shift; exec "$0/usr/bin/buildah" "$@"'\'' "$root" "$libraries" "$@"'
+}
+
+# build_base: the files of a minimal system on which a JDK can build the images. Packages older than a week may lack a security update.
+build_base() {
   local home
   why=
   open_cache || return 1
-  home=$cache/image-base-$platform
-  if [[ -z $(find "$home" -maxdepth 0 -mtime -7 2>/dev/null) ]] && ! fill_image_base "$home"; then
+  home=$cache/build-base-$platform
+  if [[ -z $(find "$home" -maxdepth 0 -mtime -7 2>/dev/null) ]] && ! fill_build_base "$home"; then
     if [[ ! -d $home ]]; then
-      say "image-base: unavailable: $why. Build images on Debian"
+      say "build-base: unavailable: $why. Run this on Debian or Ubuntu"
       return 1
     fi
-    say "image-base: older than a week, and no newer one is available: $why"
+    say "build-base: older than a week, and no newer one is available: $why"
   fi
-  echo "image-base=$home"
+  echo "build-base=$home/root"
 }
 
-fill_image_base() {
-  local home=$1
+fill_build_base() {
+  local home=$1 file
   if ! command -v apt-get >/dev/null || ! command -v dpkg-deb >/dev/null; then
     why=$(add_reason "there is no apt-get here for Debian's packages")
     return 1
   fi
-  begin image-base || return 1
+  begin build-base || return 1
   [[ -z $(find "$home" -maxdepth 0 -mtime -7 2>/dev/null) ]] || return 0
-  say "image-base: downloading Debian's libc (4 MB)"
-  mkdir "$work/deb" || return 1
+  say "build-base: downloading Debian's essential packages and binutils"
   # With fresh lists, as old ones name outdated versions.
-  fresh_apt_lists && attempt image-base apt_download base-files libc-bin libc6 ||
-    { why=$(add_reason "apt-get download of libc6 failed ($(last_line))") && return 1; }
-  mv "$work/deb"/*.deb "$work/out/" && keep "$home"
+  fresh_apt_lists && unpack_installed build-base apt_build_base || return 1
+  mkdir -p "$work/out/root/var/lib/dpkg" || return 1
+  for file in "$work/deb"/*.deb; do
+    dpkg-deb -f "$file" && printf 'Status: install ok installed\n\n'
+  done >"$work/out/root/var/lib/dpkg/status"
+  keep "$home"
 }
+
+apt_build_base() { exec apt-get -q -s "${apt_options[@]}" -o Dir::State::status=/dev/null install --no-install-recommends '?essential' binutils; }
 
 # new_debian: the files of a newly installed Debian with curl, Python and systemd, for tests of what Kserf needs from a machine. The packages of
 # nginx are there, too, not installed.

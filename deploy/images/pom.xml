@@ -13,18 +13,18 @@
   <name>Kserf: container images</name>
 
   <properties>
-    <!-- Leaves the images out, which take half a minute. -->
+    <!-- Leaves the images out, which take a few minutes. -->
     <images.skip>false</images.skip>
     <!-- Where deploy/publish pushes them. -->
     <images.registry>ghcr.io/kserf</images.registry>
-    <!-- The agent as a native executable, such as agent/daemon/target/kserf, for its image to hold in place of Java. -->
-    <images.native/>
+    <!-- Whether the agent's image has the native executable instead of Java. -->
+    <images.native>false</images.native>
     <!-- Tried where they are installed, too: the profile e2e skips the tests of all others. -->
     <skipTests>false</skipTests>
   </properties>
 
   <dependencies>
-    <!-- What the images are made of is taken from where Quarkus built it; these two say that it comes first. -->
+    <!-- It has to be built first: for the contents of its image, and for tests of the kubectl plugin. -->
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-daemon</artifactId>
@@ -35,27 +35,6 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.kserf</groupId>
-      <artifactId>kserf-operator</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.google.cloud.tools</groupId>
-      <artifactId>jib-core</artifactId>
-      <version>${jib.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava</artifactId>
     </dependency>
     <dependency>
       <groupId>org.cyclonedx</groupId>
@@ -99,21 +78,18 @@
         <executions>
           <execution>
             <id>images</id>
-            <phase>package</phase>
+            <phase>pre-integration-test</phase>
             <goals>
-              <goal>java</goal>
+              <goal>exec</goal>
             </goals>
             <configuration>
-              <mainClass>io.kserf.images.ImageBuild</mainClass>
               <skip>${images.skip}</skip>
-              <cleanupDaemonThreads>false</cleanupDaemonThreads>
-              <systemProperties>
-                <systemProperty><key>kserf.root</key><value>${kserf.root}</value></systemProperty>
-                <systemProperty><key>images.registry</key><value>${images.registry}</value></systemProperty>
-                <systemProperty><key>kserf.version</key><value>${project.version}</value></systemProperty>
-                <systemProperty><key>images.native</key><value>${images.native}</value></systemProperty>
-                <systemProperty><key>images.created</key><value>${project.build.outputTimestamp}</value></systemProperty>
-              </systemProperties>
+              <executable>${project.basedir}/build</executable>
+              <arguments>
+                <argument>--native=${images.native}</argument>
+                <argument>--registry</argument>
+                <argument>${images.registry}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
@@ -124,9 +100,62 @@
         <configuration>
           <systemPropertyVariables>
             <images.skip>${images.skip}</images.skip>
+            <images.native>${images.native}</images.native>
           </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- In the Dockerfile's build stage: writes the contents of the images to the directory images.out. -->
+    <profile>
+      <id>contents</id>
+      <activation>
+        <property>
+          <name>images.out</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- It has to be built first. -->
+        <dependency>
+          <groupId>io.kserf</groupId>
+          <artifactId>kserf-operator</artifactId>
+          <version>${project.version}</version>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>contents</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <mainClass>io.kserf.images.ImageContents</mainClass>
+                  <cleanupDaemonThreads>false</cleanupDaemonThreads>
+                  <systemProperties>
+                    <systemProperty><key>kserf.root</key><value>${kserf.root}</value></systemProperty>
+                    <systemProperty><key>kserf.version</key><value>${project.version}</value></systemProperty>
+                  </systemProperties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,5 +1,12 @@
 package io.kserf.e2e;
 
+import static org.awaitility.Awaitility.await;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.Network.Ipam;
+import java.time.Duration;
+import java.util.TreeMap;
 import io.kserf.binaries.MissingPrerequisite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,37 +23,73 @@ import org.testcontainers.k3s.K3sContainer;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
-/** k3s in containers of a Docker engine, each of them a node: for machines that have one. */
+/**
+ * k3s in containers of a Docker engine: a server without a kubelet, and one container for each node.
+ * So nodes can lose their power and their link, but the control plane cannot.
+ */
 final class K3sCluster implements Cluster {
   private static final DockerImageName IMAGE = DockerImageName.parse("rancher/k3s:v1.35.4-k3s1");
-  private static final String SERVER = "node-1";
+  private static final String SERVER = "server";
   private static final String TOKEN = "of-a-test";
+  private static final Duration NODE_START = Duration.ofMinutes(3);
 
-  private final Network network = Network.newNetwork();
-  private final Map<String, GenericContainer<?>> nodes = new HashMap<>();
+  private final DockerClient docker = DockerClientFactory.instance().client();
+
+  /** Docker lets a container keep its address only in a network with a configured subnet. */
+  private final Network network =
+      Network.builder()
+          .createNetworkCmdModifier(
+              command ->
+                  command.withIpam(new Ipam().withConfig(new Ipam.Config().withSubnet("10.77.0.0/24"))))
+          .build();
+
+  private final K3sContainer server =
+      new K3sContainer(IMAGE)
+          .withNetwork(network)
+          .withNetworkAliases(SERVER)
+          .withEnv("K3S_TOKEN", TOKEN)
+          .withCommand(
+              "server",
+              "--disable=traefik",
+              "--disable-agent",
+              // Without a kubelet of its own, the server reaches pods only through the nodes' tunnels.
+              "--egress-selector-mode=cluster",
+              "--tls-san=localhost",
+              "--tls-san=" + SERVER);
+
+  private final Map<String, GenericContainer<?>> nodes = new TreeMap<>();
+  private final Map<String, String> addresses = new HashMap<>();
   private final Path kubeconfig;
 
   private K3sCluster(int count) {
-    var server =
-        new K3sContainer(IMAGE)
-            .withNetwork(network)
-            .withNetworkAliases(SERVER)
-            .withEnv("K3S_TOKEN", TOKEN)
-            .withCommand(
-                "server", "--disable=traefik", "--node-name=" + SERVER, "--tls-san=localhost");
-    nodes.put(SERVER, server);
     server.start();
-    for (int number = 2; number <= count; number++) {
-      var node = agent("node-" + number);
-      nodes.put("node-" + number, node);
+    for (int number = 1; number <= count; number++) {
+      var name = "node-" + number;
+      var node = agent(name);
+      nodes.put(name, node);
       node.start();
+      var networks = node.getContainerInfo().getNetworkSettings().getNetworks();
+      addresses.put(name, networks.values().iterator().next().getIpAddress());
     }
+    nodes.keySet().forEach(this::awaitReady);
     try {
       kubeconfig = Files.createTempFile("kserf-k3s-", ".yaml");
       Files.writeString(kubeconfig, server.getKubeConfigYaml());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A running container says nothing about its kubelet and its containerd. */
+  private void awaitReady(String node) {
+    await(node + " is Ready")
+        .atMost(NODE_START)
+        .until(
+            () ->
+                server
+                        .execInContainer("kubectl", "wait", "--for=condition=Ready", "node/" + node)
+                        .getExitCode()
+                    == 0);
   }
 
   static K3sCluster up(int nodes) {
@@ -101,9 +144,43 @@ final class K3sCluster implements Cluster {
     }
   }
 
+  /** The link goes first: otherwise the kernel would close the connections of the killed processes. */
+  @Override
+  public void cutPower(String node) {
+    unplug(node);
+    docker.killContainerCmd(nodes.get(node).getContainerId()).exec();
+  }
+
+  @Override
+  public void boot(String node) {
+    plug(node);
+    docker.startContainerCmd(nodes.get(node).getContainerId()).exec();
+  }
+
+  @Override
+  public void unplug(String node) {
+    docker
+        .disconnectFromNetworkCmd()
+        .withNetworkId(network.getId())
+        .withContainerId(nodes.get(node).getContainerId())
+        .exec();
+  }
+
+  @Override
+  public void plug(String node) {
+    var address = new ContainerNetwork.Ipam().withIpv4Address(addresses.get(node));
+    docker
+        .connectToNetworkCmd()
+        .withNetworkId(network.getId())
+        .withContainerId(nodes.get(node).getContainerId())
+        .withContainerNetwork(new ContainerNetwork().withIpamConfig(address))
+        .exec();
+  }
+
   @Override
   public void close() {
     nodes.values().forEach(GenericContainer::stop);
+    server.stop();
     network.close();
   }
 }

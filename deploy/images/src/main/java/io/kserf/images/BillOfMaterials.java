@@ -23,8 +23,9 @@ import org.cyclonedx.model.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of an image in CycloneDX's format: Debian's packages, Java, and the libraries that lie
- * in it. It has neither a timestamp nor a serial number, so the same parts give the same text.
+ * The parts of an image in CycloneDX's format: the distribution's packages, Java, and the libraries
+ * that lie in it. It has neither a timestamp nor a serial number, so the same parts give the same
+ * text.
  */
 final class BillOfMaterials {
   private final Bom bom = new Bom();
@@ -43,19 +44,24 @@ final class BillOfMaterials {
     metadata.setTimestamp(null);
     metadata.setComponent(subject);
     made.bom.setMetadata(metadata);
-    made.addDebian(root.resolve("var/lib/dpkg/status.d"));
+    made.addPackages(
+        root.resolve("var/lib/dpkg/status.d"), property(root.resolve("etc/os-release"), "ID"));
     made.addJava(root.resolve("opt/kserf/lib/runtime/release"));
     made.addLibraries(application);
     return BomGeneratorFactory.createJson(Version.VERSION_16, made.bom).toJsonString(true);
   }
 
-  private void addDebian(Path packages) throws IOException {
+  private void addPackages(Path packages, String distribution) throws IOException {
     for (Path file : sorted(packages)) {
       Map<String, String> fields = fields(file);
       String name = fields.getOrDefault("Package", file.getFileName().toString());
       bom.addComponent(
           component(
-              Component.Type.LIBRARY, "deb", "debian", name, fields.getOrDefault("Version", "")));
+              Component.Type.LIBRARY,
+              "deb",
+              distribution,
+              name,
+              fields.getOrDefault("Version", "")));
     }
   }
 
@@ -68,10 +74,14 @@ final class BillOfMaterials {
   }
 
   private void addJava(Path release) throws IOException {
-    var properties = new Properties();
-    properties.load(new StringReader(Files.readString(release)));
-    String version = properties.getProperty("JAVA_VERSION", "").replace("\"", "");
+    String version = property(release, "JAVA_VERSION");
     bom.addComponent(component(Component.Type.PLATFORM, "generic", null, "openjdk", version));
+  }
+
+  private static String property(Path file, String name) throws IOException {
+    var properties = new Properties();
+    properties.load(new StringReader(Files.readString(file)));
+    return properties.getProperty(name, "").replace("\"", "");
   }
 
   /** Quarkus lists {@code group:artifact:classifier:type:version}, also what it left out later. */

@@ -6,9 +6,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.google.cloud.tools.jib.api.Jib;
-import com.google.cloud.tools.jib.api.JibContainerBuilder;
-import com.google.cloud.tools.jib.api.buildplan.AbsoluteUnixPath;
 import com.marcnuri.helm.Helm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,15 +64,6 @@ final class OlmBundle {
     Path base = repository.resolve("deploy/olm/clusterserviceversion.yaml");
     this.csv = YAML.readValue(base.toFile(), ObjectNode.class);
     this.spec = csv.withObject("/spec");
-  }
-
-  /** An image of what {@link #write} has written. */
-  static JibContainerBuilder image(Path folder) throws IOException {
-    return Jib.fromScratch()
-        .addLayer(
-            List.of(folder.resolve("manifests"), folder.resolve("metadata")),
-            AbsoluteUnixPath.get("/"))
-        .setLabels(ANNOTATIONS);
   }
 
   void write(Path folder) throws IOException {

@@ -53,21 +53,29 @@ class ImagesIT {
   @EnumSource
   void anImageIsSmallAndHasNoShell(ImageProgram program) throws Exception {
     var image = UnpackedImage.of(program.title, folder);
-    assertThat(Files.size(image.archive)).isLessThanOrEqualTo(MOST_BYTES);
+    assertThat(compressedSize(image.archive)).isLessThanOrEqualTo(MOST_BYTES);
     assertThat(image.config.at("/config/User").asText()).isEqualTo("65532:65532");
     var labels = image.config.at("/config/Labels");
     assertThat(labels.path("org.opencontainers.image.licenses").asText()).isEqualTo("Apache-2.0");
-    // Without -dirty: that may have changed since the image was made.
-    assertThat(labels.path("org.opencontainers.image.revision").asText())
-        .startsWith(Revision.of(Path.of("")).orElse("").replace("-dirty", ""));
+    assertThat(labels.path("org.opencontainers.image.version").asText()).isNotEmpty();
+    var entrypoint = "/opt/kserf/bin/" + program.title;
+    assertThat(image.config.at("/config/Entrypoint/0").asText()).isEqualTo(entrypoint);
+    assertThat(image.root.resolve("opt/kserf/" + program.title + ".cdx.json"))
+        .content()
+        .contains("libc6", "openjdk");
     try (var files = Files.walk(image.root)) {
       var programs =
           files
               .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
               .map(file -> "/" + image.root.relativize(file))
               .filter(file -> !file.contains(".so") && !file.endsWith("/jspawnhelper"));
-      assertThat(programs).containsExactlyElementsOf(program.entrypoint());
+      assertThat(programs).containsExactly(entrypoint);
     }
+  }
+
+  /** As a registry stores it. */
+  private static long compressedSize(Path archive) throws IOException, InterruptedException {
+    return Long.parseLong(ShellCommand.run("sh", "-c", "gzip <\"$0\" | wc -c", archive).strip());
   }
 
   @Test
@@ -91,7 +99,7 @@ class ImagesIT {
         .contains("in-an-image", "alive")
         .as("the JVM's warnings about unsuitable options")
         .doesNotContain("warning");
-    if (System.getProperty("images.native", "").isEmpty()) {
+    if (!Boolean.getBoolean("images.native")) {
       assertThatClassesComeFromTheRecording();
     }
 

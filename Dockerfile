@@ -1,0 +1,89 @@
+# Builds Kserf's images from a clean checkout, for the architecture of the builder. See docs/images.md.
+#
+#   docker build --target agent-jvm --tag ghcr.io/kserf/kserf:VERSION .
+#   docker build --target operator --tag ghcr.io/kserf/kserf-operator:VERSION .
+#
+# Releases use the target agent-native instead of agent-jvm. The target bundle is for Operator Lifecycle Manager.
+
+# A JDK 25 on Debian or Ubuntu. The images get their Java runtime and their libc from it.
+ARG JDK_IMAGE=docker.io/library/eclipse-temurin:25-jdk-noble
+# Its libc must not be newer than that of JDK_IMAGE.
+ARG GRAALVM_IMAGE=ghcr.io/graalvm/native-image-community:25-ol9
+# The operator starts agents from REGISTRY/kserf:VERSION, unless a SerfCluster names another image.
+ARG REGISTRY=ghcr.io/kserf
+ARG VERSION=0.1.0-SNAPSHOT
+# The parent of Maven's directory .m2. Set it to a mounted directory to use your own settings and downloads.
+ARG MAVEN_HOME_PARENT=/root
+
+FROM ${JDK_IMAGE} AS build
+ARG REGISTRY
+ARG VERSION
+ARG MAVEN_HOME_PARENT
+ENV KSERF_BUILD_CONTAINER=true HOME=${MAVEN_HOME_PARENT} MAVEN_OPTS=-Duser.home=${MAVEN_HOME_PARENT} \
+    MAVEN_ARGS="-B -ntp -DskipTests -Dkserf.aot.skip=true -Drevision=${VERSION} -Dimages.registry=${REGISTRY}"
+WORKDIR /src
+COPY . .
+RUN --mount=type=cache,target=/root/.m2,sharing=locked \
+    ./mvnw -Pimages -pl deploy/images -am package -Dimages.out=/out
+
+FROM ${GRAALVM_IMAGE} AS executable
+ARG VERSION
+WORKDIR /src
+COPY . .
+RUN --mount=type=cache,target=/root/.m2,sharing=locked \
+    ./mvnw -B -ntp -DskipTests -Drevision=${VERSION} -Pnative -pl agent/daemon -am package
+
+FROM build AS build-native
+COPY --from=executable /src/agent/daemon/target/kserf /kserf
+RUN --mount=type=cache,target=/root/.m2,sharing=locked \
+    ./mvnw -Pimages -pl deploy/images -am package -Dimages.out=/out-native -Dimages.executable=/kserf
+
+# Only libc: no shell and no package manager.
+FROM scratch AS base
+COPY --from=build /out/libc /
+ARG VERSION
+ARG REVISION
+LABEL org.opencontainers.image.vendor=Kserf \
+      org.opencontainers.image.source=https://github.com/kserf/kserf \
+      org.opencontainers.image.licenses=Apache-2.0 \
+      org.opencontainers.image.version=${VERSION} \
+      org.opencontainers.image.revision=${REVISION}
+ENV PATH=/opt/kserf/bin LC_CTYPE=C.UTF-8
+USER 65532:65532
+
+# A node with both images stores this layer once.
+FROM base AS java
+COPY --from=build /out/runtime /opt/kserf/lib/runtime
+
+FROM scratch AS bundle
+COPY --from=build /out/bundle /
+LABEL operators.operatorframework.io.bundle.mediatype.v1=registry+v1 \
+      operators.operatorframework.io.bundle.manifests.v1=manifests/ \
+      operators.operatorframework.io.bundle.metadata.v1=metadata/ \
+      operators.operatorframework.io.bundle.package.v1=kserf \
+      operators.operatorframework.io.bundle.channels.v1=candidate \
+      operators.operatorframework.io.bundle.channel.default.v1=candidate
+
+FROM java AS operator
+ARG REGISTRY
+ARG VERSION
+COPY --from=build /out/operator/opt /opt
+LABEL org.opencontainers.image.title="Kserf operator" \
+      org.opencontainers.image.description="Runs clusters of Kserf agents on Kubernetes, and heals nodes"
+ENV KSERF_AGENT_IMAGE=${REGISTRY}/kserf:${VERSION}
+EXPOSE 8080
+ENTRYPOINT ["/opt/kserf/bin/kserf-operator"]
+
+FROM base AS agent-native
+COPY --from=build-native /out-native/agent/opt /opt
+LABEL org.opencontainers.image.title="Kserf agent" \
+      org.opencontainers.image.description="Serf's gossip membership, failure detection, events and queries"
+EXPOSE 7946 7946/udp 7373
+ENTRYPOINT ["/opt/kserf/bin/kserf"]
+
+FROM java AS agent-jvm
+COPY --from=build /out/agent/opt /opt
+LABEL org.opencontainers.image.title="Kserf agent" \
+      org.opencontainers.image.description="Serf's gossip membership, failure detection, events and queries"
+EXPOSE 7946 7946/udp 7373
+ENTRYPOINT ["/opt/kserf/bin/kserf"]
