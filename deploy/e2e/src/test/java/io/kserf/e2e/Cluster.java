@@ -51,7 +51,10 @@ interface Cluster extends AutoCloseable {
     throw cannot("its nodes keep their power");
   }
 
-  /** The node that leads etcd, kube-controller-manager and kube-scheduler, by these names. */
+  /**
+   * The node that leads etcd, kube-controller-manager and kube-scheduler, by these names. Empty if
+   * the control plane runs on none of the nodes.
+   */
   default Map<String, String> leaders() {
     throw cannot("its control plane is out of reach");
   }

@@ -5,16 +5,16 @@ import static org.awaitility.Awaitility.await;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.Network.Ipam;
-import java.time.Duration;
-import java.util.TreeMap;
 import io.kserf.binaries.MissingPrerequisite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
@@ -24,8 +24,8 @@ import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
 /**
- * k3s in containers of a Docker engine: a server without a kubelet, and one container for each node.
- * So nodes can lose their power and their link, but the control plane cannot.
+ * k3s in containers of a Docker engine: a server without a kubelet, and one container for each
+ * node. So nodes can lose their power and their link, but the control plane cannot.
  */
 final class K3sCluster implements Cluster {
   private static final DockerImageName IMAGE = DockerImageName.parse("rancher/k3s:v1.35.4-k3s1");
@@ -40,7 +40,8 @@ final class K3sCluster implements Cluster {
       Network.builder()
           .createNetworkCmdModifier(
               command ->
-                  command.withIpam(new Ipam().withConfig(new Ipam.Config().withSubnet("10.77.0.0/24"))))
+                  command.withIpam(
+                      new Ipam().withConfig(new Ipam.Config().withSubnet("10.77.0.0/24"))))
           .build();
 
   private final K3sContainer server =
@@ -52,7 +53,8 @@ final class K3sCluster implements Cluster {
               "server",
               "--disable=traefik",
               "--disable-agent",
-              // Without a kubelet of its own, the server reaches pods only through the nodes' tunnels.
+              // Without a kubelet of its own, the server reaches pods only through the nodes'
+              // tunnels.
               "--egress-selector-mode=cluster",
               "--tls-san=localhost",
               "--tls-san=" + SERVER);
@@ -144,7 +146,9 @@ final class K3sCluster implements Cluster {
     }
   }
 
-  /** The link goes first: otherwise the kernel would close the connections of the killed processes. */
+  /**
+   * The link goes first: otherwise the kernel would close the connections of the killed processes.
+   */
   @Override
   public void cutPower(String node) {
     unplug(node);
@@ -155,6 +159,16 @@ final class K3sCluster implements Cluster {
   public void boot(String node) {
     plug(node);
     docker.startContainerCmd(nodes.get(node).getContainerId()).exec();
+  }
+
+  @Override
+  public Map<String, String> leaders() {
+    return Map.of();
+  }
+
+  @Override
+  public void awaitControlPlane() {
+    // The loss of a node does not affect it.
   }
 
   @Override
