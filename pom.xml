@@ -81,7 +81,6 @@
     <selenium.version>4.55.0</selenium.version>
     <assertj.version>3.27.7</assertj.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jib.version>0.28.1</jib.version>
     <helm-java.version>0.0.21</helm-java.version>
 
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
@@ -740,13 +739,16 @@
     </profile>
     <!--
       How soon a member's change is in the API server, and what the operator needs for it; see docs/performance.md:
-      ./mvnw -Poperator-benchmark -pl operator/integration -am verify [-Dmembership.sizes=100,5000] [-Dmembership.changes=100]
+      ./mvnw -Poperator-benchmark -pl operator/integration -am verify [-Dmembership.sizes=100,5000] [-Dmembership.changes=25]
+        [-Dmembership.baseline=/another/checkout/operator]
     -->
     <profile>
       <id>operator-benchmark</id>
       <properties>
         <membership.sizes>100,5000</membership.sizes>
-        <membership.changes>100</membership.changes>
+        <membership.changes>25</membership.changes>
+        <membership.warmup>30</membership.warmup>
+        <membership.baseline/>
         <membership.limit>384m</membership.limit>
         <membership.options/>
       </properties>
@@ -771,6 +773,8 @@
               <systemPropertyVariables>
                 <membership.sizes>${membership.sizes}</membership.sizes>
                 <membership.changes>${membership.changes}</membership.changes>
+                <membership.warmup>${membership.warmup}</membership.warmup>
+                <membership.baseline>${membership.baseline}</membership.baseline>
                 <membership.limit>${membership.limit}</membership.limit>
                 <membership.options>${membership.options}</membership.options>
               </systemPropertyVariables>
@@ -900,8 +904,8 @@
       </build>
     </profile>
     <!--
-      Container images of agent and operator in deploy/images/target, made and tried without Docker; see docs/images.md:
-      ./mvnw -Pimages -pl deploy/images -am package
+      Container images of agent and operator in deploy/images/target, built from the Dockerfile and tested; see docs/images.md:
+      ./mvnw -Pimages -pl deploy/images -am verify
     -->
     <profile>
       <id>images</id>
@@ -939,6 +943,40 @@
         <module>deploy/images</module>
         <module>deploy/e2e</module>
       </modules>
+    </profile>
+    <!--
+      How soon the pods of a dead control plane node leave the EndpointSlices, with Kserf and with Kubernetes alone, on that cluster:
+      ./mvnw -Pcontrol-plane -pl deploy/e2e -am verify [-Dcontrol-plane.cuts=10] [-Dcontrol-plane.baseline=5]
+    -->
+    <profile>
+      <id>control-plane</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <kserf.aot.skip>true</kserf.aot.skip>
+        <control-plane.cuts>10</control-plane.cuts>
+        <control-plane.baseline>5</control-plane.baseline>
+      </properties>
+      <modules>
+        <module>deploy/images</module>
+        <module>deploy/e2e</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/ControlPlaneBenchmark.java</include>
+              </includes>
+              <systemPropertyVariables>
+                <control-plane.cuts>${control-plane.cuts}</control-plane.cuts>
+                <control-plane.baseline>${control-plane.baseline}</control-plane.baseline>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -5,6 +5,7 @@ import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.agentclient.AgentTimeouts;
+import io.kserf.operator.cluster.NodeWatch;
 import io.kserf.operator.cluster.SerfClusterReconciler;
 import io.kserf.operator.handler.HandlerRegistry;
 import io.kserf.operator.handler.SerfHandlerReconciler;
@@ -21,6 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** The operator in the test's own process, without Quarkus. */
@@ -47,6 +49,7 @@ final class RunningOperator implements AutoCloseable {
 
   private final Operator operator;
   private final Controllers controllers;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
 
   private RunningOperator(Operator operator) {
     this.operator = operator;
@@ -115,6 +118,7 @@ final class RunningOperator implements AutoCloseable {
                     .withMetrics(new FailureLog(Clock.systemUTC()))
                     .checkingCRDAndValidateLocalModel(false));
     var agents = new AgentEventSource(AGENT_TIMEOUTS);
+    var nodes = new NodeWatch(SerfHealingPolicyReconciler.nodeStore());
     var handlers = new HandlerRegistry(agents, leadership, Clock.systemUTC());
     var settings =
         new OperatorSettings(
@@ -127,15 +131,16 @@ final class RunningOperator implements AutoCloseable {
             AGENT_TIMEOUTS);
     for (var reconciler :
         List.of(
-            new SerfClusterReconciler(settings, agents, leadership, Clock.systemUTC()),
-            new SerfHandlerReconciler(settings, handlers, Clock.systemUTC()),
-            new SerfEventReconciler(agents, handlers, Clock.systemUTC()),
-            new SerfQueryReconciler(agents, handlers, Clock.systemUTC()),
-            new SerfServiceReconciler(Clock.systemUTC()))) {
+            new SerfClusterReconciler(settings, agents, nodes, leadership, Clock.systemUTC()),
+            new SerfHandlerReconciler(settings, handlers, leadership, Clock.systemUTC()),
+            new SerfEventReconciler(agents, handlers, leadership, Clock.systemUTC()),
+            new SerfQueryReconciler(agents, handlers, leadership, Clock.systemUTC()),
+            new SerfServiceReconciler(leadership, Clock.systemUTC()))) {
       operator.register(reconciler, controller -> controller.settingNamespaces(namespaces));
     }
     var verdicts = new Verdicts(Clock.systemUTC());
-    operator.register(new SerfHealingPolicyReconciler(settings, agents, verdicts, leadership));
+    operator.register(
+        new SerfHealingPolicyReconciler(settings, agents, nodes, verdicts, leadership));
     operator.register(new SerfHealingReconciler(settings, verdicts, leadership));
 
     return operator;
@@ -147,6 +152,9 @@ final class RunningOperator implements AutoCloseable {
 
   @Override
   public void close() {
+    if (isClosed.getAndSet(true)) {
+      return;
+    }
     try (var _ = operator.getKubernetesClient()) {
       controllers.stop();
     }

@@ -20,6 +20,7 @@ import io.kserf.operator.SecretCache;
 import io.kserf.operator.StatusPatcher;
 import io.kserf.operator.agentclient.AgentConnections;
 import io.kserf.operator.agentclient.AgentEventSource;
+import io.kserf.operator.agentclient.AgentReport;
 import io.kserf.operator.agentclient.RpcCredentials;
 import io.kserf.operator.certificates.CertificateRotation;
 import io.kserf.operator.certificates.CertificateRotation.CertificateState;
@@ -59,6 +60,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
 
   private final OperatorSettings settings;
   private final AgentEventSource agents;
+  private final NodeWatch nodes;
   private final Leadership leadership;
   private final SecretCache secrets;
   private final AtomicBoolean hasStoodBy = new AtomicBoolean();
@@ -77,10 +79,15 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final ExternalClusterReconciler externalClusterReconciler;
 
   public SerfClusterReconciler(
-      OperatorSettings settings, AgentEventSource agents, Leadership leadership, Clock clock) {
+      OperatorSettings settings,
+      AgentEventSource agents,
+      NodeWatch nodes,
+      Leadership leadership,
+      Clock clock) {
     this.settings = settings;
     this.leadership = leadership;
     this.agents = agents;
+    this.nodes = nodes;
     this.clock = clock;
     this.statusPatcher = new StatusPatcher<>(SerfCluster::new, clock);
     var membershipEventRecorder = new MembershipEventRecorder(settings.instance());
@@ -101,7 +108,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     if (external != null) {
       return leadership.leads()
           ? externalClusterReconciler.reconcile(cluster, external, context)
-          : UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(settings.resync());
+          : Leadership.postponed();
     }
     var connections = agents.of(cluster);
     if (EventSources.isDeleted(cluster, context)) {
@@ -227,7 +234,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
             daemonSet.isPresent(),
             context.getClient(),
             now);
-    var allNodes = EventSources.nodes(context);
+    var allNodes = EventSources.nodes(nodes);
     return new Resources(
         cluster,
         now,
@@ -242,8 +249,6 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
 
   /** Connects to the current agents with the current credentials. */
   private static void connect(Resources resources, AgentConnections connections) {
-    var zones =
-        NodeMetadata.of(resources.nodes(), resources.pods(), connections.rttEstimates()).zones();
     connections.setControlPlaneNodes(
         resources.nodes().stream()
             .filter(node -> ClusterNode.isControlPlane(node.labels()))
@@ -251,7 +256,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
             .toList());
     connections.update(
         resources.pods().stream().flatMap(pod -> pod.endpoint().stream()).toList(),
-        zones,
+        NodeMetadata.zonesOf(resources.nodes()),
         rpcCredentials(
             resources.cluster(), resources.credentials(), resources.certificates().certificates()));
   }
@@ -265,7 +270,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     var cluster = resources.cluster();
     var knownMembers = MemberSliceStore.read(context);
     var reports = connections.reports();
-    var view = ClusterView.merge(ObservedState.views(reports));
+    var view = ClusterView.merge(AgentReport.views(reports));
     return ObservedStateBuilder.builder()
         .cluster(cluster)
         .now(resources.now())
@@ -360,7 +365,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     sources.addAll(MemberSliceStore.sources(context));
     sources.addAll(
         List.of(
-            EventSources.nodeSource(context),
+            EventSources.nodeSource(nodes, context),
             KeySecretPoller.source(context),
             externalClusterReconciler.eventSource(),
             agents));

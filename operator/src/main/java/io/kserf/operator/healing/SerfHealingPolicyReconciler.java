@@ -39,6 +39,7 @@ import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.cluster.ClusterNode;
 import io.kserf.operator.cluster.EventSources;
+import io.kserf.operator.cluster.NodeWatch;
 import io.kserf.operator.cluster.SerfClusterLookup;
 import io.kserf.operator.cluster.TrimmedItemStore;
 import io.kserf.operator.healing.diagnosis.AgentProbes;
@@ -65,9 +66,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +88,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
 
   private final Set<String> namespaces;
   private final AgentEventSource agents;
+  private final NodeWatch nodeWatch;
   private final Verdicts verdicts;
   private final Leadership leadership;
   private final Clock clock;
@@ -112,11 +112,13 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   public SerfHealingPolicyReconciler(
       OperatorSettings settings,
       AgentEventSource agents,
+      NodeWatch nodeWatch,
       Verdicts verdicts,
       Leadership leadership) {
     this.leadership = leadership;
     this.namespaces = settings.namespaces();
     this.agents = agents;
+    this.nodeWatch = nodeWatch;
     this.verdicts = verdicts;
     clock = verdicts.clock();
     statusPatcher = new StatusPatcher<>(SerfHealingPolicy::new, clock).urgent();
@@ -171,7 +173,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     eventRecorder.metrics().register(policy.getSpec().steps());
     state.probes().use(policy.getSpec().evidence());
 
-    var nodes = policies().nodes.list().toList();
+    var nodes = nodeWatch.list();
     var result = state.controller().run(policy, nodes, healings);
     verdicts.publish(policy, Optional.of(result.verdicts()), healings);
     boolean isWriting = policies().conditions.report(policy, result.findings().nodes());
@@ -205,9 +207,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   private Duration standBy(SerfHealingPolicy policy, State state) {
     policies().leases.startWatch();
     state.probes().use(policy.getSpec().evidence());
-    return state
-        .controller()
-        .standBy(policy, policies().nodes.list().toList(), leadership.nodeOfOtherLeader());
+    return state.controller().standBy(policy, nodeWatch.list(), leadership.nodeOfOtherLeader());
   }
 
   /**
@@ -233,13 +233,12 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
             .steps(List.of())
             .build());
     policies().leases.startWatch();
-    return Optional.of(
-        state.controller().run(observing, policies().nodes.list().toList(), healings).verdicts());
+    return Optional.of(state.controller().run(observing, nodeWatch.list(), healings).verdicts());
   }
 
   private static void create(SerfHealing healing, KubernetesClient client) {
     try {
-      UrgentRequests.send(client, urgent -> urgent.resource(healing).create());
+      UrgentRequests.send(() -> client.resource(healing).create());
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) { // An earlier request has succeeded.
         throw e;
@@ -320,9 +319,16 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
       EventSourceContext<SerfHealingPolicy> context) {
     policies = new Policies(context);
     // These watches start before the policies do, which read them.
-    policies.nodes.setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
+    var nodes = nodeWatch.eventSource(SerfHealingPolicyReconciler::isRelevant, context);
     policies.healings.setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
-    return List.of(policies.nodes, policies.healings, policies.leases, policies);
+    return List.of(nodes, policies.healings, policies.leases, policies);
+  }
+
+  /** The store for the {@link NodeWatch}, which keeps what healing reads of a Node. */
+  public static TrimmedItemStore<Node> nodeStore() {
+    var conditions = new HashSet<>(NodeExemption.conditions());
+    conditions.add(NodeConditionReporter.TYPE);
+    return TrimmedItemStore.ofNodes(NodeExemption.annotations(), conditions);
   }
 
   private Policies policies() {
@@ -342,7 +348,6 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   private final class Policies extends AbstractEventSource<State, SerfHealingPolicy>
       implements ResourceEventAware<SerfHealingPolicy>, NodeMonitor.Leases {
     final ResourceCache<SerfHealingPolicy> all;
-    final InformerEventSource<Node, SerfHealingPolicy> nodes;
     final InformerEventSource<SerfHealing, SerfHealingPolicy> healings;
     final NodeLeaseTracker leases;
     final NodeConditionReporter conditions;
@@ -354,15 +359,6 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
       super(State.class, "policies");
       all = context.getPrimaryCache();
       client = context.getClient();
-      var keptConditions =
-          Stream.concat(NodeExemption.conditions().stream(), Stream.of(NodeConditionReporter.TYPE))
-              .collect(Collectors.toSet());
-      nodes =
-          EventSources.nodeSource(
-              SerfHealingPolicy.class,
-              SerfHealingPolicyReconciler::isRelevant,
-              TrimmedItemStore.ofNodes(NodeExemption.annotations(), keptConditions),
-              context);
       healings =
           new InformerEventSource<>(
               InformerEventSourceConfiguration.from(SerfHealing.class, SerfHealingPolicy.class)
@@ -408,8 +404,8 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     }
 
     private boolean isControlPlane(String name) {
-      return nodes
-          .get(new ResourceID(name))
+      return nodeWatch
+          .get(name)
           .filter(node -> ClusterNode.isControlPlane(node.getMetadata().getLabels()))
           .isPresent();
     }
@@ -433,14 +429,14 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
             }
           });
       // A policy may have been deleted while no operator was running.
-      conditions.removeOthers(all.list().toList(), nodes.list().toList());
+      conditions.removeOthers(all.list().toList(), nodeWatch.list());
     }
 
     void removeConditionsWithout(SerfHealingPolicy policy) {
       conditions.removeOthers(
           all.list(other -> !other.getMetadata().getUid().equals(policy.getMetadata().getUid()))
               .toList(),
-          nodes.list().toList());
+          nodeWatch.list());
     }
 
     @Override
@@ -449,7 +445,9 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
           .ifPresent(state -> state.probes().close());
       if (isRunning()) {
         verdicts.publish(policy, Optional.empty(), healings.list().toList());
-        removeConditionsWithout(policy);
+        if (leadership.leads()) {
+          removeConditionsWithout(policy);
+        }
       }
     }
 
@@ -462,9 +460,8 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
                   name ->
                       Optional.ofNullable(
                           UrgentRequests.send(
-                              client,
-                              urgent ->
-                                  urgent
+                              () ->
+                                  client
                                       .leases()
                                       .inNamespace(ResourceNames.NODE_LEASES)
                                       .withName(name)

@@ -14,8 +14,10 @@ import io.kserf.operator.RequestTimeout;
 import io.kserf.operator.agentclient.AgentEventSource;
 import io.kserf.operator.agentclient.AgentTimeouts;
 import io.kserf.operator.apiserver.ApiConnections;
+import io.kserf.operator.cluster.NodeWatch;
 import io.kserf.operator.handler.HandlerRegistry;
 import io.kserf.operator.healing.MonotonicClock;
+import io.kserf.operator.healing.SerfHealingPolicyReconciler;
 import io.kserf.operator.healing.Verdicts;
 import io.kserf.operator.leadership.LeaderElection;
 import io.kserf.operator.leadership.Leadership;
@@ -49,6 +51,12 @@ final class OperatorProducers {
   @Singleton
   AgentEventSource agents(OperatorSettings settings) {
     return new AgentEventSource(settings.agentTimeouts());
+  }
+
+  @Produces
+  @Singleton
+  NodeWatch nodes() {
+    return new NodeWatch(SerfHealingPolicyReconciler.nodeStore());
   }
 
   @Produces
