@@ -30,11 +30,13 @@ final class Application {
   private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
   /**
-   * Indexes for Quarkus's build, unused tables of a cipher, and signatures: the JVM would check
-   * them in every start, and record no class of a signed jar.
+   * Files for builds, unused tables of a cipher, an unused compression library, and signatures: the
+   * JVM would check them in every start, and record no class of a signed jar.
    */
   private static final Pattern EXCLUDED =
-      Pattern.compile("^META-INF/(jandex\\.idx|[^/]+\\.(SF|RSA|DSA|EC))$|/pqc/legacy/picnic/lowmc");
+      Pattern.compile(
+          "^META-INF/(jandex\\.idx|maven/.*/pom\\.xml|[^/]+\\.(SF|RSA|DSA|EC))$"
+              + "|/pqc/legacy/picnic/lowmc|/libbrotli\\.so$");
 
   private static final Attributes.Name DIGEST = new Attributes.Name("SHA-256-Digest");
 

@@ -59,6 +59,8 @@ class OlmBundleIT {
     var annotations =
         new YAMLMapper().readTree(image.root.resolve("metadata/annotations.yaml").toFile());
 
-    assertThat(image.config.at("/config/Labels")).isEqualTo(annotations.path("annotations"));
+    // The builder may add a label of its own.
+    assertThat(image.config.at("/config/Labels").properties())
+        .containsAll(annotations.path("annotations").properties());
   }
 }
