@@ -28,6 +28,8 @@ RUN --mount=type=cache,target=/root/.m2,sharing=locked \
 
 FROM ${GRAALVM_IMAGE} AS executable
 ARG VERSION
+# The Maven wrapper unpacks its download with it.
+RUN command -v gzip || microdnf install -y gzip
 WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \

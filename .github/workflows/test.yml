@@ -56,7 +56,7 @@ jobs:
         with:
           go-version-file: deploy/binaries/release-tools/go.mod
           cache-dependency-path: deploy/binaries/*/go.sum
-      - run: ./mvnw -B -ntp -Pe2e -pl deploy/e2e -am verify -De2e=k3s
+      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/e2e -am verify -De2e=k3s
         env:
           CI: "true"
 

@@ -258,13 +258,14 @@ final class Fleet implements AutoCloseable {
    */
   void awaitRecovery(String node, Instant powerCut) {
     cluster.awaitControlPlane();
+    int apiServers = cluster.leaders().isEmpty() ? 1 : nodes().size();
     await("all pods are ready after the loss of " + node)
         .atMost(Duration.ofMinutes(5))
         .pollInterval(Duration.ofMillis(500))
         .ignoreExceptionsInstanceOf(KubernetesClientException.class)
         .until(
             () ->
-                apiServers() == nodes().size()
+                apiServers() == apiServers
                     && condition(node, "Ready").equals("True")
                     && api.pods().inAnyNamespace().list().getItems().stream()
                         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
+import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.k3s.K3sContainer;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
@@ -51,13 +52,17 @@ final class K3sCluster implements Cluster {
           .withEnv("K3S_TOKEN", TOKEN)
           .withCommand(
               "server",
-              "--disable=traefik",
+              "--disable=traefik,metrics-server",
               "--disable-agent",
               // Without a kubelet of its own, the server reaches pods only through the nodes'
               // tunnels.
               "--egress-selector-mode=cluster",
               "--tls-san=localhost",
-              "--tls-san=" + SERVER);
+              "--tls-san=" + SERVER)
+          // The default waits for a log line of the agent.
+          .waitingFor(
+              Wait.forSuccessfulCommand("kubectl get --raw=/readyz")
+                  .withStartupTimeout(NODE_START));
 
   private final Map<String, GenericContainer<?>> nodes = new TreeMap<>();
   private final Map<String, String> addresses = new HashMap<>();
@@ -132,7 +137,10 @@ final class K3sCluster implements Cluster {
 
   @Override
   public void ctr(String node, String... words) {
-    var command = Stream.concat(Stream.of("ctr"), Stream.of(words)).toArray(String[]::new);
+    run(node, Stream.concat(Stream.of("ctr"), Stream.of(words)).toArray(String[]::new));
+  }
+
+  private void run(String node, String... command) {
     try {
       var result = nodes.get(node).execInContainer(command);
       if (result.getExitCode() != 0) {
@@ -151,13 +159,13 @@ final class K3sCluster implements Cluster {
    */
   @Override
   public void cutPower(String node) {
-    unplug(node);
+    disconnect(node);
     docker.killContainerCmd(nodes.get(node).getContainerId()).exec();
   }
 
   @Override
   public void boot(String node) {
-    plug(node);
+    connect(node);
     docker.startContainerCmd(nodes.get(node).getContainerId()).exec();
   }
 
@@ -171,8 +179,27 @@ final class K3sCluster implements Cluster {
     // The loss of a node does not affect it.
   }
 
+  /** The interface stays: without it, the kernel would delete the node's pod network for good. */
   @Override
   public void unplug(String node) {
+    dropPackets(node, "--insert");
+  }
+
+  @Override
+  public void plug(String node) {
+    dropPackets(node, "--delete");
+  }
+
+  private void dropPackets(String node, String operation) {
+    run(
+        node,
+        "sh",
+        "-ec",
+        "iptables -t raw $0 PREROUTING -i eth0 -j DROP; iptables -t mangle $0 POSTROUTING -o eth0 -j DROP",
+        operation);
+  }
+
+  private void disconnect(String node) {
     docker
         .disconnectFromNetworkCmd()
         .withNetworkId(network.getId())
@@ -180,8 +207,7 @@ final class K3sCluster implements Cluster {
         .exec();
   }
 
-  @Override
-  public void plug(String node) {
+  private void connect(String node) {
     var address = new ContainerNetwork.Ipam().withIpv4Address(addresses.get(node));
     docker
         .connectToNetworkCmd()

@@ -56,14 +56,8 @@ final class UnpackedImage {
   }
 
   private static void untar(Path archive, Path folder) throws IOException, InterruptedException {
-    var tar =
-        new ProcessBuilder(
-            "tar",
-            "--warning=no-unknown-keyword",
-            "-xpf",
-            archive.toString(),
-            "-C",
-            folder.toString());
+    var tar = new ProcessBuilder("tar", "-xpf", archive.toString(), "-C", folder.toString());
+
     if (tar.inheritIO().start().waitFor() != 0) {
       throw new IOException("tar cannot unpack " + archive);
     }
@@ -76,6 +70,13 @@ final class UnpackedImage {
    * @param javaOptions for the JVM, beside the image's own
    */
   Process start(Path tmp, Path output, String javaOptions, String... words) throws IOException {
+    var probe =
+        new ProcessBuilder(
+            Repository.path("deploy/images/run-in-rootfs").toString(), "/", "/tmp", "true");
+    if (probe.start().onExit().join().exitValue() != 0) {
+      throw MissingPrerequisite.skipOrFail(
+          "running an image without an engine needs Linux, and root or user namespaces");
+    }
     var command = new ArrayList<String>();
     command.add(Repository.path("deploy/images/run-in-rootfs").toString());
     command.addAll(List.of(root.toString(), tmp.toString()));
