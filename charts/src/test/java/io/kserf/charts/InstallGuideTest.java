@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Commands of docs/install.md name values that the chart takes, and files that are there. */
 class InstallGuideTest {
   private static final Pattern VALUE = Pattern.compile("--set '?([A-Za-z.]+)=([^ '`]+)");
-  private static final Pattern FILE = Pattern.compile("\\b(?:charts|deploy)/[a-z0-9/]+(?:\\.yaml)?");
+  private static final Pattern FILE =
+      Pattern.compile("\\b(?:charts|deploy)/[a-z0-9/]+(?:\\.yaml)?");
 
   @ParameterizedTest
   @MethodSource("linesWithValues")

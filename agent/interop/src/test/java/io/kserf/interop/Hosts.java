@@ -93,7 +93,8 @@ final class Hosts implements BeforeEachCallback {
     middle.run(
         "ip link add %s type veth peer name eth0 netns %d".formatted(port, host.pid())
             + "; ip link set %s master %s up".formatted(port, side));
-    // An interface that was just set up has neither a route nor a source address for IPv6 multicast.
+    // An interface that was just set up has neither a route nor a source address for IPv6
+    // multicast.
     host.run(
         """
         echo 0 > /proc/sys/net/ipv6/conf/eth0/accept_dad

@@ -39,8 +39,8 @@ final class ControlPlaneBenchmark {
   }
 
   private final Fleet fleet = Fleet.withoutKserf();
-  private final Map<Role, List<PowerCut>> alone = new EnumMap<>(Role.class);
-  private final Map<Role, List<PowerCut>> withKserf = new EnumMap<>(Role.class);
+  private final Map<Role, List<MeasuredCut>> alone = new EnumMap<>(Role.class);
+  private final Map<Role, List<MeasuredCut>> withKserf = new EnumMap<>(Role.class);
   private String previousNode = "";
 
   @AfterEach
@@ -92,7 +92,7 @@ final class ControlPlaneBenchmark {
   private void cutWithKubernetesAlone(Role role) {
     awaitAllEndpoints();
     var node = assignRole(role);
-    var cut = PowerCut.of(fleet, node, false);
+    var cut = MeasuredCut.of(fleet, node, false);
     alone.get(role).add(cut);
     System.out.printf(
         "    Kubernetes alone, %s led %-10s  out of the EndpointSlices %5.1f s%n",
@@ -107,7 +107,7 @@ final class ControlPlaneBenchmark {
         .until(this::isKserfIdle);
     awaitAllEndpoints();
     var node = assignRole(role);
-    var cut = PowerCut.of(fleet, node, true);
+    var cut = MeasuredCut.of(fleet, node, true);
     withKserf.get(role).add(cut);
     System.out.printf(
         "    Kserf, %s led %-10s  out of the EndpointSlices %5.1f s (%.3f), cordon %5.1f s,"
@@ -172,16 +172,19 @@ final class ControlPlaneBenchmark {
       var cuts = withKserf.get(role);
       System.out.printf("%nthe dead node led %s%n", role.label);
       printRow(
-          "Kubernetes alone: EndpointSlices, s", "%.1f", alone.get(role), PowerCut::outOfService);
-      printRow("Kserf: EndpointSlices, s", "%.1f", cuts, PowerCut::outOfService);
+          "Kubernetes alone: EndpointSlices, s",
+          "%.1f",
+          alone.get(role),
+          MeasuredCut::outOfService);
+      printRow("Kserf: EndpointSlices, s", "%.1f", cuts, MeasuredCut::outOfService);
       printRow(
           "ratio (the goal is at most " + role.goal + ")", "%.3f", cuts, cut -> ratio(role, cut));
-      printRow("Kserf: cordon, s", "%.1f", cuts, PowerCut::cordon);
+      printRow("Kserf: cordon, s", "%.1f", cuts, MeasuredCut::cordon);
     }
   }
 
   private static void printRow(
-      String name, String format, List<PowerCut> cuts, ToDoubleFunction<PowerCut> value) {
+      String name, String format, List<MeasuredCut> cuts, ToDoubleFunction<MeasuredCut> value) {
     System.out.printf(
         "  %-36s median %6s, worst %6s; each cut: %s%n",
         name,
@@ -199,11 +202,11 @@ final class ControlPlaneBenchmark {
         .count();
   }
 
-  private double ratio(Role role, PowerCut cut) {
-    return cut.outOfService() / median(alone.get(role), PowerCut::outOfService);
+  private double ratio(Role role, MeasuredCut cut) {
+    return cut.outOfService() / median(alone.get(role), MeasuredCut::outOfService);
   }
 
-  private static double median(List<PowerCut> cuts, ToDoubleFunction<PowerCut> value) {
+  private static double median(List<MeasuredCut> cuts, ToDoubleFunction<MeasuredCut> value) {
     var sorted = cuts.stream().mapToDouble(value).sorted().toArray();
     return sorted.length == 0
         ? Double.NaN

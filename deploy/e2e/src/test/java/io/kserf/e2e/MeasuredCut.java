@@ -20,7 +20,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * @param connections how many connections the operators on other nodes had to the node's API server
  * @param operatorExited whether an operator on another node exited
  */
-record PowerCut(double outOfService, double cordon, long connections, boolean operatorExited) {
+record MeasuredCut(double outOfService, double cordon, long connections, boolean operatorExited) {
   static final Duration DEADLINE = Duration.ofSeconds(100);
 
   /**
@@ -28,7 +28,7 @@ record PowerCut(double outOfService, double cordon, long connections, boolean op
    * off until the control plane has failed over, because a node that boots resets the connections
    * on which an operator may hang.
    */
-  static PowerCut of(Fleet fleet, String node, boolean expectsCordon) {
+  static MeasuredCut of(Fleet fleet, String node, boolean expectsCordon) {
     var operators = fleet.operatorContainersExceptOn(node);
     long connections = connectionsOfOperators(fleet, node);
     double outOfService;
@@ -64,7 +64,7 @@ record PowerCut(double outOfService, double cordon, long connections, boolean op
     }
     fleet.awaitRecovery(node, cutAt);
     boolean exited = !fleet.operatorContainersExceptOn(node).containsAll(operators);
-    return new PowerCut(outOfService, cordon, connections, exited);
+    return new MeasuredCut(outOfService, cordon, connections, exited);
   }
 
   boolean isHealed() {
