@@ -2,7 +2,6 @@ package io.kserf.operator.agentclient;
 
 import io.kserf.api.v1alpha1.ObservedFailureCause;
 import io.kserf.api.v1alpha1.ObservedMemberStatus;
-import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.MemberObservation;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +15,7 @@ final class LostMachines {
 
   /** Those of the nodes whose machines at least one observer cannot reach. */
   static List<String> suspected(Collection<String> nodes, List<AgentReport> reports) {
-    var views = views(reports);
+    var views = AgentReport.views(reports);
     return nodes.stream()
         .filter(
             node ->
@@ -29,7 +28,7 @@ final class LostMachines {
   /** Whether all other observers report the member as failed, and none reaches its machine. */
   static boolean isGone(String node, List<AgentReport> reports) {
     var observations =
-        views(reports).stream()
+        AgentReport.views(reports).stream()
             .filter(view -> !view.agent().equals(node))
             .flatMap(view -> view.of(node).stream())
             .toList();
@@ -42,9 +41,5 @@ final class LostMachines {
     return member.status() == ObservedMemberStatus.FAILED
         && member.failureCause() != ObservedFailureCause.CRASHED
         && member.failureCause() != ObservedFailureCause.HUNG;
-  }
-
-  private static List<AgentView> views(List<AgentReport> reports) {
-    return reports.stream().flatMap(report -> report.viewIfAsked().stream()).toList();
   }
 }

@@ -453,19 +453,12 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
 
     @Override
     public Collection<Lease> read(List<String> names) {
+      var resources = client.leases().inNamespace(ResourceNames.NODE_LEASES);
       return names.stream()
           .gather(
               Gatherers.mapConcurrent(
                   CONCURRENT_LEASE_READS,
-                  name ->
-                      Optional.ofNullable(
-                          UrgentRequests.send(
-                              () ->
-                                  client
-                                      .leases()
-                                      .inNamespace(ResourceNames.NODE_LEASES)
-                                      .withName(name)
-                                      .get()))))
+                  name -> Optional.ofNullable(UrgentRequests.send(resources.withName(name)::get))))
           .flatMap(Optional::stream)
           .toList();
     }

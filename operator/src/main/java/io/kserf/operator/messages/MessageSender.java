@@ -326,9 +326,7 @@ final class MessageSender<
   }
 
   private static Predicate<String> nodesOf(TargetMatcher matcher, List<AgentReport> reports) {
-    var view =
-        ClusterView.merge(
-            reports.stream().flatMap(report -> report.viewIfAsked().stream()).toList());
+    var view = ClusterView.merge(AgentReport.views(reports));
     if (view.isUnknown()) {
       throw new NoReachableAgentException("no agent has reported the tags of the members yet");
     }

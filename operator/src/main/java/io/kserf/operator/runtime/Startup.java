@@ -103,17 +103,17 @@ final class Startup {
 
   /** Takes part in the election until the operator stops. */
   private void follow(LeaderElection election) throws InterruptedException {
-    boolean hasLed = false;
+    boolean wasLeading = false;
     do {
       var role = election.poll();
       if (role == LeaderElection.Role.DEPOSED) {
         // At once: unfinished work must not overlap with that of the next leader.
         Runtime.getRuntime().halt(1);
       }
-      if (role == LeaderElection.Role.LEADER && !hasLed) {
+      if (role == LeaderElection.Role.LEADER && !wasLeading) {
         controllers.lead();
       }
-      hasLed = role == LeaderElection.Role.LEADER;
+      wasLeading = role == LeaderElection.Role.LEADER;
     } while (!stopping.await(election.pollInterval().toMillis(), TimeUnit.MILLISECONDS));
   }
 

@@ -5,8 +5,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.Toleration;
 import io.kserf.operator.ApiServerErrors;
 import io.kserf.operator.Durations;
@@ -132,13 +130,7 @@ final class OutOfServiceExecutor implements StepExecutor {
             Map.of("uid", metadata.getUid()),
             "status",
             Map.of("phase", "Failed", "conditions", List.of(disruption)));
-    UrgentRequests.send(
-        () ->
-            client
-                .pods()
-                .resource(pod)
-                .subresource("status")
-                .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), Json.write(failed)));
+    PodRequests.patchStatus(pod, Json.write(failed), client);
     UrgentRequests.send(
         () ->
             client.raw(

@@ -3,6 +3,8 @@ package io.kserf.operator.healing.steps;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.operator.ApiServerErrors;
 import io.kserf.operator.ResourceNames;
 import io.kserf.operator.apiserver.UrgentRequests;
@@ -47,6 +49,17 @@ public final class PodRequests {
   static List<Pod> podsOn(String node, KubernetesClient client) {
     return UrgentRequests.send(
         () -> client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems());
+  }
+
+  /** Applies a strategic merge patch to the status of a pod. The patch must be safe to repeat. */
+  public static void patchStatus(Pod pod, String patch, KubernetesClient client) {
+    UrgentRequests.send(
+        () ->
+            client
+                .pods()
+                .resource(pod)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch));
   }
 
   private static Optional<String> problem(Future<Optional<String>> result) {

@@ -7,8 +7,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodReadinessGate;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.operator.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.steps.PodRequests;
@@ -84,7 +82,7 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
                   podRequests.forEach(
                       toChange(pods, scope),
                       pod -> {
-                        mark(pod, ready);
+                        PodRequests.patchStatus(pod, patch(pod, ready), client);
                         written.add(pod);
                       }),
               Thread::startVirtualThread);
@@ -161,16 +159,6 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
     return pod.getStatus().getConditions().stream()
         .filter(condition -> type.equals(condition.getType()))
         .findFirst();
-  }
-
-  private void mark(Pod pod, boolean ready) {
-    UrgentRequests.send(
-        () ->
-            client
-                .pods()
-                .resource(pod)
-                .subresource("status")
-                .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch(pod, ready)));
   }
 
   private String patch(Pod pod, boolean ready) {
