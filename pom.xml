@@ -38,17 +38,17 @@
     <module>agent/daemon</module>
     <module>crds</module>
     <module>operator</module>
-    <module>agent/simulation</module>
-    <module>agent/benchmarks</module>
-    <module>agent/discovery</module>
-    <module>agent/stork</module>
-    <module>agent/spring</module>
-    <module>agent/examples</module>
-    <module>agent/examples/quarkus</module>
-    <module>agent/examples/spring</module>
+    <module>agent/testing/simulation</module>
+    <module>agent/testing/benchmarks</module>
+    <module>agent/integrations/discovery</module>
+    <module>agent/integrations/stork</module>
+    <module>agent/integrations/spring</module>
+    <module>agent/integrations/examples</module>
+    <module>agent/integrations/examples/quarkus</module>
+    <module>agent/integrations/examples/spring</module>
     <module>deploy/local/kubelet</module>
     <module>operator/integration</module>
-    <module>agent/interop</module>
+    <module>agent/testing/interop</module>
     <module>charts</module>
   </modules>
 
@@ -483,7 +483,7 @@
   <profiles>
     <!--
       Publishes the libraries on Maven Central, signed with the key in MAVEN_GPG_KEY:
-      ./mvnw -Pcentral -pl agent/swim,agent/serf,agent/rpc,agent/node,agent/discovery,agent/stork,agent/spring deploy -DskipTests [-Dcentral.skip=true]
+      ./mvnw -Pcentral -pl agent/swim,agent/serf,agent/rpc,agent/node,agent/integrations/discovery,agent/integrations/stork,agent/integrations/spring deploy -DskipTests [-Dcentral.skip=true]
       With central.skip, all is made and signed, and nothing uploaded.
     -->
     <profile>
@@ -634,7 +634,7 @@
     </profile>
     <!--
       The matrix of faults with random seeds, which the names of the tests contain, and with large clusters:
-      ./mvnw -Pmatrix -pl agent/simulation -am test [-Dmatrix.seeds=1000-1019] [-Dmatrix.nodes=1000]
+      ./mvnw -Pmatrix -pl agent/testing/simulation -am test [-Dmatrix.seeds=1000-1019] [-Dmatrix.nodes=1000]
     -->
     <profile>
       <id>matrix</id>
@@ -704,7 +704,7 @@
     </profile>
     <!--
       Figures of one agent, HashiCorp's beside ours: RPC, start, memory. In a few minutes; see docs/performance.md:
-      ./mvnw -Pagent-benchmark -pl agent/interop -am verify
+      ./mvnw -Pagent-benchmark -pl agent/testing/interop -am verify
     -->
     <profile>
       <id>agent-benchmark</id>
@@ -845,7 +845,7 @@
     </profile>
     <!--
       What a crash costs the clients of a service, with different settings; see docs/discovery.md:
-      ./mvnw -Pdiscovery-benchmark -pl agent/examples/quarkus,agent/examples/spring -am test
+      ./mvnw -Pdiscovery-benchmark -pl agent/integrations/examples/quarkus,agent/integrations/examples/spring -am test
     -->
     <profile>
       <id>discovery-benchmark</id>
@@ -869,7 +869,7 @@
     </profile>
     <!--
       A mixed cluster at steady work for an hour, with restarts and new keys:
-      ./mvnw -Psoak -pl agent/interop -am verify [-Dsoak.minutes=60]
+      ./mvnw -Psoak -pl agent/testing/interop -am verify [-Dsoak.minutes=60]
     -->
     <profile>
       <id>soak</id>

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The example scripts, run as the agent runs them; and the guides, which show them. */
 class HandlerExamplesTest {
-  private static final Path SCRIPTS = Repository.path("agent/examples/handlers");
+  private static final Path SCRIPTS = Repository.path("agent/integrations/examples/handlers");
   private static final SerfMember SELF = member("balancer", "127.83.9.9", Map.of());
   private static final String EMPTY_POOL = "server 127.0.0.1:65535;\n";
 

@@ -1,0 +1,139 @@
+package io.kserf.interop;
+
+import static io.kserf.interop.MixedCluster.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kserf.binaries.GoProgram;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** {@code kserf members -spectate -as} on clusters of HashiCorp's memberlist without Serf. */
+@Order(5)
+class MemberlistIT {
+  @RegisterExtension final MixedCluster cluster = new MixedCluster();
+
+  private final List<BackgroundProcess> members = new ArrayList<>();
+
+  @AfterEach
+  void endMembers() {
+    members.forEach(BackgroundProcess::close);
+  }
+
+  /** The address with this number. */
+  private String ip(int number) {
+    return cluster.nextAddress(List.of()).address().replaceFirst("1:7946$", "" + number);
+  }
+
+  private BackgroundProcess member(String name, int address, int other, String state) {
+    String program = GoProgram.buildOrSkip("agent/testing/interop").toString();
+    return start(name, program, "memberlist", name, ip(address), ip(other), state);
+  }
+
+  /** A member as those of Loki, Mimir and Tempo, with an instance in their ring. */
+  private void dskitMember(String name, int address, int other, int instance) {
+    String program = GoProgram.buildOrSkip("agent/testing/interop", "dskit").toString();
+    start(name, program, name, ip(address), ip(other), ip(instance));
+  }
+
+  private BackgroundProcess start(String name, String... command) {
+    var member = new BackgroundProcess(List.of(command), cluster.file(name));
+    members.add(member);
+    return member;
+  }
+
+  private CommandRun.Result spectate(int seed, String... flags) {
+    var words = new ArrayList<>(List.of("members", "-spectate=" + ip(seed)));
+    words.addAll(List.of(flags));
+    return Binary.KSERF.run(Map.of(), words);
+  }
+
+  /** Waits until this member lists these, as {@code NAME STATUS}. */
+  private void awaitList(int seed, String... expected) {
+    awaitList("-as=memberlist", seed, expected);
+  }
+
+  private void awaitList(String system, int seed, String... expected) {
+    await("the members that %s lists".formatted(ip(seed)))
+        .atMost(SOON)
+        .untilAsserted(
+            () ->
+                assertThat(spectate(seed, system).out().lines())
+                    .map(line -> line.strip().replaceFirst(" .* ", " "))
+                    .containsExactly(expected));
+  }
+
+  @Test
+  void membersAreListedAndCompared() {
+    member("a", 1, 1, "healthy");
+    awaitList(1, "a alive");
+    member("b", 2, 1, "healthy");
+    awaitList(2, "a alive", "b alive");
+
+    assertThat(spectate(2, "-as=memberlist", "-compare").out())
+        .isEqualTo("a, b see 2 members alive\n");
+    assertThat(spectate(2).output()).contains("does not run Serf", "-as=memberlist");
+  }
+
+  @Test
+  void whatWasDoneToAClusterIsNamed() {
+    member("a", 1, 1, "healthy");
+    awaitList(1, "a alive");
+    member("b", 2, 1, "healthy");
+    BackgroundProcess ghost = member("ghost", 3, 1, "healthy");
+    BackgroundProcess moved = member("moved", 4, 1, "healthy");
+    awaitList(1, "a alive", "b alive", "ghost alive", "moved alive");
+    member("late", 5, 1, "overloaded");
+    awaitList(5, "a alive", "b alive", "ghost alive", "late alive", "moved alive");
+    // Healthy members of the other cluster would soon join this one.
+    member("other", 6, 6, "overloaded");
+    awaitList(6, "other alive");
+
+    ghost.signal("KILL");
+    moved.signal("KILL");
+    moved.awaitEnd();
+    member("successor", 4, 6, "overloaded");
+    awaitList(1, "a alive", "b alive", "ghost failed", "late alive", "moved failed");
+
+    CommandRun.Result comparison = spectate(1, "-as=memberlist", "-compare");
+    assertThat(comparison.out().replaceFirst(", . failed", ""))
+        .isEqualTo(
+            """
+            a, b see 3 members alive
+            other, successor see only each other
+            late sees ghost, moved still alive
+            successor has the address of moved
+            ghost does not answer: connection refused (does an agent run there?)
+            """);
+    assertThat(comparison.exitCode()).isEqualTo(1);
+  }
+
+  @Test
+  void aSplitOfDskitAndAnInstanceWithoutAMemberAreNamed() {
+    String dskit = "-as=dskit";
+    dskitMember("a", 1, 1, 1);
+    awaitList(dskit, 1, "a alive");
+    dskitMember("b", 2, 1, 9);
+    dskitMember("c", 3, 3, 3);
+    awaitList(dskit, 2, "a alive", "b alive");
+    awaitList(dskit, 3, "c alive");
+
+    CommandRun.Result comparison = spectate(1, "-spectate=" + ip(3), dskit, "-compare");
+    assertThat(comparison.out())
+        .isEqualTo(
+            """
+            a, b see 2 members alive
+            c sees only itself
+            b in ring is active at %s:9095, where no member is
+            """
+                .formatted(ip(9)));
+    assertThat(comparison.exitCode()).isEqualTo(1);
+    assertThat(spectate(1, "-as=memberlist").output())
+        .contains("are port, label and system right?");
+  }
+}
