@@ -33,10 +33,10 @@ RUN command -v gzip || microdnf install -y gzip
 WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    ./mvnw -B -ntp -DskipTests -Drevision=${VERSION} -Pnative -pl agent/daemon -am package
+    ./mvnw -B -ntp -DskipTests -Drevision=${VERSION} -Pnative -pl agent/app -am package
 
 FROM build AS build-native
-COPY --from=executable /src/agent/daemon/target/kserf /kserf
+COPY --from=executable /src/agent/app/target/kserf /kserf
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
     ./mvnw -Pimages -pl deploy/images -am package -Dimages.out=/out-native -Dimages.executable=/kserf
 

@@ -33,9 +33,10 @@
     <module>agent/swim</module>
     <module>agent/serf</module>
     <module>agent/rpc</module>
-    <module>agent/ui</module>
     <module>agent/node</module>
     <module>agent/daemon</module>
+    <module>agent/cli</module>
+    <module>agent/app</module>
     <module>crds</module>
     <module>operator</module>
     <module>agent/testing/simulation</module>
@@ -181,12 +182,17 @@
       </dependency>
       <dependency>
         <groupId>io.kserf</groupId>
-        <artifactId>kserf-ui</artifactId>
+        <artifactId>kserf-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.kserf</groupId>
         <artifactId>kserf-daemon</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kserf</groupId>
+        <artifactId>kserf-app</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -609,7 +615,7 @@
     </profile>
     <!--
       What the web page of a large cluster costs the browser:
-      ./mvnw -Pweb-page -pl agent/daemon -am test [-Dpage.members=5000]
+      ./mvnw -Pweb-page -pl agent/app -am test [-Dpage.members=5000]
     -->
     <profile>
       <id>web-page</id>

@@ -22,10 +22,6 @@
       <artifactId>kserf-rpc</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.kserf</groupId>
-      <artifactId>kserf-ui</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-arc</artifactId>
     </dependency>
@@ -48,11 +44,6 @@
     <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.graalvm.sdk</groupId>
-      <artifactId>nativeimage</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
@@ -79,11 +70,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -136,112 +122,19 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <environmentVariables>
-            <KSERF_JAVA_OPTS>${test.agent.options}</KSERF_JAVA_OPTS>
-          </environmentVariables>
-          <systemPropertyVariables>
-            <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
-          </systemPropertyVariables>
-        </configuration>
+        <groupId>io.smallrye</groupId>
+        <artifactId>jandex-maven-plugin</artifactId>
       </plugin>
       <plugin>
-        <groupId>io.quarkus.platform</groupId>
-        <artifactId>quarkus-maven-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- A container has one program for the agent and the commands. -->
-    <profile>
-      <id>images</id>
-      <properties>
-        <quarkus.package.main-class>io.kserf.daemon.Kserf</quarkus.package.main-class>
-      </properties>
-    </profile>
-    <!-- So have packages. -->
-    <profile>
-      <id>packages</id>
-      <properties>
-        <quarkus.package.main-class>io.kserf.daemon.Kserf</quarkus.package.main-class>
-      </properties>
-    </profile>
-    <!-- Makes images, too. -->
-    <profile>
-      <id>e2e</id>
-      <properties>
-        <quarkus.package.main-class>io.kserf.daemon.Kserf</quarkus.package.main-class>
-      </properties>
-    </profile>
-    <!-- What the JVM notes of a first start, for all later ones; after Quarkus has built the application. -->
-    <profile>
-      <id>aot</id>
-      <activation>
-        <os>
-          <family>unix</family>
-        </os>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>record-starts</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${project.basedir}/../bin/kserf-aot</executable>
-                  <environmentVariables>
-                    <KSERF_APP>${project.build.directory}/quarkus-app</KSERF_APP>
-                    <JAVA_HOME>${java.home}</JAVA_HOME>
-                  </environmentVariables>
-                  <skip>${kserf.aot.skip}</skip>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      One executable for the agent and the commands, where GRAALVM_HOME is a GraalVM or Mandrel for Java 25:
-      ./mvnw -Pnative -pl agent/daemon -am package -DskipTests
-    -->
-    <profile>
-      <id>native</id>
-      <properties>
-        <kserf.aot.skip>true</kserf.aot.skip>
-        <quarkus.native.enabled>true</quarkus.native.enabled>
-        <quarkus.native.container-build>false</quarkus.native.container-build>
-        <!-- The default needs AVX2 or ARMv8.1, which many virtual machines and small boards lack. AES instructions are found at run time. -->
-        <quarkus.native.march>compatibility</quarkus.native.march>
-        <!-- By default SIGUSR1 writes a heap dump, but an agent prints its metrics then. -->
-        <quarkus.native.monitoring>none</quarkus.native.monitoring>
-        <!-- A small file: less inlining, less padding between methods, a coarser index of the code, and no file systems for archives. -->
-        <native.size>-Os,-H:MaxNodesInTrivialMethod=10,-H:MaxNodesInTrivialLeafMethod=20,-H:CodeAlignment=4,-H:CodeInfoIndexGranularity=1024,-H:-AddAllFileSystemProviders</native.size>
-        <!--
-          A heap whose young part follows the machine's memory would take twice as much as all the rest, and it grows and shrinks by whole chunks.
-          By default the first collection looks at all of the heap, which takes several times as long, and is due when there is most to do.
-        -->
-        <native.heap>-R:MaxHeapSize=256m,-R:MaxNewSize=2m,-H:AlignedHeapChunkSize=131072,-H:LargeArrayThreshold=32768,-H:InitialCollectionPolicy=BySpaceAndTime</native.heap>
-        <!--
-          Of the machine's libraries only libc is left for the start. Paths are encoded by the locale of the build. SIGQUIT prints the threads.
-          By default the executable takes each argument that begins with -D or -X as its own, also the payload of an event.
-        -->
-        <quarkus.native.additional-build-args>--static-nolibc,-ELC_ALL=C.UTF-8,--enable-monitoring=threaddump,-H:+UnlockExperimentalVMOptions,-H:-ParseRuntimeOptions,${native.size},${native.heap}</quarkus.native.additional-build-args>
-        <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
-        <quarkus.package.jar.aot.enabled>false</quarkus.package.jar.aot.enabled>
-        <quarkus.package.main-class>io.kserf.daemon.Kserf</quarkus.package.main-class>
-        <quarkus.package.output-name>kserf</quarkus.package.output-name>
-        <quarkus.package.jar.add-runner-suffix>false</quarkus.package.jar.add-runner-suffix>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -27,7 +27,7 @@
     <!-- It has to be built first: for the contents of its image, and for tests of the kubectl plugin. -->
     <dependency>
       <groupId>io.kserf</groupId>
-      <artifactId>kserf-daemon</artifactId>
+      <artifactId>kserf-app</artifactId>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

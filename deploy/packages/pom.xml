@@ -13,8 +13,8 @@
   <name>Kserf: packages for Linux</name>
 
   <properties>
-    <!-- What the packages contain: the application, with a Java runtime, or a native executable such as agent/daemon/target/kserf. -->
-    <packages.program>agent/daemon/target/quarkus-app</packages.program>
+    <!-- What the packages contain: the application, with a Java runtime, or a native executable such as agent/app/target/kserf. -->
+    <packages.program>agent/app/target/quarkus-app</packages.program>
     <!-- The oldest glibc on which the program starts. -->
     <packages.glibc>2.17</packages.glibc>
     <packages.root>${project.build.directory}/root</packages.root>
@@ -32,7 +32,7 @@
     <!-- The packages take the application from where Quarkus built it; this says that it comes first. -->
     <dependency>
       <groupId>io.kserf</groupId>
-      <artifactId>kserf-daemon</artifactId>
+      <artifactId>kserf-app</artifactId>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

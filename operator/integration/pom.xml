@@ -56,7 +56,7 @@
     <!-- The playground that an integration test starts runs both: they must be packaged before. Fake agents use the agent's code for pods. -->
     <dependency>
       <groupId>io.kserf</groupId>
-      <artifactId>kserf-daemon</artifactId>
+      <artifactId>kserf-app</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
       <exclusions>

@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>io.kserf</groupId>
-      <artifactId>kserf-daemon</artifactId>
+      <artifactId>kserf-app</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

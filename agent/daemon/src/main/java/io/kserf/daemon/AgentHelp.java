@@ -1,6 +1,6 @@
 package io.kserf.daemon;
 
-import io.kserf.daemon.cli.Help;
+import io.kserf.daemon.flags.Help;
 import java.util.List;
 
 /** The help of {@code kserf agent}. */
@@ -69,7 +69,6 @@ public final class AgentHelp {
           -syslog                   Log to the machine's syslog as well
           -tag key=value            Tag of this member; may be repeated
           -tags-file=FILE           JSON file in which tags are kept
-          -ui-addr=host:port        Serve a web page of the cluster
           """,
           List.of(
               "kserf agent -node web1 -bind 10.0.0.1 -tag role=web",

@@ -1,8 +1,8 @@
 package io.kserf.daemon;
 
-import io.kserf.daemon.cli.GoFlags.BadFlagException;
 import io.kserf.daemon.config.AgentConfig;
 import io.kserf.daemon.config.ConfigException;
+import io.kserf.daemon.flags.GoFlags.BadFlagException;
 import io.kserf.daemon.log.ConsoleLog;
 import io.kserf.daemon.log.LogFormat;
 import io.kserf.daemon.log.LogRouter;
@@ -26,7 +26,7 @@ public final class AgentMain {
   private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(10);
 
   /** The first argument that agent/bin/kserf-aot passes; not a command for users. */
-  static final String AOT_TRAINING = "aot-training";
+  public static final String AOT_TRAINING = "aot-training";
 
   private static final List<String> HELP_FLAGS = List.of("-h", "-help", "--help");
 
@@ -86,7 +86,7 @@ public final class AgentMain {
   }
 
   /** Runs an agent to its end, and returns its exit code. */
-  static int run(List<String> words, PrintStream out, PrintStream err) {
+  public static int run(List<String> words, PrintStream out, PrintStream err) {
     if (words.stream().anyMatch(HELP_FLAGS::contains)) {
       err.print(AgentHelp.TEXT);
       return 0;

@@ -39,7 +39,6 @@ final class Banner {
       lines.add("               mDNS cluster: " + cluster);
     }
     config.http().ifPresent(http -> lines.add("                  HTTP addr: '" + http + "'"));
-    config.ui().ifPresent(ui -> lines.add("                    UI addr: '" + ui + "'"));
     return lines;
   }
 

@@ -17,7 +17,6 @@ import io.kserf.daemon.log.SyslogWriter;
 import io.kserf.daemon.mdns.Discovery;
 import io.kserf.daemon.metrics.AgentMetrics;
 import io.kserf.daemon.rpc.RpcServer;
-import io.kserf.daemon.ui.UiPort;
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.SwimException;
@@ -123,8 +122,7 @@ final class Daemon {
       throws InterruptedException {
     consoleLog.heading("Starting Serf agent...");
     try (Agent agent = Agent.start(config, log, telemetry);
-        Discovery _ = startDiscovery(agent);
-        UiPort _ = openUi(agent)) {
+        Discovery _ = startDiscovery(agent)) {
       agent.serf().stopped().thenAccept(reason -> signals.add(new LifecycleSignal.Stopped(reason)));
       consoleLog.heading("Starting Serf agent RPC...");
       try (RpcServer rpc =
@@ -148,7 +146,6 @@ final class Daemon {
       consoleLog.heading("Serf agent running, without being a member!");
       consoleLog.release();
       SystemdNotifier.notifyReady(log);
-      ExecutablePages.releaseRegularly();
       while (true) {
         if (signals.take() instanceof LifecycleSignal.Caught(UnixSignal signal)) {
           switch (signal) {
@@ -166,10 +163,6 @@ final class Daemon {
 
   private @Nullable Discovery startDiscovery(Agent agent) {
     return config.get(Setting.DISCOVER).isEmpty() ? null : Discovery.start(config, agent, log);
-  }
-
-  private @Nullable UiPort openUi(Agent agent) {
-    return config.ui().isEmpty() ? null : UiPort.open(config.ui().get(), config.rpc(), agent, log);
   }
 
   /**
@@ -207,7 +200,6 @@ final class Daemon {
     new RetryJoin(agent, config, log, () -> signals.add(new LifecycleSignal.RetriesExhausted()))
         .start();
     SystemdNotifier.notifyReady(log);
-    ExecutablePages.releaseRegularly();
   }
 
   private int handleSignals(Agent agent, RpcServer rpc, AgentMetrics metrics)

@@ -2,7 +2,7 @@ package io.kserf.images;
 
 /** What an image is made for. */
 enum ImageProgram {
-  AGENT("kserf", "agent/daemon"),
+  AGENT("kserf", "agent/app"),
   OPERATOR("kserf-operator", "operator");
 
   /** Its launcher's name, and its image's in a registry. */

@@ -45,9 +45,6 @@ public final class Agent implements AutoCloseable {
     podHandlers = new PodHandlers(serf.localMember().name(), handlers, log, telemetry);
     events = new EventFanout("coalesced", log);
     rawEvents = new EventFanout("raw", log);
-    if (config.ui().isPresent()) { // The web page shows the events of the start, too.
-      rawEvents.keepEarlyEvents();
-    }
   }
 
   /**

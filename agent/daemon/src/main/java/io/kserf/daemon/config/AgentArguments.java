@@ -1,7 +1,7 @@
 package io.kserf.daemon.config;
 
-import io.kserf.daemon.cli.CompletionCandidates;
-import io.kserf.daemon.cli.GoFlags;
+import io.kserf.daemon.flags.CompletionCandidates;
+import io.kserf.daemon.flags.GoFlags;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

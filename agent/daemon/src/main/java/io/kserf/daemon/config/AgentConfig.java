@@ -24,7 +24,6 @@ import java.util.Optional;
  * @param handlers the event handlers, scripts first, each with its timeout
  * @param bind the address to listen at for gossip: host and optional port
  * @param http the address that serves health and metrics, if enabled
- * @param ui the address that serves the web page, if enabled
  * @param notes warnings and notes to print before the start, in order
  */
 public record AgentConfig(
@@ -36,7 +35,6 @@ public record AgentConfig(
     String bind,
     RpcConfig rpc,
     Optional<Endpoint> http,
-    Optional<Endpoint> ui,
     List<Note> notes) {
   private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
@@ -48,7 +46,6 @@ public record AgentConfig(
           Setting.DISCOVER,
           Setting.SNAPSHOT_PATH,
           Setting.HTTP_ADDR,
-          Setting.UI_ADDR,
           Setting.RPC_ADDR,
           Setting.RPC_SOCKET);
 
@@ -56,7 +53,7 @@ public record AgentConfig(
    * Reads the command line and the files that it names.
    *
    * @param words what follows {@code agent}
-   * @throws io.kserf.daemon.cli.GoFlags.BadFlagException if an argument is invalid
+   * @throws io.kserf.daemon.flags.GoFlags.BadFlagException if an argument is invalid
    * @throws ConfigException with a message for the user: Serf's where it has one
    */
   public static AgentConfig read(List<String> words, Map<String, String> environment) {
@@ -92,8 +89,6 @@ public record AgentConfig(
     requireValidSyslogAndMetrics(settings);
     RpcConfig rpc = RpcConfig.of(settings, environment, notes);
     Optional<Endpoint> http = endpoint(Setting.HTTP_ADDR, settings);
-    Optional<Endpoint> ui = endpoint(Setting.UI_ADDR, settings);
-    ui.ifPresent(rpc::checkAccessToPage);
     return new AgentConfig(
         settings,
         tags,
@@ -103,7 +98,6 @@ public record AgentConfig(
         bind,
         rpc,
         http,
-        ui,
         List.copyOf(notes));
   }
 

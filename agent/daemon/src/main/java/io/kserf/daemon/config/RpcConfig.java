@@ -53,7 +53,7 @@ public record RpcConfig(
       throw new ConfigException(
           "-rpc-addr=none leaves no way to ask the agent anything: give -rpc-socket a path");
     }
-    if (config.address.isEmpty() && config.tls.isPresent() && !settings.has(Setting.UI_ADDR)) {
+    if (config.address.isEmpty() && config.tls.isPresent()) {
       notes.add(Note.warning("Warning: '-rpc-tls-cert' has no effect with '-rpc-addr=none'"));
     }
     config.checkTokens();
@@ -124,15 +124,6 @@ public record RpcConfig(
         Note.warning(
             "Warning: RPC on %s takes commands from every client that reaches it: %s"
                 .formatted(open, advice)));
-  }
-
-  /** The web page shows what RPC does, so it has the same tokens and certificates. */
-  void checkAccessToPage(Endpoint page) {
-    if (!authenticatesClients() && !page.isLoopback()) {
-      throw new ConfigException(
-          "The web page on %s needs a token or client certificates: %s"
-              .formatted(page, advice(Setting.UI_ADDR)));
-    }
   }
 
   private static String advice(Setting<String> address) {

@@ -1,6 +1,6 @@
 package io.kserf.daemon.config;
 
-import io.kserf.daemon.cli.CompletionCandidates;
+import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.swim.Pacing;
 import java.time.Duration;
 import java.util.List;
@@ -91,9 +91,6 @@ public final class Setting<T> {
 
   /** Kserf's own: where health and metrics are served; empty opens no port. */
   public static final Setting<String> HTTP_ADDR = text("http_addr", "http-addr", "");
-
-  /** Kserf's own: where the web page of the cluster is served; empty opens no port. */
-  public static final Setting<String> UI_ADDR = text("ui_addr", "ui-addr", "");
 
   /** Kserf's own: a Unix socket on which RPC is served, too; empty for none. */
   public static final Setting<String> RPC_SOCKET =
@@ -222,7 +219,6 @@ public final class Setting<T> {
           MSGPACK_TIMES,
           DISABLE_COMPRESSION,
           HTTP_ADDR,
-          UI_ADDR,
           RPC_SOCKET,
           RPC_AUTH_READ,
           RPC_TLS_CERT,

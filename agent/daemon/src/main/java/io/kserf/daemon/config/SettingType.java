@@ -1,6 +1,6 @@
 package io.kserf.daemon.config;
 
-import io.kserf.daemon.cli.GoFlags;
+import io.kserf.daemon.flags.GoFlags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import io.kserf.daemon.cli.GoFlags;
+import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.log.Facility;
 import io.kserf.rpc.tls.ServerTls;
 import io.kserf.swim.Log;
@@ -383,25 +383,6 @@ class AgentConfigTest {
     assertThat(config.rpc().tls())
         .contains(
             new ServerTls(Path.of("c.pem"), Path.of("k.pem"), Optional.of(Path.of("ca.pem"))));
-  }
-
-  @Test
-  void aWebPageForOtherMachinesNeedsWhatRpcNeedsInKubernetes() throws IOException {
-    assertRefused(
-        "The web page on :8080 needs a token or client certificates: set rpc_auth in a configuration file, demand certificates with -rpc-tls-client-ca, or give -ui-addr a loopback address",
-        "-ui-addr=:8080");
-    assertThat(read("-ui-addr=[::1]:8080").ui()).contains(new Endpoint("::1", 8080));
-    String token = file("rpc.json", "{\"rpc_auth\": \"t\", \"ui_addr\": \"0.0.0.0:8080\"}");
-    assertThat(read("-config-file", token).ui()).contains(new Endpoint("0.0.0.0", 8080));
-    assertThat(
-            read(
-                    "-ui-addr=:8080",
-                    "-rpc-addr=none",
-                    "-rpc-socket=s",
-                    "-rpc-tls-cert=c.pem",
-                    "-rpc-tls-client-ca=ca.pem")
-                .notes())
-        .isEmpty();
   }
 
   @Test

@@ -18,12 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An agent in this process, with its RPC port. */
-record ServedAgent(Agent agent, RpcServer server, List<String> logged, CompletableFuture<Void> left)
+public record ServedAgent(
+    Agent agent, RpcServer server, List<String> logged, CompletableFuture<Void> left)
     implements AutoCloseable {
-  static final String IP = Loopback.address(31);
+  public static final String IP = Loopback.address(31);
 
   /** On ports that are free, unless the flags say otherwise. */
-  static ServedAgent start(String name, String... flags) {
+  public static ServedAgent start(String name, String... flags) {
     return start(RpcTimeouts.DEFAULT, name, flags);
   }
 
@@ -49,7 +50,7 @@ record ServedAgent(Agent agent, RpcServer server, List<String> logged, Completab
     return socket;
   }
 
-  String rpcAddress() {
+  public String rpcAddress() {
     return server.address().getAddress().getHostAddress() + ":" + server.address().getPort();
   }
 

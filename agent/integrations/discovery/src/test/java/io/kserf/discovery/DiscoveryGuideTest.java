@@ -26,7 +26,9 @@ class DiscoveryGuideTest {
   @ParameterizedTest
   @MethodSource("examples")
   void theGuideShowsExamplesThatRun(String example) throws IOException {
-    assertThat(sources("agent/integrations/examples") + sources("agent/integrations/discovery/src/test"))
+    assertThat(
+            sources("agent/integrations/examples")
+                + sources("agent/integrations/discovery/src/test"))
         .contains(withoutSpace(example));
   }
 

@@ -2,10 +2,10 @@ package io.kserf.interop;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kserf.app.KserfWithoutAProcess;
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.MissingPrerequisite;
 import io.kserf.binaries.Repository;
-import io.kserf.daemon.KserfWithoutAProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -84,9 +84,9 @@ public enum Binary {
     if (!NAMED.isEmpty()) {
       return Path.of(NAMED);
     }
-    if (!Files.exists(Repository.path("agent/daemon/target/quarkus-app/quarkus-run.jar"))) {
+    if (!Files.exists(Repository.path("agent/app/target/quarkus-app/quarkus-run.jar"))) {
       throw MissingPrerequisite.skipOrFail(
-          "kserf is not built: run ./mvnw package -pl agent/daemon -am, or the whole build");
+          "kserf is not built: run ./mvnw package -pl agent/app -am, or the whole build");
     }
     return Repository.path("agent/bin/kserf");
   }

@@ -3,10 +3,10 @@ package io.kserf.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.cli.ui.AgentFollower;
+import io.kserf.cli.ui.ClusterFeed;
+import io.kserf.cli.ui.RemoteAgent;
 import io.kserf.rpc.RpcOptions;
-import io.kserf.ui.AgentFollower;
-import io.kserf.ui.ClusterFeed;
-import io.kserf.ui.RemoteAgent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

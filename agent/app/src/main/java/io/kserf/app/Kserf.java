@@ -1,0 +1,35 @@
+package io.kserf.app;
+
+import io.kserf.cli.CliMain;
+import io.kserf.daemon.AgentMain;
+import io.quarkus.runtime.ImageMode;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Main class of native executables and containers: runs the agent or a command. Elsewhere the
+ * launcher makes this choice, because commands need fewer classes.
+ */
+public final class Kserf {
+  private static final Set<String> HELP_AND_VERSION_FLAGS =
+      Set.of("-v", "--version", "-h", "-help", "--help");
+
+  private Kserf() {}
+
+  public static void main(String... args) {
+    if (ImageMode.current().isNativeImage()) {
+      NativeRuntime.initialize();
+    }
+    if (runsAgent(List.of(args))) {
+      AgentMain.main(args);
+    } else {
+      CliMain.main(args);
+    }
+  }
+
+  static boolean runsAgent(List<String> words) {
+    return !words.isEmpty()
+        && (words.getFirst().equals("agent") || words.getFirst().equals(AgentMain.AOT_TRAINING))
+        && words.stream().noneMatch(HELP_AND_VERSION_FLAGS::contains);
+  }
+}

@@ -1,0 +1,71 @@
+package io.kserf.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
+import io.kserf.binaries.Repository;
+import io.kserf.rpc.NativeSafety;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Checks the agent and all of Kserf's modules that it uses. */
+@AnalyzeClasses(packages = "io.kserf", importOptions = ImportOption.DoNotIncludeTests.class)
+class NativeSafetyTest {
+  @ArchTest static final ArchTests RULES = ArchTests.in(NativeSafety.class);
+
+  private static final Path MAIN = Repository.path("agent/daemon/src/main");
+  private static final String METADATA =
+      "resources/META-INF/native-image/io.kserf/kserf-daemon/reachability-metadata.json";
+  private static final Pattern DESCRIPTOR =
+      Pattern.compile("FunctionDescriptor\\.of(Void)?\\(([^)]*)\\)");
+
+  /** A native executable can call C functions only with signatures that its build knew. */
+  @Test
+  void theMetadataListsTheSignatureOfEachCFunctionThatIsCalled() throws IOException {
+    Set<List<String>> called = new HashSet<>();
+    try (var files = Files.walk(MAIN.resolve("java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        DESCRIPTOR.matcher(Files.readString(file)).results().forEach(d -> called.add(types(d)));
+      }
+    }
+    Set<List<String>> listed = new HashSet<>();
+    JsonNode metadata = new ObjectMapper().readTree(MAIN.resolve(METADATA).toFile());
+    metadata.at("/foreign/downcalls").forEach(downcall -> listed.add(types(downcall)));
+
+    assertThat(listed).isNotEmpty().containsExactlyInAnyOrderElementsOf(called);
+  }
+
+  /** The return type, then the parameters' types, as the metadata names them. */
+  private static List<String> types(MatchResult descriptor) {
+    var types = new ArrayList<>(descriptor.group(1) == null ? List.<String>of() : List.of("void"));
+    for (String layout : descriptor.group(2).split(",")) {
+      types.add(
+          switch (layout.strip()) {
+            case "ValueLayout.ADDRESS" -> "void*";
+            case "ValueLayout.JAVA_INT" -> "jint";
+            case "ValueLayout.JAVA_LONG" -> "jlong";
+            default -> throw new AssertionError("add the metadata's name of " + layout);
+          });
+    }
+    return types;
+  }
+
+  private static List<String> types(JsonNode downcall) {
+    var types = new ArrayList<>(List.of(downcall.get("returnType").asText()));
+    downcall.get("parameterTypes").forEach(type -> types.add(type.asText()));
+    return types;
+  }
+}

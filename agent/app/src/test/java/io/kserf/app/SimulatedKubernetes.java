@@ -1,0 +1,42 @@
+package io.kserf.app;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kserf.cli.ui.ClusterState.SerfClusterView;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.regex.Pattern;
+
+/**
+ * The SerfCluster of {@link SimulatedMembers}, another one, and their policies and healings, as the
+ * operator writes them: {@code kubernetes.json} in the test resources.
+ */
+final class SimulatedKubernetes {
+  /** The present in the file. */
+  private static final Instant WRITTEN = Instant.parse("2026-05-04T10:15:00Z");
+
+  private static final Pattern TIME = Pattern.compile("2026-05-04T[0-9:]+Z");
+
+  private SimulatedKubernetes() {}
+
+  /** The file, with its times moved to the present. */
+  static String json() {
+    long age = Duration.between(WRITTEN, Instant.now()).toSeconds();
+    try (var in = SimulatedKubernetes.class.getResourceAsStream("kubernetes.json")) {
+      return TIME.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+          .replaceAll(time -> Instant.parse(time.group()).plusSeconds(age).toString());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static SerfClusterView view(String json) {
+    try {
+      return new ObjectMapper().readValue(json, SerfClusterView.class);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

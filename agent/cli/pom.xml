@@ -1,0 +1,106 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.kserf</groupId>
+    <artifactId>kserf</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>kserf-cli</artifactId>
+  <name>Kserf: commands and web page</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.kserf</groupId>
+      <artifactId>kserf-daemon</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kserf</groupId>
+      <artifactId>kserf-binaries</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kserf</groupId>
+      <artifactId>kserf-rpc</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.kserf</groupId>
+      <artifactId>kserf-daemon</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.msgpack</groupId>
+      <artifactId>msgpack-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <!-- Gossip that was captured from HashiCorp's serf -->
+        <directory>../swim/src/test/resources</directory>
+        <includes>
+          <include>vectors/udp-*.json</include>
+          <include>vectors/tcp-gossip.json</include>
+        </includes>
+      </testResource>
+      <testResource>
+        <!-- RPC sessions with HashiCorp's agent -->
+        <directory>../rpc/src/test/resources</directory>
+        <includes>
+          <include>vectors/rpc*.json</include>
+        </includes>
+      </testResource>
+      <testResource>
+        <!-- Files that HashiCorp's agent has written -->
+        <directory>../serf/src/test/resources</directory>
+        <includes>
+          <include>vectors/files.json</include>
+        </includes>
+      </testResource>
+    </testResources>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

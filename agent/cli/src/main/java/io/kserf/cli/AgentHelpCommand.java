@@ -1,0 +1,30 @@
+package io.kserf.cli;
+
+import io.kserf.daemon.AgentHelp;
+import io.kserf.daemon.config.AgentArguments;
+import io.kserf.daemon.flags.GoFlags;
+import io.kserf.daemon.flags.Help;
+import java.util.List;
+
+/** Only for {@code kserf help}: the launcher starts the agent, which is another main class. */
+final class AgentHelpCommand implements Command {
+  @Override
+  public String synopsis() {
+    return "Runs an agent";
+  }
+
+  @Override
+  public Help help() {
+    return AgentHelp.HELP;
+  }
+
+  @Override
+  public GoFlags flags(AgentFlags agent) {
+    return AgentArguments.flags();
+  }
+
+  @Override
+  public int run(List<String> words, CommandConsole console) {
+    throw new CommandException("The agent is started with bin/kserf agent, not with this class.");
+  }
+}

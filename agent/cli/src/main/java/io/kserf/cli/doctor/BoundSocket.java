@@ -1,0 +1,93 @@
+package io.kserf.cli.doctor;
+
+import io.kserf.swim.Address;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A socket of this host that takes connections or packets, as Linux lists it in {@code /proc/net}.
+ *
+ * @param inode identifies the socket among the open files of processes
+ * @param drops datagrams that were lost because they were not read fast enough
+ */
+record BoundSocket(Transport transport, Address address, long inode, long drops) {
+  /** TCP or UDP; the text is in lower case. */
+  enum Transport {
+    TCP,
+    UDP;
+
+    String text() {
+      return this == TCP ? "tcp" : "udp";
+    }
+  }
+
+  private static final String LISTEN_STATE = "0A";
+  private static final int LOCAL_COLUMN = 1;
+  private static final int STATE_COLUMN = 3;
+  private static final int INODE_COLUMN = 9;
+  private static final int DROPS_COLUMN = 12;
+
+  /** All sockets of one transport; empty if the system has no such list. */
+  static List<BoundSocket> all(Path proc, Transport transport) {
+    var sockets = new ArrayList<BoundSocket>();
+    for (String file : List.of(transport.text(), transport.text() + "6")) {
+      try (Stream<String> lines = Files.lines(proc.resolve("net").resolve(file))) {
+        lines.skip(1).flatMap(line -> parse(transport, line).stream()).forEach(sockets::add);
+      } catch (IOException e) {
+        // Another system than Linux, or one without IPv6.
+      }
+    }
+    return sockets;
+  }
+
+  /** Parses a line after the heading; empty if it is a connection, or has an unknown format. */
+  static Optional<BoundSocket> parse(Transport transport, String line) {
+    String[] fields = line.strip().split("\\s+");
+    try {
+      if (transport == Transport.TCP && !fields[STATE_COLUMN].equals(LISTEN_STATE)) {
+        return Optional.empty();
+      }
+      long drops = transport == Transport.UDP ? Long.parseLong(fields[DROPS_COLUMN]) : 0;
+      return Optional.of(
+          new BoundSocket(
+              transport,
+              address(fields[LOCAL_COLUMN]),
+              Long.parseLong(fields[INODE_COLUMN]),
+              drops));
+    } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Words of four bytes, each in the order of this machine, which is little endian. */
+  private static Address address(String text) {
+    int colon = text.indexOf(':');
+    byte[] words = HexFormat.of().parseHex(text.substring(0, colon));
+    byte[] ip = new byte[words.length];
+    for (int i = 0; i < ip.length; i++) {
+      ip[i] = words[i / 4 * 4 + 3 - i % 4];
+    }
+    return Address.of(ip, Integer.parseInt(text.substring(colon + 1), 16)).unmapped();
+  }
+
+  /** Whether this socket receives what is sent to {@code other}. */
+  boolean receives(Address other) {
+    return address.port() == other.port()
+        && (isAny(address) || isAny(other) || address.isSameEndpoint(other));
+  }
+
+  private static boolean isAny(Address address) {
+    for (byte b : address.ip()) {
+      if (b != 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,133 @@
+package io.kserf.cli.doctor;
+
+import static io.kserf.cli.doctor.Finding.ok;
+import static io.kserf.cli.doctor.Finding.warn;
+
+import io.kserf.cli.doctor.BoundSocket.Transport;
+import io.kserf.swim.Address;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Checks the system's limits for the agent: open files, the receive buffer, and the MTU. */
+final class LimitsCheck implements Check {
+  /** An agent at its limits has 512 RPC connections, and 127 streams of gossip. */
+  static final long ENOUGH_FILES = 1_024;
+
+  /** What an agent asks for, as HashiCorp's does. */
+  private static final long RECEIVE_BUFFER_BYTES = 2 << 20;
+
+  private static final int IP_UDP_HEADERS_BYTES = 48;
+
+  private final Path proc;
+  private final Address gossip;
+
+  /**
+   * @param gossip where the agent gossips
+   */
+  LimitsCheck(Path proc, Address gossip) {
+    this.proc = proc;
+    this.gossip = gossip;
+  }
+
+  @Override
+  public String subject() {
+    return "the agent's limits";
+  }
+
+  @Override
+  public List<Finding> run() {
+    Optional<BoundSocket> socket =
+        BoundSocket.all(proc, Transport.UDP).stream()
+            .filter(udp -> udp.receives(gossip))
+            .findFirst();
+    var findings = new ArrayList<Finding>();
+    socket
+        .flatMap(udp -> SocketOwner.of(proc, udp))
+        .flatMap(this::openFiles)
+        .ifPresent(findings::add);
+    socket.map(this::receiveBuffer).ifPresent(findings::add);
+    mtu().ifPresent(findings::add);
+    return findings;
+  }
+
+  private Optional<Finding> openFiles(SocketOwner agent) {
+    Path limits = proc.resolve(String.valueOf(agent.pid())).resolve("limits");
+    try (Stream<String> lines = Files.lines(limits)) {
+      return lines
+          .filter(line -> line.startsWith("Max open files"))
+          .map(line -> openFiles(line.split("\\s+")[3]))
+          .findFirst();
+    } catch (IOException e) {
+      return Optional.empty(); // Another user's process.
+    }
+  }
+
+  static Finding openFiles(String soft) {
+    String found = "the agent may open %s".formatted(soft);
+    return soft.equals("unlimited") || Long.parseLong(soft) >= ENOUGH_FILES
+        ? ok("open files", found)
+        : warn(
+            "open files",
+            found,
+            "allow %d: LimitNOFILE in its systemd unit, or ulimit -n".formatted(ENOUGH_FILES));
+  }
+
+  private Finding receiveBuffer(BoundSocket socket) {
+    String found = "%,d packets were dropped as it was full".formatted(socket.drops());
+    OptionalLong bufferLimit = bufferLimit();
+    if (bufferLimit.isPresent() && bufferLimit.getAsLong() < RECEIVE_BUFFER_BYTES) {
+      found +=
+          "; the agent asks for %,d bytes and gets %,d"
+              .formatted(RECEIVE_BUFFER_BYTES, bufferLimit.getAsLong());
+    }
+    return socket.drops() == 0
+        ? ok("receive buffer", found)
+        : warn(
+            "receive buffer",
+            found,
+            "sysctl net.core.rmem_max=%d, then restart the agent; if that is so, give it more CPU time"
+                .formatted(RECEIVE_BUFFER_BYTES));
+  }
+
+  /**
+   * Reads lines, because the kernel's file must be read in one call: methods that read a whole file
+   * need several.
+   */
+  private OptionalLong bufferLimit() {
+    try (Stream<String> lines = Files.lines(proc.resolve("sys/net/core/rmem_max"))) {
+      return lines.mapToLong(Long::parseLong).findFirst();
+    } catch (IOException | NumberFormatException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  private Optional<Finding> mtu() {
+    try {
+      NetworkInterface card =
+          NetworkInterface.getByInetAddress(InetAddress.getByAddress(gossip.ip()));
+      return card == null ? Optional.empty() : Optional.of(mtu(card.getName(), card.getMTU()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  static Finding mtu(String card, int bytes) {
+    int needed = UdpPing.LARGEST_PACKET_BYTES + IP_UDP_HEADERS_BYTES;
+    String found = "%,d bytes at %s".formatted(bytes, card);
+    return bytes >= needed
+        ? ok("mtu", found)
+        : warn(
+            "mtu",
+            found,
+            "gossip's packets need %,d, and are sent in fragments: raise it, if the way takes more"
+                .formatted(needed));
+  }
+}

@@ -1,0 +1,205 @@
+package io.kserf.cli.doctor;
+
+import static io.kserf.cli.doctor.Finding.fail;
+import static io.kserf.cli.doctor.Finding.ok;
+import static io.kserf.cli.doctor.Finding.warn;
+
+import io.kserf.node.GossipCredentials;
+import io.kserf.node.StreamAnswer;
+import io.kserf.node.StreamRequest;
+import io.kserf.serf.GossipSystem;
+import io.kserf.swim.Address;
+import io.kserf.swim.wire.Message;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * Checks the path to one address of a peer: TCP, keys, UDP, and packets as large as gossip's. Skips
+ * steps whose result follows from the earlier ones.
+ */
+final class PeerCheck implements Check {
+  /** Members wait 10 s for TCP. This check waits less, because a user waits for it. */
+  static final Duration TCP_TIMEOUT = Duration.ofSeconds(3);
+
+  /** It names no target, so any member answers it. */
+  private static final Message PING = new Message.Ping(1, "", null, 0, "");
+
+  private static final Duration UDP_TIMEOUT = Duration.ofMillis(700);
+  private static final Duration MIN_TIMEOUT = Duration.ofMillis(200);
+  private static final int ATTEMPTS = 3;
+  private static final int IPV4_HEADERS_BYTES = 28;
+  private static final int IPV6_HEADERS_BYTES = 48;
+
+  private final InetSocketAddress peer;
+  private final GossipCredentials credentials;
+  private final Duration tcpTimeout;
+  private final StreamRequest tcp;
+  private final RandomGenerator random;
+  private final UdpPing udp;
+  private final String address;
+
+  PeerCheck(InetSocketAddress peer, GossipCredentials credentials, RandomGenerator random) {
+    this(peer, credentials, random, TCP_TIMEOUT, UDP_TIMEOUT);
+  }
+
+  /**
+   * @param tcpTimeout for the connection, and as long for the answer
+   * @param udpTimeout for the answer to each small ping
+   */
+  PeerCheck(
+      InetSocketAddress peer,
+      GossipCredentials credentials,
+      RandomGenerator random,
+      Duration tcpTimeout,
+      Duration udpTimeout) {
+    this.peer = peer;
+    this.credentials = credentials;
+    this.tcpTimeout = tcpTimeout;
+    this.tcp = new StreamRequest(GossipSystem.SERF, credentials, tcpTimeout, random);
+    this.random = random;
+    this.udp = new UdpPing(credentials, udpTimeout, random);
+    this.address = Address.of(peer.getAddress().getAddress(), peer.getPort()).toString();
+  }
+
+  @Override
+  public String subject() {
+    return "the way to " + address;
+  }
+
+  @Override
+  public List<Finding> run() {
+    var findings = new ArrayList<Finding>();
+    StreamAnswer answer = tcp.send(PING, peer);
+    findings.add(checkTcp(answer));
+    boolean answered = hasAnswered(answer);
+    if (answered) {
+      findings.add(PeerKey.of("key " + address, answer, credentials));
+    }
+    if (answer instanceof StreamAnswer.Answered) {
+      findings.addAll(checkUdp());
+    } else if (answer instanceof StreamAnswer.Silent) {
+      findings.add(checkUdpWithoutTcp());
+    }
+    return findings;
+  }
+
+  private static boolean hasAnswered(StreamAnswer answer) {
+    return switch (answer) {
+      case StreamAnswer.Refused _,
+          StreamAnswer.Silent _,
+          StreamAnswer.Hung _,
+          StreamAnswer.Broken _ ->
+          false;
+      default -> true;
+    };
+  }
+
+  private Finding checkTcp(StreamAnswer answer) {
+    String check = "tcp " + address;
+    return switch (answer) {
+      case StreamAnswer.Refused _ ->
+          fail(
+              check,
+              "the connection was refused: the host is up, but no process listens at the port",
+              "is the agent running there, bound to this address and port (-bind, -advertise)?");
+      case StreamAnswer.Hung _ ->
+          fail(
+              check,
+              "connected, and no answer in " + tcpTimeout.toSeconds() + " s",
+              "the agent there hangs or is suspended, or a proxy holds the connection");
+      case StreamAnswer.Silent _ ->
+          fail(
+              check,
+              "no connection in " + tcpTimeout.toSeconds() + " s",
+              "the host is down, or a firewall drops %d/tcp on the way".formatted(peer.getPort()));
+      case StreamAnswer.Broken(String why) ->
+          fail(check, "no connection: " + why, "is there a route to this address?");
+      case StreamAnswer.Answered _ -> ok(check, "answered");
+      default -> ok(check, "connected");
+    };
+  }
+
+  private List<Finding> checkUdp() {
+    String check = "udp " + address;
+    Optional<UdpPing.Ack> ack = udp.ask(peer, 0, ATTEMPTS);
+    if (ack.isEmpty()) {
+      return List.of(
+          fail(
+              check,
+              "%d pings were not answered, while TCP works".formatted(ATTEMPTS),
+              "let %d/udp pass in both directions: a firewall, a security group or a port mapping has TCP only"
+                  .formatted(peer.getPort())));
+    }
+    return List.of(checkRoundTrip(check, ack.get()), checkPacketSize(ack.get().roundTrip()));
+  }
+
+  private Finding checkRoundTrip(String check, UdpPing.Ack ack) {
+    String found = "answered within %d ms".formatted(ack.roundTrip().toMillis());
+    InetAddress from = ((InetSocketAddress) ack.from()).getAddress();
+    if (!from.equals(peer.getAddress())) {
+      return warn(
+          check,
+          found + ", but from " + Address.of(from.getAddress(), 0).ipText(),
+          "members know the agent by the address that it answers from: set -advertise or -bind to one of the two");
+    }
+    return ack.packets() == 1
+        ? ok(check, found)
+        : warn(
+            check,
+            "%s, after %d pings were lost".formatted(found, ack.packets() - 1),
+            "packets get lost on the way, or the agent there is short of CPU time");
+  }
+
+  private Finding checkPacketSize(Duration roundTrip) {
+    String check = "mtu " + address;
+    int smallest = udp.ping(0, 0).length;
+    var quick = new UdpPing(credentials, timeout(roundTrip), random);
+    var sizes =
+        PacketSizes.search(
+            smallest,
+            UdpPing.LARGEST_PACKET_BYTES,
+            bytes -> quick.ask(peer, bytes, ATTEMPTS).isPresent());
+    if (sizes.allArrived()) {
+      return ok(
+          check, "packets of %,d bytes arrive, as large as gossip's".formatted(sizes.arrived()));
+    }
+    int headers =
+        peer.getAddress() instanceof Inet6Address ? IPV6_HEADERS_BYTES : IPV4_HEADERS_BYTES;
+    return fail(
+        check,
+        "packets of up to %,d bytes arrive, those of %,d do not: the way's MTU is about %,d"
+            .formatted(sizes.arrived(), sizes.lost(), sizes.arrived() + headers),
+        "gossip fills packets of %,d bytes: raise the MTU of the way (tunnel, overlay) to %,d or more, or let fragments and ICMP pass"
+            .formatted(UdpPing.LARGEST_PACKET_BYTES, UdpPing.LARGEST_PACKET_BYTES + headers));
+  }
+
+  /**
+   * A timeout that is as short as possible, because the search waits for many packets that never
+   * arrive.
+   */
+  private static Duration timeout(Duration roundTrip) {
+    Duration timeout = MIN_TIMEOUT.plus(roundTrip.multipliedBy(4));
+    return timeout.compareTo(UDP_TIMEOUT) < 0 ? timeout : UDP_TIMEOUT;
+  }
+
+  /** TCP packets are dropped: UDP distinguishes a firewall from a host that is down. */
+  private Finding checkUdpWithoutTcp() {
+    String check = "udp " + address;
+    return udp.ask(peer, 0, ATTEMPTS).isPresent()
+        ? warn(
+            check,
+            "answered, while TCP is not",
+            "let %d/tcp pass: joins and the exchange of whole states need it"
+                .formatted(peer.getPort()))
+        : fail(
+            check,
+            "%d pings were not answered either".formatted(ATTEMPTS),
+            "is this the address of a host that is up? A member with another key would not answer, either");
+  }
+}

@@ -1,0 +1,91 @@
+package io.kserf.cli.doctor;
+
+import static io.kserf.cli.doctor.Finding.fail;
+import static io.kserf.cli.doctor.Finding.ok;
+import static io.kserf.cli.doctor.Finding.warn;
+
+import io.kserf.rpc.http.HttpTarget;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+
+/**
+ * Compares a peer's clock with this one, by the {@code Date} header of its agent's HTTP responses.
+ */
+final class PeerClockCheck implements Check {
+  /**
+   * More than the difference between two synchronised clocks and the error of the header's date.
+   */
+  static final Duration MAX_DIFFERENCE = Duration.ofSeconds(2);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  /** The header has whole seconds: on average half a second more has passed. */
+  private static final Duration HALF_A_SECOND = Duration.ofMillis(500);
+
+  private final String address;
+  private final Clock clock;
+
+  /**
+   * @param address {@code host:port} of the agent's {@code -http-addr}
+   */
+  PeerClockCheck(String address, Clock clock) {
+    this.address = address;
+    this.clock = clock;
+  }
+
+  @Override
+  public String subject() {
+    return "the clock at " + address;
+  }
+
+  @Override
+  public List<Finding> run() {
+    String check = "clock " + address;
+    try {
+      var uri = URI.create("http://" + address + "/q/health/live");
+      var request = HttpTarget.request(uri).timeout(TIMEOUT).build();
+      try (HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
+        Instant before = clock.instant();
+        var response = http.send(request, BodyHandlers.discarding());
+        Instant after = clock.instant();
+        String date = response.headers().firstValue("date").orElse("");
+        return List.of(of(check, date, before, after));
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      return List.of(
+          fail(
+              check,
+              "no answer by HTTP: " + (e.getMessage() == null ? "refused" : e.getMessage()),
+              "is it the address of -http-addr there?"));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return List.of();
+    }
+  }
+
+  static Finding of(String check, String date, Instant before, Instant after) {
+    Instant there;
+    try {
+      there = ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
+    } catch (DateTimeException e) {
+      return warn(check, "the answer has no date", "is it the address of -http-addr there?");
+    }
+    Instant here = before.plus(Duration.between(before, after).dividedBy(2));
+    Duration ahead = Duration.between(here, there.plus(HALF_A_SECOND));
+    String found =
+        "%.1f s %s of this one, to half a second"
+            .formatted(ahead.abs().toMillis() / 1e3, ahead.isNegative() ? "behind" : "ahead");
+    return ahead.abs().compareTo(MAX_DIFFERENCE) <= 0
+        ? ok(check, found)
+        : warn(check, found, "synchronise both hosts by NTP (systemd-timesyncd, chrony)");
+  }
+}

@@ -1,0 +1,131 @@
+package io.kserf.cli.doctor;
+
+import static io.kserf.cli.doctor.Finding.fail;
+import static io.kserf.cli.doctor.Finding.ok;
+import static io.kserf.cli.doctor.Finding.warn;
+
+import io.kserf.cli.doctor.BoundSocket.Transport;
+import io.kserf.swim.Address;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks which process has the agent's ports: only the agent may have them. */
+final class PortCheck implements Check {
+  private static final String PORT_TAKEN_REMEDY =
+      "stop that process, or give the agent another port by -bind; Docker Swarm and MetalLB's"
+          + " speaker use 7946 as well";
+
+  private final Path proc;
+  private final Address gossip;
+  private final Optional<Address> rpc;
+  private final boolean agentRuns;
+
+  /**
+   * @param gossip where the agent gossips, or would
+   * @param rpc where its RPC listens, if that is a port of this host
+   * @param agentRuns whether the agent has answered, even with an error
+   */
+  PortCheck(Path proc, Address gossip, Optional<Address> rpc, boolean agentRuns) {
+    this.proc = proc;
+    this.gossip = gossip;
+    this.rpc = rpc;
+    this.agentRuns = agentRuns;
+  }
+
+  @Override
+  public String subject() {
+    return "the owner of port " + gossip.port();
+  }
+
+  @Override
+  public List<Finding> run() {
+    var findings = new ArrayList<Finding>();
+    Optional<SocketOwner> agent = rpc.flatMap(at -> owner(Transport.TCP, at));
+    boolean inUse = agentRuns || agent.isPresent() && hasGossipPorts(agent);
+    for (Transport transport : Transport.values()) {
+      findings.add(inUse ? checkPortInUse(transport, agent) : checkPortFree(transport, gossip));
+    }
+    if (!inUse) {
+      rpc.ifPresent(at -> findings.add(checkPortFree(Transport.TCP, at)));
+    }
+    return findings;
+  }
+
+  /** A process that has the ports for RPC and gossip is an agent, even if it does not answer. */
+  private boolean hasGossipPorts(Optional<SocketOwner> process) {
+    return Stream.of(Transport.values())
+        .allMatch(transport -> owner(transport, gossip).equals(process));
+  }
+
+  private static String check(Transport transport, Address address) {
+    return "port %d/%s".formatted(address.port(), transport.text());
+  }
+
+  private Optional<BoundSocket> socket(Transport transport, Address address) {
+    return BoundSocket.all(proc, transport).stream()
+        .filter(socket -> socket.receives(address))
+        .findFirst();
+  }
+
+  private Optional<SocketOwner> owner(Transport transport, Address address) {
+    return socket(transport, address).flatMap(socket -> SocketOwner.of(proc, socket));
+  }
+
+  private Finding checkPortInUse(Transport transport, Optional<SocketOwner> agent) {
+    String check = check(transport, gossip);
+    Optional<BoundSocket> socket = socket(transport, gossip);
+    if (socket.isEmpty()) {
+      return warn(
+          check,
+          "no process has it here, although the agent answers by RPC",
+          "the agent is in another network namespace or on another host: look there");
+    }
+    Optional<SocketOwner> owner = SocketOwner.of(proc, socket.get());
+    if (owner.isPresent() && agent.isPresent() && !owner.equals(agent)) {
+      return fail(
+          check,
+          "belongs to %s, not to the agent, %s".formatted(owner.get(), agent.get()),
+          PORT_TAKEN_REMEDY);
+    }
+    return ok(check, owner.map(it -> "belongs to " + it).orElse("is in use, as it should be"));
+  }
+
+  private Finding checkPortFree(Transport transport, Address address) {
+    String check = check(transport, address);
+    try {
+      bind(transport, address);
+      return ok(check, "is free on " + address.ipText());
+    } catch (IOException e) {
+      String why = String.valueOf(e.getMessage());
+      if (!why.contains("in use")) {
+        return fail(
+            check,
+            "cannot be bound on " + address.ipText() + ": " + why,
+            "is it an address of this host?");
+      }
+      String process =
+          owner(transport, address).map(Object::toString).orElse("a process of another user");
+      return fail(check, "belongs to " + process + ", and no agent answers", PORT_TAKEN_REMEDY);
+    }
+  }
+
+  private static void bind(Transport transport, Address address) throws IOException {
+    var where = new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port());
+    switch (transport) {
+      case TCP -> {
+        try (var socket = new ServerSocket()) {
+          socket.bind(where);
+        }
+      }
+      case UDP -> new DatagramSocket(where).close();
+    }
+  }
+}

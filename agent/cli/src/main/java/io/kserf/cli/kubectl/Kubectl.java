@@ -1,0 +1,85 @@
+package io.kserf.cli.kubectl;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Runs the program {@code kubectl}, with the user's login and permissions.
+ *
+ * @param program its name or path
+ * @param flags kubectl's own flags, which select the cluster and the user
+ */
+public record Kubectl(String program, List<String> flags) {
+  private static final String BACKGROUND_SCRIPT =
+      "trap '' INT; \"$@\" & exec >&-; read -r _; kill $! 2>/dev/null";
+
+  public Kubectl {
+    flags = List.copyOf(flags);
+  }
+
+  /**
+   * @param environment where the variable KUBECTL may name the program
+   */
+  public static Kubectl of(Map<String, String> environment, List<String> flags) {
+    return new Kubectl(environment.getOrDefault("KUBECTL", "kubectl"), flags);
+  }
+
+  /**
+   * Runs a command, and returns its output.
+   *
+   * @throws KubectlException with kubectl's error message if it fails
+   */
+  public String run(String... words) {
+    try {
+      Process process = new ProcessBuilder(command(words)).start();
+      process.getOutputStream().close();
+      var errors = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
+      String answer = text(process.getInputStream());
+      if (process.waitFor() == 0) {
+        return answer;
+      }
+      throw new KubectlException(errors.join().strip(), "");
+    } catch (IOException e) {
+      throw missing();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new KubectlException("interrupted while kubectl ran", "");
+    }
+  }
+
+  /**
+   * For a command that runs on in the background. It ends when the process's input is closed, and
+   * so with this process, however that ends.
+   */
+  ProcessBuilder background(String... words) {
+    List<String> command = new ArrayList<>(List.of("sh", "-c", BACKGROUND_SCRIPT, "sh"));
+    command.addAll(command(words));
+    return new ProcessBuilder(command);
+  }
+
+  private List<String> command(String... words) {
+    List<String> command = new ArrayList<>(List.of(program));
+    command.addAll(flags);
+    command.addAll(List.of(words));
+    return command;
+  }
+
+  KubectlException missing() {
+    return new KubectlException(
+        "cannot run " + program, "put its folder on the PATH, or its own path into KUBECTL");
+  }
+
+  private static String text(InputStream stream) {
+    try {
+      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

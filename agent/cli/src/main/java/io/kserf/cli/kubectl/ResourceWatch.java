@@ -1,0 +1,174 @@
+package io.kserf.cli.kubectl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kserf.daemon.config.JsonReader;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows objects of the API server with {@code kubectl}, which the server disconnects now and
+ * then.
+ */
+final class ResourceWatch implements AutoCloseable {
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
+
+  private final Kubectl kubectl;
+  private final String selector;
+  private final Listener listener;
+  private final Thread thread;
+
+  // This object's thread only.
+  private List<String> paths;
+  private String resourceVersion = "";
+  private String problem = "";
+
+  // Guarded by this.
+  private @Nullable Process process;
+  private boolean closed;
+
+  /** Called on one thread. */
+  interface Listener {
+    /**
+     * All objects will be reported, as if there had been none before. Called first, and again if
+     * changes were missed.
+     */
+    void onStart();
+
+    /**
+     * @param object as the API server sends it
+     * @param exists false if it was deleted
+     */
+    void onObject(Map<String, Object> object, boolean exists);
+
+    /**
+     * @param message why objects are not reported; empty if they are again
+     */
+    void onProblem(String message);
+  }
+
+  private ResourceWatch(Kubectl kubectl, List<String> paths, String selector, Listener listener) {
+    this.kubectl = kubectl;
+    this.paths = paths;
+    this.selector = selector;
+    this.listener = listener;
+    this.thread = Thread.ofVirtual().name("kserf-watch").unstarted(this::run);
+  }
+
+  /**
+   * Returns at once.
+   *
+   * @param paths of lists: the first that the user may read is followed
+   * @param selector selects some of the objects, such as {@code fieldSelector=type=Warning}; may be
+   *     empty
+   */
+  static ResourceWatch start(
+      Kubectl kubectl, List<String> paths, String selector, Listener listener) {
+    var watch = new ResourceWatch(kubectl, paths, selector, listener);
+    watch.thread.start();
+    return watch;
+  }
+
+  @Override
+  public void close() {
+    synchronized (this) {
+      closed = true;
+      if (process != null) {
+        end(process);
+      }
+    }
+    thread.interrupt();
+  }
+
+  private void run() {
+    listener.onStart();
+    try {
+      while (true) {
+        String error = follow();
+        if (error.contains("(Forbidden)") && paths.size() > 1) {
+          paths = paths.subList(1, paths.size());
+        } else if (!error.isEmpty()) {
+          report(error);
+          Thread.sleep(RETRY_PAUSE);
+        }
+      }
+    } catch (InterruptedException e) {
+      // Closed.
+    }
+  }
+
+  /**
+   * Returns when kubectl has ended.
+   *
+   * @return its error message, if any
+   */
+  private String follow() throws InterruptedException {
+    String version = resourceVersion.isEmpty() ? "" : "&resourceVersion=" + resourceVersion;
+    String request =
+        paths.getFirst() + "?watch=true&allowWatchBookmarks=true&" + selector + version;
+    try {
+      Process running = begin(kubectl.background("get", "--raw", request));
+      try (BufferedReader lines = running.inputReader(UTF_8)) {
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+          onLine(line);
+        }
+      }
+      end(running);
+      return new String(running.getErrorStream().readAllBytes(), UTF_8).strip();
+    } catch (IOException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  private synchronized Process begin(ProcessBuilder command)
+      throws IOException, InterruptedException {
+    if (closed) {
+      throw new InterruptedException();
+    }
+    process = command.start();
+    return process;
+  }
+
+  private static void end(Process process) {
+    try {
+      process.getOutputStream().close();
+    } catch (IOException e) {
+      // It has ended.
+    }
+  }
+
+  private void onLine(String line) throws IOException {
+    Map<String, Object> event = object(JsonReader.parse(line.getBytes(UTF_8)));
+    Map<String, Object> object = object(event.get("object"));
+    Object type = event.get("type");
+    if ("ERROR".equals(type)) {
+      // Usually because changes since the last version are forgotten.
+      resourceVersion = "";
+      listener.onStart();
+      return;
+    }
+    resourceVersion = "" + object(object.get("metadata")).get("resourceVersion");
+    report("");
+    if (!"BOOKMARK".equals(type)) { // That only has a newer version.
+      listener.onObject(object, !"DELETED".equals(type));
+    }
+  }
+
+  /** A JSON object, which must be there. */
+  @SuppressWarnings("unchecked")
+  static Map<String, Object> object(@Nullable Object json) {
+    return (Map<String, Object>) Objects.requireNonNull(json);
+  }
+
+  private void report(String error) {
+    if (!error.equals(problem)) {
+      problem = error;
+      listener.onProblem(error);
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package io.kserf.cli.ui;
+
+import io.kserf.rpc.RpcEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The log of an agent, for what it does not report as events: those from before a page was opened,
+ * and changes of gossip keys. Agents of HashiCorp, too, first send the last 512 lines.
+ */
+public final class AgentLog {
+  private static final Pattern LINE =
+      Pattern.compile("(\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d) \\[INFO] (.*)");
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy/MM/dd HH:mm:ss");
+
+  private static final Pattern MEMBER_EVENT =
+      Pattern.compile("serf: EventMember(Join|Leave|Failed|Update|Reap)(?: \\(forced\\))?: (.+)");
+
+  /** Names may contain blanks. After them is the member's address, except in these events. */
+  private static final Set<String> WITHOUT_ADDRESS = Set.of("Update", "Reap");
+
+  private static final Pattern MESSAGE =
+      Pattern.compile("agent: Received event: (user|query)(?:-event)?: (.*)");
+
+  /** Keys are changed by such queries, which agents answer themselves. */
+  private static final Pattern KEY_QUERY =
+      Pattern.compile("serf: Received ((?:install|use|remove)-key) query");
+
+  private static final String NEW_CLIENT = "agent.ipc: Accepted client: ";
+
+  /** Without a line for so long, there are no more. */
+  private static final Duration END = Duration.ofMillis(300);
+
+  private static final int MAX_LINES = 1000;
+
+  /** Time zones differ by quarters of an hour. */
+  private static final long ZONE_STEP_SECONDS = 900;
+
+  private final Consumer<RpcEvent> keyQueries;
+  private final BlockingQueue<String> received = new LinkedBlockingQueue<>(MAX_LINES);
+  private boolean isPastRead; // guarded by this
+
+  /**
+   * @param keyQueries gets those from after {@link #readPast}
+   */
+  AgentLog(Consumer<RpcEvent> keyQueries) {
+    this.keyQueries = keyQueries;
+  }
+
+  void onLine(String line) {
+    synchronized (this) {
+      if (!isPastRead) {
+        received.offer(line);
+        return;
+      }
+    }
+    Matcher parts = LINE.matcher(line);
+    if (parts.matches()) {
+      keyQuery(parts.group(2)).ifPresent(keyQueries);
+    }
+  }
+
+  /**
+   * The query that has changed the agent's keys, if the message is about one.
+   *
+   * @param message a line without its time and level
+   */
+  public static Optional<RpcEvent.Query> keyQuery(String message) {
+    Matcher query = KEY_QUERY.matcher(message);
+    return query.matches()
+        ? Optional.of(new RpcEvent.Query(0, 0, "_serf_" + query.group(1), new byte[0]))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the events of the log so far, in JSON form, the oldest first. Those of users have no
+   * payload there.
+   *
+   * @param connected when the client of this log connected
+   */
+  List<Map<String, Object>> readPast(Instant connected) {
+    var log = new ArrayList<String>();
+    try {
+      String line = received.poll(END.toMillis(), TimeUnit.MILLISECONDS);
+      while (line != null && log.size() < MAX_LINES) {
+        log.add(line);
+        line = received.poll(END.toMillis(), TimeUnit.MILLISECONDS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    synchronized (this) {
+      received.drainTo(log);
+      isPastRead = true;
+    }
+    return parse(log, connected);
+  }
+
+  /**
+   * @param lastClient when the last client in this log connected; the log has the agent's local
+   *     time
+   */
+  private static List<Map<String, Object>> parse(List<String> log, Instant lastClient) {
+    List<Map<String, Object>> events = new ArrayList<>();
+    List<LocalDateTime> times = new ArrayList<>();
+    ZoneOffset zone = ZoneOffset.UTC;
+    for (String text : log) {
+      Matcher line = LINE.matcher(text);
+      if (!line.matches()) {
+        continue;
+      }
+      LocalDateTime time = LocalDateTime.parse(line.group(1), TIME);
+      if (line.group(2).startsWith(NEW_CLIENT)) {
+        zone = zoneOf(time, lastClient);
+      }
+      Map<String, Object> event = event(line.group(2));
+      if (!event.isEmpty()) {
+        events.add(event);
+        times.add(time);
+      }
+    }
+    for (int i = 0; i < events.size(); i++) {
+      events.get(i).put("time", times.get(i).toInstant(zone).toString());
+    }
+    return events;
+  }
+
+  private static ZoneOffset zoneOf(LocalDateTime local, Instant actual) {
+    double seconds = Duration.between(actual, local.toInstant(ZoneOffset.UTC)).toSeconds();
+    long offset = Math.round(seconds / ZONE_STEP_SECONDS) * ZONE_STEP_SECONDS;
+    return ZoneOffset.ofTotalSeconds(Math.toIntExact(offset));
+  }
+
+  /** Without its time; empty if the line is about something else. */
+  private static Map<String, Object> event(String message) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    Matcher member = MEMBER_EVENT.matcher(message);
+    Matcher sent = MESSAGE.matcher(message);
+    if (member.matches()) {
+      String kind = member.group(1);
+      String name = member.group(2);
+      json.put("event", "member-" + kind.toLowerCase(Locale.ROOT));
+      json.put(
+          "members",
+          List.of(WITHOUT_ADDRESS.contains(kind) ? name : name.replaceFirst(" \\S+$", "")));
+    } else if (sent.matches()) {
+      addMessage(json, sent.group(1), sent.group(2));
+    } else {
+      keyQuery(message).ifPresent(query -> addMessage(json, "query", query.name()));
+    }
+    return json;
+  }
+
+  private static void addMessage(Map<String, Object> json, String event, String name) {
+    json.put("event", event);
+    json.put("name", name);
+    json.put("payload", "");
+  }
+}

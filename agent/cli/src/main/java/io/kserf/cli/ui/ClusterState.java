@@ -1,0 +1,151 @@
+package io.kserf.cli.ui;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What the page shows at one moment. docs/ui.md describes its JSON form.
+ *
+ * @param agent where the members come from
+ * @param outage empty while the agent answers; otherwise the members are those of its beginning
+ * @param members in JSON form, by name
+ * @param events the newest in JSON form, in the order in which they became known
+ * @param eventCount how many there have been
+ * @param kubernetes empty if it is not known that the cluster runs there
+ */
+public record ClusterState(
+    String agent,
+    Optional<Outage> outage,
+    SortedMap<String, Map<String, Object>> members,
+    List<Map<String, Object>> events,
+    long eventCount,
+    Optional<SerfClusterView> kubernetes) {
+  public static final ClusterState EMPTY =
+      new ClusterState("", Optional.empty(), new TreeMap<>(), List.of(), 0, Optional.empty());
+
+  /** Older ones are forgotten. */
+  private static final int MAX_EVENTS = 500;
+
+  /** The agent does not answer. */
+  public record Outage(Instant since, String reason) {}
+
+  /**
+   * The cluster in Kubernetes.
+   *
+   * @param namespace of its SerfCluster
+   * @param name of its SerfCluster
+   * @param clusters all SerfClusters that the user may see, as the API server sends them
+   * @param policies all SerfHealingPolicies, as the API server sends them
+   * @param healings all SerfHealings, as the API server sends them
+   * @param problems which of this cannot be read, in JSON form: {@code resource}, {@code since} and
+   *     {@code reason}
+   */
+  public record SerfClusterView(
+      String namespace,
+      String name,
+      List<Map<String, Object>> clusters,
+      List<Map<String, Object>> policies,
+      List<Map<String, Object>> healings,
+      List<Map<String, Object>> problems) {
+    public SerfClusterView {
+      clusters = List.copyOf(clusters);
+      policies = List.copyOf(policies);
+      healings = List.copyOf(healings);
+      problems = List.copyOf(problems);
+    }
+
+    private Map<String, Object> toJson() {
+      Map<String, Object> json = new LinkedHashMap<>();
+      json.put("namespace", namespace);
+      json.put("name", name);
+      json.put("clusters", clusters);
+      json.put("policies", policies);
+      json.put("healings", healings);
+      json.put("problems", problems);
+      return json;
+    }
+  }
+
+  public ClusterState {
+    members = Collections.unmodifiableSortedMap(members);
+    events = List.copyOf(events);
+  }
+
+  /**
+   * The agent answers.
+   *
+   * @param newMembers must not change any more
+   */
+  public ClusterState withMembers(
+      String newAgent, SortedMap<String, Map<String, Object>> newMembers) {
+    return new ClusterState(newAgent, Optional.empty(), newMembers, events, eventCount, kubernetes);
+  }
+
+  /** The agent does not answer, since now if it did before. */
+  ClusterState withOutage(String reason) {
+    Instant since = outage.map(Outage::since).orElseGet(Instant::now);
+    return new ClusterState(
+        agent, Optional.of(new Outage(since, reason)), members, events, eventCount, kubernetes);
+  }
+
+  /**
+   * @param event in JSON form
+   */
+  public ClusterState withEvent(Map<String, Object> event) {
+    List<Map<String, Object>> all = new ArrayList<>(events);
+    all.add(event);
+    return new ClusterState(
+        agent, outage, members, newest(MAX_EVENTS, all), eventCount + 1, kubernetes);
+  }
+
+  public ClusterState withKubernetes(SerfClusterView view) {
+    return new ClusterState(agent, outage, members, events, eventCount, Optional.of(view));
+  }
+
+  private static <T> List<T> newest(long count, List<T> all) {
+    return all.subList((int) Math.max(0, all.size() - count), all.size());
+  }
+
+  Map<String, Object> toJson() {
+    Map<String, Object> json = json(List.copyOf(members.values()), events);
+    kubernetes.ifPresent(view -> json.put("kubernetes", view.toJson()));
+    return json;
+  }
+
+  /** The same form with only what is new or has changed. */
+  Map<String, Object> toJsonSince(ClusterState before) {
+    List<Map<String, Object>> changed =
+        members.entrySet().stream()
+            .filter(member -> !member.getValue().equals(before.members.get(member.getKey())))
+            .map(Map.Entry::getValue)
+            .toList();
+    Map<String, Object> json = json(changed, newest(eventCount - before.eventCount, events));
+    json.put(
+        "removed",
+        before.members.keySet().stream().filter(name -> !members.containsKey(name)).toList());
+    if (!kubernetes.equals(before.kubernetes)) {
+      kubernetes.ifPresent(view -> json.put("kubernetes", view.toJson()));
+    }
+    return json;
+  }
+
+  private Map<String, Object> json(
+      List<Map<String, Object>> shownMembers, List<Map<String, Object>> shownEvents) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("agent", agent);
+    outage.ifPresent(
+        current ->
+            json.put(
+                "outage", Map.of("since", current.since().toString(), "reason", current.reason())));
+    json.put("members", shownMembers);
+    json.put("events", shownEvents);
+    return json;
+  }
+}

@@ -1,0 +1,16 @@
+package io.kserf.cli;
+
+import java.util.Optional;
+
+/** A terminal of this size, or none. */
+record FixedTerminal(Optional<Size> fixed) implements Terminal {
+  @Override
+  public boolean isInteractive() {
+    return fixed.isPresent();
+  }
+
+  @Override
+  public Size size() {
+    return fixed.orElseThrow();
+  }
+}

@@ -1,0 +1,61 @@
+package io.kserf.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kserf.binaries.FetchedBinary;
+import io.kserf.daemon.ProgramFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** A real shell that has read the completion which {@code kserf} prints for it. */
+record Shell(String program, Path folder) {
+  /** Any member chooses its own name, so names may contain blanks and shell commands. */
+  private static final String MEMBERS =
+      """
+      #!/bin/sh
+      [ "$1" = members ] || exit 1
+      echo 'web 1            10.0.0.1:7946  alive  role=web'
+      echo '$(touch pwned)   10.0.0.2:7946  failed'
+      echo 'db               10.0.0.3:7946  alive'
+      """;
+
+  /**
+   * @param folder an empty one to work in
+   */
+  static Shell of(String name, Path folder) throws IOException {
+    String program =
+        switch (name) {
+          case "zsh" -> FetchedBinary.ZSH.orSkip().toString();
+          case "fish" -> FetchedBinary.FISH.orSkip().toString();
+          default -> name;
+        };
+    var kserf = new CliRunner(Map.of());
+    assertThat(kserf.run(List.of("completion", name))).isZero();
+    Files.writeString(folder.resolve("completion"), kserf.out());
+    Path standIn = folder.resolve("kserf");
+    if (!Files.exists(standIn)) {
+      ProgramFile.write(standIn, MEMBERS);
+    }
+    return new Shell(program, folder);
+  }
+
+  /** Runs the script after the completion, and returns all lines that it prints. */
+  List<String> run(String script) throws IOException, InterruptedException {
+    // Includes standard error, as no output is expected there.
+    var builder =
+        new ProcessBuilder(program, "-c", script)
+            .directory(folder.toFile())
+            .redirectErrorStream(true);
+    builder.environment().merge("PATH", folder.toString(), (path, own) -> own + ":" + path);
+    Process process = builder.start();
+    process.getOutputStream().close();
+    String out = new String(process.getInputStream().readAllBytes(), UTF_8);
+    process.waitFor();
+    assertThat(folder.resolve("pwned")).doesNotExist();
+    return out.lines().toList();
+  }
+}

@@ -1,5 +1,0 @@
-/** The command line, with the arguments and the output of {@code serf}. */
-@NullMarked
-package io.kserf.daemon.cli;
-
-import org.jspecify.annotations.NullMarked;

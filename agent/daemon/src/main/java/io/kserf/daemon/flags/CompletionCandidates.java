@@ -1,0 +1,39 @@
+package io.kserf.daemon.flags;
+
+import java.util.List;
+
+/**
+ * What a shell can offer where a command takes a word: the value of a flag, or an argument.
+ *
+ * @param words for {@link Kind#WORDS}: of letters, digits and dashes, which have no special meaning
+ *     in any shell
+ */
+public record CompletionCandidates(Kind kind, List<String> words) {
+  /** Where the words come from. */
+  public enum Kind {
+    /** No suggestions. */
+    NOTHING,
+    WORDS,
+    MEMBERS,
+    FILES,
+    FOLDERS
+  }
+
+  public static final CompletionCandidates NOTHING =
+      new CompletionCandidates(Kind.NOTHING, List.of());
+  public static final CompletionCandidates FILES = new CompletionCandidates(Kind.FILES, List.of());
+  public static final CompletionCandidates FOLDERS =
+      new CompletionCandidates(Kind.FOLDERS, List.of());
+
+  /** The levels of Serf's log. */
+  public static final CompletionCandidates LOG_LEVELS =
+      words("TRACE", "DEBUG", "INFO", "WARN", "ERR");
+
+  /** Names of members, as the agent lists them. */
+  public static final CompletionCandidates MEMBERS =
+      new CompletionCandidates(Kind.MEMBERS, List.of());
+
+  public static CompletionCandidates words(String... words) {
+    return new CompletionCandidates(Kind.WORDS, List.of(words));
+  }
+}
