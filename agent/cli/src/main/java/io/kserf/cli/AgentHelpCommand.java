@@ -1,5 +1,9 @@
 package io.kserf.cli;
 
+import io.kserf.cli.command.AgentFlags;
+import io.kserf.cli.command.Command;
+import io.kserf.cli.command.CommandConsole;
+import io.kserf.cli.command.CommandException;
 import io.kserf.daemon.AgentHelp;
 import io.kserf.daemon.config.AgentArguments;
 import io.kserf.daemon.flags.GoFlags;

@@ -1,5 +1,25 @@
 package io.kserf.cli;
 
+import io.kserf.cli.admin.ForceLeaveCommand;
+import io.kserf.cli.admin.InfoCommand;
+import io.kserf.cli.admin.JoinCommand;
+import io.kserf.cli.admin.KeygenCommand;
+import io.kserf.cli.admin.KeysCommand;
+import io.kserf.cli.admin.LeaveCommand;
+import io.kserf.cli.admin.RttCommand;
+import io.kserf.cli.admin.TagsCommand;
+import io.kserf.cli.command.AgentFlags;
+import io.kserf.cli.command.Command;
+import io.kserf.cli.command.CommandConsole;
+import io.kserf.cli.command.CommandException;
+import io.kserf.cli.doctor.DoctorCommand;
+import io.kserf.cli.members.MembersCommand;
+import io.kserf.cli.members.MonitorCommand;
+import io.kserf.cli.messages.EventCommand;
+import io.kserf.cli.messages.QueryCommand;
+import io.kserf.cli.messages.ReachabilityCommand;
+import io.kserf.cli.packet.PacketCommand;
+import io.kserf.cli.ui.UiCommand;
 import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.flags.Help;

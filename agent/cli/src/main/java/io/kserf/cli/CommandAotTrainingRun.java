@@ -1,5 +1,7 @@
 package io.kserf.cli;
 
+import io.kserf.cli.command.CommandConsole;
+import io.kserf.cli.terminal.ProcessInterrupts;
 import io.kserf.rpc.RpcCall;
 import io.kserf.rpc.RpcEncoder;
 import io.kserf.rpc.RpcMember;

@@ -1,5 +1,7 @@
 package io.kserf.cli;
 
+import io.kserf.cli.command.AgentFlags;
+import io.kserf.cli.command.Command;
 import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.daemon.flags.GoFlags;
 import java.util.List;

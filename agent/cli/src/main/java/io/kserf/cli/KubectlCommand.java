@@ -1,15 +1,19 @@
 package io.kserf.cli;
 
+import io.kserf.cli.command.AgentFlags;
+import io.kserf.cli.command.Command;
+import io.kserf.cli.command.CommandConsole;
+import io.kserf.cli.command.CommandException;
 import io.kserf.cli.kubectl.AgentAccess;
 import io.kserf.cli.kubectl.Kubectl;
 import io.kserf.cli.kubectl.KubectlException;
 import io.kserf.cli.kubectl.TargetPod;
+import io.kserf.cli.ui.UiCommand;
 import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.flags.Help;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Runs the other commands against a SerfCluster on Kubernetes. They read the agent's address from
@@ -112,18 +116,10 @@ final class KubectlCommand implements Command {
         return new UiCommand().runOnKubernetes(rest, kubectl, cluster, node, console);
       }
       try (var access = AgentAccess.to(TargetPod.choose(cluster, node, kubectl), kubectl)) {
-        return new Cli(contextFor(access, console)).run(command);
+        return new Cli(access.console(console)).run(command);
       }
     } catch (KubectlException e) {
       throw new CommandException(String.valueOf(e.getMessage())).withAdvice(e.advice());
     }
-  }
-
-  /** The context for commands that read the agent's address from their environment. */
-  static CommandConsole contextFor(AgentAccess access, CommandConsole console) {
-    Map<String, String> environment = access.environment(console.environment());
-    // The API server and a kubelet are on the way, and either may be busy.
-    environment.put(AgentFlags.CONNECT_TIMEOUT_VARIABLE, "30");
-    return console.withEnvironment(environment);
   }
 }

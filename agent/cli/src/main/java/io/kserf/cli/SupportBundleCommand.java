@@ -2,6 +2,9 @@ package io.kserf.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kserf.cli.command.AgentFlags;
+import io.kserf.cli.command.CommandConsole;
+import io.kserf.cli.command.CommandException;
 import io.kserf.cli.kubectl.AgentAccess;
 import io.kserf.cli.kubectl.Kubectl;
 import io.kserf.cli.kubectl.KubectlException;
@@ -75,7 +78,7 @@ final class SupportBundleCommand {
 
   private void runCommands(String cluster, String node) {
     try (var access = AgentAccess.to(TargetPod.choose(cluster, node, kubectl), kubectl)) {
-      CommandConsole agentContext = KubectlCommand.contextFor(access, console);
+      CommandConsole agentContext = access.console(console);
       secrets.add(access.token());
       secrets.addAll(keys(agentContext));
       for (List<String> command : COMMANDS) {

@@ -1,5 +1,8 @@
 package io.kserf.cli;
 
+import io.kserf.cli.command.AgentFlags;
+import io.kserf.cli.command.Command;
+import io.kserf.cli.command.CommandConsole;
 import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.flags.Help;
 import java.util.List;

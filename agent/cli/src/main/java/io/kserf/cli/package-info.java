@@ -1,4 +1,7 @@
-/** The command line, with the arguments and the output of {@code serf}. */
+/**
+ * The {@code kserf} command line. It accepts the arguments of {@code serf} and prints the same
+ * output.
+ */
 @NullMarked
 package io.kserf.cli;
 

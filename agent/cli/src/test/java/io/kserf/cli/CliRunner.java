@@ -2,6 +2,8 @@ package io.kserf.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kserf.cli.command.CommandConsole;
+import io.kserf.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -24,7 +26,7 @@ public final class CliRunner {
     this(environment, NO_TERMINAL);
   }
 
-  CliRunner(Map<String, String> environment, Terminal terminal) {
+  public CliRunner(Map<String, String> environment, Terminal terminal) {
     this.environment = environment;
     this.terminal = terminal;
   }
@@ -42,7 +44,7 @@ public final class CliRunner {
   }
 
   /** Likewise, with a text on standard input. */
-  int run(List<String> words, String in) {
+  public int run(List<String> words, String in) {
     return new Cli(
             new CommandConsole(
                 new ByteArrayInputStream(in.getBytes(UTF_8)),
@@ -55,11 +57,11 @@ public final class CliRunner {
   }
 
   /** Whether the command has registered a handler for the interrupt. */
-  boolean isInterruptible() {
+  public boolean isInterruptible() {
     return interrupt.isDone();
   }
 
-  void interrupt() {
+  public void interrupt() {
     interrupt.join().run();
   }
 

@@ -3,6 +3,7 @@ package io.kserf.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.Repository;
+import io.kserf.cli.command.AgentFlags;
 import io.kserf.daemon.flags.GoFlags;
 import java.io.IOException;
 import java.nio.file.Files;

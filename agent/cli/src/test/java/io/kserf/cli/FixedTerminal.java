@@ -1,9 +1,10 @@
 package io.kserf.cli;
 
+import io.kserf.cli.terminal.Terminal;
 import java.util.Optional;
 
 /** A terminal of this size, or none. */
-record FixedTerminal(Optional<Size> fixed) implements Terminal {
+public record FixedTerminal(Optional<Size> fixed) implements Terminal {
   @Override
   public boolean isInteractive() {
     return fixed.isPresent();

@@ -3,6 +3,7 @@ package io.kserf.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.kserf.cli.command.AgentFlags;
 import io.kserf.daemon.AgentHelp;
 import io.kserf.daemon.flags.Help;
 import java.util.ArrayList;

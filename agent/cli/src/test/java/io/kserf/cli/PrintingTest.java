@@ -2,6 +2,7 @@ package io.kserf.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.cli.terminal.Columns;
 import io.kserf.rpc.RpcMember;
 import io.kserf.rpc.json.GoJson;
 import java.net.InetAddress;

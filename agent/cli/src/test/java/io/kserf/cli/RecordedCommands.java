@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Recorded runs of HashiCorp's command line. */
-final class RecordedCommands {
+public final class RecordedCommands {
   private RecordedCommands() {}
 
-  static List<JsonNode> of(String file) {
+  public static List<JsonNode> of(String file) {
     List<JsonNode> vectors = new ArrayList<>();
     try (var in = RecordedCommands.class.getResourceAsStream("/vectors/" + file)) {
       new ObjectMapper().readTree(in).get("vectors").forEach(vectors::add);
@@ -22,7 +22,7 @@ final class RecordedCommands {
   }
 
   /** The arguments after {@code serf}. */
-  static List<String> words(JsonNode command) {
+  public static List<String> words(JsonNode command) {
     List<String> words = new ArrayList<>();
     command.forEach(word -> words.add(word.asText()));
     return words.subList(1, words.size());

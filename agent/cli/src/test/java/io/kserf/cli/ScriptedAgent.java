@@ -17,39 +17,39 @@ import java.util.concurrent.LinkedBlockingQueue;
  * An agent on loopback for one client: answers the handshake, and passes all other requests to the
  * test's script.
  */
-final class ScriptedAgent implements AutoCloseable {
+public final class ScriptedAgent implements AutoCloseable {
   private final ServerSocket server;
   private final BlockingQueue<RpcRequest> requests = new LinkedBlockingQueue<>();
 
-  interface Script {
+  public interface Script {
     void handle(RpcCall call, OutputStream out) throws IOException;
   }
 
-  interface Wrapping {
+  public interface Wrapping {
     Socket wrap(Socket accepted) throws IOException;
   }
 
-  ScriptedAgent(Script script) throws IOException {
+  public ScriptedAgent(Script script) throws IOException {
     this(script, accepted -> accepted);
   }
 
   /**
    * @param wrapping wraps the client's connection, for instance in TLS
    */
-  ScriptedAgent(Script script, Wrapping wrapping) throws IOException {
+  public ScriptedAgent(Script script, Wrapping wrapping) throws IOException {
     server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
     Thread.ofVirtual().start(() -> serve(script, wrapping));
   }
 
-  String address() {
+  public String address() {
     return "127.0.0.1:" + server.getLocalPort();
   }
 
-  Map<String, String> environment() {
+  public Map<String, String> environment() {
     return Map.of("SERF_RPC_ADDR", address());
   }
 
-  BlockingQueue<RpcRequest> requests() {
+  public BlockingQueue<RpcRequest> requests() {
     return requests;
   }
 

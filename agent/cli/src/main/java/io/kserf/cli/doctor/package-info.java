@@ -1,6 +1,6 @@
 /**
- * {@code kserf doctor}: small checks of this host, its agent and the path to others. They change
- * nothing: no check joins a cluster or adds a member to one.
+ * {@code kserf doctor}: checks this host, its agent and the network path to other members. No check
+ * joins a cluster or changes anything.
  */
 @NullMarked
 package io.kserf.cli.doctor;

@@ -1,5 +1,7 @@
 package io.kserf.cli.kubectl;
 
+import io.kserf.cli.command.AgentFlags;
+import io.kserf.cli.command.CommandConsole;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -77,11 +79,13 @@ public final class AgentAccess implements AutoCloseable {
     return new AgentAccess(secret, PortForward.to(agent, kubectl));
   }
 
-  /** Adds the variables that commands read to an environment. */
-  public Map<String, String> environment(Map<String, String> base) {
-    Map<String, String> all = new HashMap<>(base);
+  /** Returns a console whose environment makes commands connect to this agent. */
+  public CommandConsole console(CommandConsole base) {
+    Map<String, String> all = new HashMap<>(base.environment());
     all.putAll(environment);
-    return all;
+    // The connection passes through the API server and a kubelet, and either may be busy.
+    all.put(AgentFlags.CONNECT_TIMEOUT_VARIABLE, "30");
+    return base.withEnvironment(all);
   }
 
   /** A secret, which is never printed. */

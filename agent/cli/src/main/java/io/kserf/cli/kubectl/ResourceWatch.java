@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Follows objects of the API server with {@code kubectl}, which the server disconnects now and
  * then.
  */
-final class ResourceWatch implements AutoCloseable {
+public final class ResourceWatch implements AutoCloseable {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
 
   private final Kubectl kubectl;
@@ -33,7 +33,7 @@ final class ResourceWatch implements AutoCloseable {
   private boolean closed;
 
   /** Called on one thread. */
-  interface Listener {
+  public interface Listener {
     /**
      * All objects will be reported, as if there had been none before. Called first, and again if
      * changes were missed.
@@ -67,7 +67,7 @@ final class ResourceWatch implements AutoCloseable {
    * @param selector selects some of the objects, such as {@code fieldSelector=type=Warning}; may be
    *     empty
    */
-  static ResourceWatch start(
+  public static ResourceWatch start(
       Kubectl kubectl, List<String> paths, String selector, Listener listener) {
     var watch = new ResourceWatch(kubectl, paths, selector, listener);
     watch.thread.start();
@@ -161,7 +161,7 @@ final class ResourceWatch implements AutoCloseable {
 
   /** A JSON object, which must be there. */
   @SuppressWarnings("unchecked")
-  static Map<String, Object> object(@Nullable Object json) {
+  public static Map<String, Object> object(@Nullable Object json) {
     return (Map<String, Object>) Objects.requireNonNull(json);
   }
 

@@ -1,4 +1,4 @@
-/** Access to the agents of a SerfCluster through the API server, with the program kubectl. */
+/** Runs {@code kubectl} to reach the agents of a SerfCluster through the API server. */
 @NullMarked
 package io.kserf.cli.kubectl;
 

@@ -1,6 +1,6 @@
 /**
- * A web page that shows a cluster. {@link io.kserf.cli.ui.UiServer} serves it, from a {@link
- * io.kserf.cli.ui.ClusterFeed}.
+ * {@code kserf ui}: serves a read-only web page that shows a cluster. Followers write to a {@link
+ * io.kserf.cli.ui.ClusterFeed}, and {@link io.kserf.cli.ui.UiServer} streams it to browsers.
  */
 @NullMarked
 package io.kserf.cli.ui;

@@ -1,5 +1,7 @@
 package io.kserf.cli;
 
+import io.kserf.cli.command.CommandConsole;
+import io.kserf.cli.terminal.Terminal;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;

@@ -1,0 +1,115 @@
+package io.kserf.cli.command;
+
+import io.kserf.daemon.flags.CompletionCandidates;
+import io.kserf.daemon.flags.GoFlags;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcOptions;
+import io.kserf.rpc.tls.ClientTls;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The flags that select a command's agent and the connection to it: {@code -rpc-addr}, {@code
+ * -rpc-auth} and {@code -rpc-tls-…}.
+ */
+public final class AgentFlags {
+  public static final String HELP =
+      """
+      -rpc-addr=127.0.0.1:7373  RPC address of the agent, or unix:/path for its socket.
+                                Default: SERF_RPC_ADDR from the environment.
+      -rpc-auth=""              RPC key of the agent. Default: SERF_RPC_AUTH from the
+                                environment.
+      -rpc-tls-ca=FILE          Uses TLS. The agent's certificate must be signed by a CA in
+                                this PEM file. Default: SERF_RPC_TLS_CA.
+      -rpc-tls-cert=FILE        Certificate to show the agent, with its key in the same file
+      -rpc-tls-key=FILE         or in this one. Default: SERF_RPC_TLS_CERT, SERF_RPC_TLS_KEY.
+      -rpc-tls-server-name=NAME Name that the agent's certificate must bear, where that is not
+                                the host of -rpc-addr. Default: SERF_RPC_TLS_SERVER_NAME.
+      """;
+
+  private static final String DEFAULT_ADDRESS = "127.0.0.1:7373";
+  private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Environment variable with the connect timeout in seconds, for slow paths to the agent. */
+  public static final String CONNECT_TIMEOUT_VARIABLE = "KSERF_RPC_TIMEOUT";
+
+  /** Long enough for a key or tag change; {@code serf} would wait for ever. */
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(60);
+
+  private String address;
+  private String authKey;
+  private String tlsCa;
+  private String tlsCertificate;
+  private String tlsKey;
+  private String tlsServerName;
+  private final Duration connectTimeout;
+
+  public AgentFlags(Map<String, String> environment) {
+    address = environment.getOrDefault("SERF_RPC_ADDR", "");
+    if (address.isEmpty()) {
+      address = DEFAULT_ADDRESS;
+    }
+    authKey = environment.getOrDefault("SERF_RPC_AUTH", "");
+    tlsCa = environment.getOrDefault("SERF_RPC_TLS_CA", "");
+    tlsCertificate = environment.getOrDefault("SERF_RPC_TLS_CERT", "");
+    tlsKey = environment.getOrDefault("SERF_RPC_TLS_KEY", "");
+    tlsServerName = environment.getOrDefault("SERF_RPC_TLS_SERVER_NAME", "");
+    String timeout = environment.getOrDefault(CONNECT_TIMEOUT_VARIABLE, "");
+    connectTimeout =
+        timeout.isEmpty() ? DEFAULT_CONNECT_TIMEOUT : Duration.ofSeconds(Long.parseLong(timeout));
+  }
+
+  public GoFlags flags() {
+    return new GoFlags()
+        .value("rpc-addr", value -> address = value)
+        .value("rpc-auth", value -> authKey = value)
+        .value("rpc-tls-ca", CompletionCandidates.FILES, value -> tlsCa = value)
+        .value("rpc-tls-cert", CompletionCandidates.FILES, value -> tlsCertificate = value)
+        .value("rpc-tls-key", CompletionCandidates.FILES, value -> tlsKey = value)
+        .value("rpc-tls-server-name", value -> tlsServerName = value);
+  }
+
+  public RpcOptions options(Duration callTimeout) {
+    var options =
+        RpcOptions.of(address).withAuthKey(authKey).withTimeouts(connectTimeout, callTimeout);
+    boolean plain = (tlsCa + tlsCertificate + tlsKey + tlsServerName).isEmpty();
+    // Without TLS no class for it is loaded.
+    return plain ? options : options.withTls(tls());
+  }
+
+  private ClientTls tls() {
+    return new ClientTls(file(tlsCa), file(tlsCertificate), file(tlsKey), tlsServerName);
+  }
+
+  private static Optional<Path> file(String name) {
+    return name.isEmpty() ? Optional.empty() : Optional.of(Path.of(name));
+  }
+
+  public String address() {
+    return address;
+  }
+
+  /** For callers that handle an {@link RpcException} themselves. */
+  public RpcClient dial() {
+    return dial(connectTimeout);
+  }
+
+  private RpcClient dial(Duration callTimeout) {
+    return RpcClient.connect(options(callTimeout), Thread.ofPlatform().daemon().factory());
+  }
+
+  public RpcClient connect() {
+    return connect(CALL_TIMEOUT);
+  }
+
+  public RpcClient connect(Duration callTimeout) {
+    try {
+      return dial(callTimeout);
+    } catch (RpcException e) {
+      throw CommandException.of("Error connecting to Serf agent", e);
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package io.kserf.cli.members;
+
+import static java.util.stream.Collectors.joining;
+
+import io.kserf.cli.command.CommandConsole;
+import io.kserf.cli.command.CommandException;
+import io.kserf.cli.command.OutputFormat;
+import io.kserf.cli.terminal.Terminal;
+import io.kserf.rpc.RpcComparison;
+import io.kserf.rpc.RpcException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** {@code members -compare}: whether all members see the same cluster. */
+final class MemberComparison {
+  private static final int PROGRESS_SECONDS = 2;
+
+  private MemberComparison() {}
+
+  /** Returns the exit code: 1 if members disagree. */
+  static int run(Supplier<RpcComparison> source, String format, CommandConsole console) {
+    RpcComparison comparison = ask(source, console);
+    OutputFormat.print(format, console, () -> text(comparison), () -> json(comparison));
+    return comparison.isUnanimous() ? 0 : 1;
+  }
+
+  /**
+   * {@code -watch}: prints the result again after each change, until it is interrupted or its
+   * output is not read any more.
+   *
+   * @param pause between two comparisons
+   * @throws CommandException if at first no member answers
+   */
+  static int watch(Supplier<RpcComparison> source, Duration pause, CommandConsole console) {
+    console.interrupts().onInterrupt(Thread.currentThread()::interrupt);
+    try {
+      String shown = "";
+      String found = text(ask(source, console));
+      while (!console.out().checkError()) {
+        if (!found.equals(shown)) {
+          String time = MemberLines.TIME.format(Instant.now()) + MemberLines.GAP;
+          found.lines().forEach(line -> console.out().println(time + line));
+          shown = found;
+        }
+        Thread.sleep(pause);
+        found = textOrFailure(source);
+      }
+      return 1;
+    } catch (InterruptedException e) {
+      return 0;
+    } catch (CommandException | RpcException e) {
+      if (Thread.interrupted()) {
+        return 0;
+      }
+      throw e;
+    }
+  }
+
+  private static String text(RpcComparison comparison) {
+    return comparison.text().lines().map(Terminal::clean).collect(joining("\n"));
+  }
+
+  private static String textOrFailure(Supplier<RpcComparison> source) {
+    try {
+      return text(source.get());
+    } catch (CommandException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  private static RpcComparison ask(Supplier<RpcComparison> source, CommandConsole console) {
+    var late =
+        CompletableFuture.runAsync(
+            () -> console.err().println("Asking all members. A difference has to last for 20 s."),
+            CompletableFuture.delayedExecutor(PROGRESS_SECONDS, TimeUnit.SECONDS));
+    try {
+      return source.get();
+    } finally {
+      late.cancel(false);
+    }
+  }
+
+  private static Object json(RpcComparison comparison) {
+    List<Object> groups = new ArrayList<>();
+    for (RpcComparison.Group group : comparison.groups()) {
+      groups.add(
+          new TreeMap<>(Map.of("members", group.members(), "alive", new TreeMap<>(group.alive()))));
+    }
+    return new TreeMap<>(
+        Map.of(
+            "groups",
+            groups,
+            "lines",
+            comparison.lines(),
+            "silent",
+            new TreeMap<>(comparison.silent()),
+            "unanimous",
+            comparison.isUnanimous()));
+  }
+}

@@ -1,0 +1,96 @@
+package io.kserf.cli.members;
+
+import io.kserf.cli.members.MemberEventQueue.MemberEvent;
+import io.kserf.cli.terminal.Terminal;
+import io.kserf.rpc.RpcMember;
+import java.io.PrintStream;
+import java.time.Clock;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Prints a line for each member, and then a line for each change, for files and pipes. */
+final class MemberLines implements MemberDisplay {
+  static final DateTimeFormatter TIME =
+      new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
+  static final String GAP = "  ";
+
+  private final PrintStream out;
+  private final Clock clock;
+  private final Row row;
+  private final Map<String, String> shown = new HashMap<>();
+  private String notice = "";
+
+  MemberLines(PrintStream out, Clock clock, Row row) {
+    this.out = out;
+    this.clock = clock;
+    this.row = row;
+  }
+
+  /**
+   * Prints only events of members that are or were in the list, because the agent filters only the
+   * list. Prints the events first, because the list shows their result.
+   */
+  @Override
+  public void show(List<MemberEvent> events, List<RpcMember> members) {
+    Map<String, RpcMember> listed = new LinkedHashMap<>();
+    members.forEach(member -> listed.put(member.name(), member));
+    Set<String> reported = new HashSet<>();
+    for (MemberEvent item : events) {
+      String name = item.member().name();
+      if (listed.containsKey(name) || shown.containsKey(name)) {
+        printIfChanged(item.member(), statusAfter(item));
+        reported.add(name);
+      }
+    }
+    members.forEach(member -> printIfChanged(member, MemberDisplay.statusOf(member)));
+    for (String name : List.copyOf(shown.keySet())) {
+      if (!listed.containsKey(name)) {
+        shown.remove(name);
+        if (!reported.contains(name)) {
+          print(Terminal.clean(name) + GAP + "gone");
+        }
+      }
+    }
+  }
+
+  @Override
+  public void setNotice(String text) {
+    if (!text.equals(notice) && !text.isEmpty()) {
+      print(Terminal.clean(text));
+    }
+    notice = text;
+  }
+
+  @Override
+  public void end() {}
+
+  private void printIfChanged(RpcMember member, String status) {
+    String text =
+        String.join(GAP, row.cells(member, status).stream().map(Terminal::clean).toList())
+            .stripTrailing();
+    if (!text.equals(shown.put(member.name(), text))) {
+      print(text);
+    }
+  }
+
+  private void print(String text) {
+    out.println(TIME.format(clock.instant()) + GAP + text);
+  }
+
+  /** The member's status after the event. The status in the event itself may be older. */
+  private static String statusAfter(MemberEvent event) {
+    return switch (event.event()) {
+      case "member-join" -> "alive";
+      case "member-leave" -> "left";
+      case "member-failed" -> "failed";
+      case "member-reap" -> "reaped";
+      default -> MemberDisplay.statusOf(event.member());
+    };
+  }
+}

@@ -1,0 +1,224 @@
+package io.kserf.cli.members;
+
+import io.kserf.cli.command.AgentFlags;
+import io.kserf.cli.command.Command;
+import io.kserf.cli.command.CommandConsole;
+import io.kserf.cli.command.CommandException;
+import io.kserf.cli.command.OutputFormat;
+import io.kserf.cli.command.Tag;
+import io.kserf.cli.terminal.Columns;
+import io.kserf.daemon.flags.CompletionCandidates;
+import io.kserf.daemon.flags.GoFlags;
+import io.kserf.daemon.flags.Help;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcComparison;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.RpcRequest.MembersFiltered;
+import io.kserf.rpc.json.MemberJson;
+import io.kserf.swim.Log;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+public final class MembersCommand implements Command {
+  /** Each comparison asks all members for all that they know. */
+  private static final Duration COMPARISON_PAUSE = Duration.ofMinutes(1);
+
+  private final List<String> tags = new ArrayList<>();
+  private final SpectateFlags spectate = new SpectateFlags();
+  private boolean detailed;
+  private String format = OutputFormat.DEFAULT;
+  private String name = "";
+  private String role = "";
+  private String status = "";
+  private boolean watch;
+  private boolean compare;
+
+  @Override
+  public String synopsis() {
+    return "Lists the members of the cluster";
+  }
+
+  @Override
+  public Help help() {
+    return new Help(
+        "members [options]",
+        """
+        Lists the members of the cluster as the agent knows them, or shows how they change. The options
+        -name, -role, -status and -tag filter by regular expressions for whole values.
+
+        With -spectate it needs no agent: any member of any cluster of Serf, Consul or Nomad tells what it
+        knows, and does not notice more than a connection. For members of Consul and Nomad the text shows
+        what they are instead of their tags.
+        """,
+        """
+        -compare                  Asks every member how it sees the cluster, and tells where they
+                                  disagree. An agent of HashiCorp needs -spectate for it.
+        -detailed                 Adds the protocol versions.
+        -format=text              text or json
+        -name=EXPR                Members of that name.
+        -role=EXPR                Deprecated: -tag role=EXPR.
+        -status=EXPR              Members that are alive, leaving, left or failed.
+        -tag KEY=EXPR             Members with such a tag; may be repeated.
+        -watch                    Goes on until it is interrupted: on a terminal it draws the list anew
+                                  with each change, otherwise it prints a line for each member, and then
+                                  for each change. With -compare it asks again every minute, and
+                                  prints the result when it has changed.
+        """
+            + SpectateFlags.HELP
+            + AgentFlags.HELP,
+        List.of(
+            "kserf members -status=alive -tag role=web",
+            "kserf members -watch -spectate=consul.example.com:8301",
+            "kserf members -compare -spectate=consul.example.com:8301"),
+        "0 if the agent has answered, and with -compare if all members agree; else 1");
+  }
+
+  @Override
+  public GoFlags flags(AgentFlags agent) {
+    return spectate
+        .addTo(agent.flags())
+        .toggle("compare", on -> compare = on)
+        .toggle("detailed", on -> detailed = on)
+        .value("format", OutputFormat.CANDIDATES, value -> format = value)
+        .value("name", CompletionCandidates.MEMBERS, value -> name = value)
+        .value("role", value -> role = value)
+        .value(
+            "status",
+            CompletionCandidates.words("alive", "leaving", "left", "failed"),
+            value -> status = value)
+        .value("tag", tags::add)
+        .toggle("watch", on -> watch = on);
+  }
+
+  @Override
+  public int run(List<String> words, CommandConsole console) {
+    var agent = new AgentFlags(console.environment());
+    flags(agent).parse(words);
+    if (!role.isEmpty()) {
+      console.out().println("Deprecation warning: 'Role' has been replaced with 'Tags'");
+      tags.add("role=" + role);
+    }
+    Map<String, String> tagFilters = Tag.parseAll(tags);
+    if (watch && OutputFormat.isJson(format)) {
+      throw new CommandException("-watch shows text only, not -format=" + format);
+    }
+    if (compare && (!tagFilters.isEmpty() || !status.isEmpty() || !name.isEmpty())) {
+      throw new CommandException(
+          "-compare is about all members, and cannot be combined with -name, -status or -tag");
+    }
+    if (compare && spectate.areGiven()) {
+      return compare(() -> SpectatorClient.compare(spectate), console);
+    }
+    if (spectate.areGiven()) {
+      return spectate(new MembersFiltered(tagFilters, status, name), console);
+    }
+    List<RpcMember> members;
+    try (RpcClient client = agent.connect()) {
+      if (compare) {
+        return compare(client::compareViews, console);
+      }
+      if (watch) {
+        var events = MemberEventQueue.subscribe(client, console.interrupts());
+        return new MemberWatch(
+                events, () -> client.members(tagFilters, status, name), view(console), console)
+            .run();
+      }
+      members = client.members(tagFilters, status, name);
+    } catch (RpcException e) {
+      throw failure(e, !tagFilters.isEmpty() || !status.isEmpty() || !name.isEmpty());
+    }
+    print(members, console);
+    return 0;
+  }
+
+  private int compare(Supplier<RpcComparison> source, CommandConsole console) {
+    return watch
+        ? MemberComparison.watch(source, COMPARISON_PAUSE, console)
+        : MemberComparison.run(source, format, console);
+  }
+
+  private int spectate(MembersFiltered filter, CommandConsole console) {
+    try (var cluster = SpectatorClient.start(spectate, Log.silent())) {
+      if (watch) {
+        var events = new MemberEventQueue(console.interrupts());
+        cluster.stream(events::add);
+        MemberDisplay view = view(console);
+        Supplier<List<RpcMember>> listMembers =
+            () -> {
+              view.setNotice(cluster.outage());
+              return cluster.members(filter);
+            };
+        return new MemberWatch(events, listMembers, view, console).run();
+      }
+      print(cluster.members(filter), console);
+      return 0;
+    }
+  }
+
+  private void print(List<RpcMember> members, CommandConsole console) {
+    OutputFormat.print(format, console, () -> text(members), () -> json(members));
+  }
+
+  /** If an expression is invalid, Serf's agent closes the connection without an error message. */
+  private CommandException failure(RpcException e, boolean filtered) {
+    CommandException failure = CommandException.of("Error retrieving members", e);
+    if (compare && e.reason().contains("Unsupported command")) {
+      return failure.withAdvice("HashiCorp's agents do not compare members: use -spectate=HOST");
+    }
+    return filtered && e.reason().equals("client closed")
+        ? failure.withAdvice(
+            "the agent hung up, as it does when a filter is no regular expression: "
+                + "check -name, -status, -tag and -role")
+        : failure;
+  }
+
+  private MemberDisplay view(CommandConsole console) {
+    // Sorted, because an agent may send them in any order, and they would look changed.
+    MemberDisplay.Row row = (m, shownStatus) -> cells(m, shownStatus, new TreeMap<>(m.tags()));
+    return console.terminal().isInteractive()
+        ? new MemberScreen(console.out(), console.terminal(), row)
+        : new MemberLines(console.out(), Clock.systemUTC(), row);
+  }
+
+  private String text(List<RpcMember> members) {
+    var table = new Columns();
+    members.forEach(m -> table.row(cells(m, m.status(), m.tags()).toArray(String[]::new)));
+    return table.toString();
+  }
+
+  private List<String> cells(RpcMember m, String shownStatus, Map<String, String> shownTags) {
+    String tagText = spectate.areGiven() ? MemberDescription.of(m.tags()).orElse("") : "";
+    if (tagText.isEmpty()) {
+      tagText = text(shownTags);
+    }
+    List<String> cells = List.of(m.name(), m.address(), shownStatus, tagText);
+    if (!detailed) {
+      return cells;
+    }
+    List<String> more = new ArrayList<>(cells);
+    more.add("Protocol Version: " + m.delegateCur());
+    more.add("Available Protocol Range: [" + m.delegateMin() + ", " + m.delegateMax() + "]");
+    return more;
+  }
+
+  private static String text(Map<String, String> tags) {
+    return tags.entrySet().stream()
+        .map(tag -> tag.getKey() + "=" + tag.getValue())
+        .collect(Collectors.joining(","));
+  }
+
+  private static Object json(List<RpcMember> members) {
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("members", members.isEmpty() ? null : members.stream().map(MemberJson::of).toList());
+    return json;
+  }
+}

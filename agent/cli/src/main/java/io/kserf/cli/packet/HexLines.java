@@ -1,0 +1,109 @@
+package io.kserf.cli.packet;
+
+import io.kserf.cli.command.CommandException;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * Lines of bytes in hexadecimal, with blanks and colons anywhere. Keeps one line's bytes at a time,
+ * and never more of a line than is allowed.
+ */
+final class HexLines {
+  private static final int END = -1;
+
+  private final InputStream in;
+  private final int limit;
+  private final String tooLong;
+  private int number;
+  private int column;
+
+  /**
+   * @param limit the maximum number of bytes in a line
+   * @param tooLong the error message for a line with more bytes
+   */
+  HexLines(InputStream in, int limit, String tooLong) {
+    this.in = new BufferedInputStream(in);
+    this.limit = limit;
+    this.tooLong = tooLong;
+  }
+
+  /** The number of the line that was read last, from 1 on; blank ones count. */
+  int number() {
+    return number;
+  }
+
+  /**
+   * Reads on to the next line that is not blank; empty at the end of the input.
+   *
+   * @throws InvalidLineException if it is not hexadecimal, or too long; the next one may be read
+   *     nevertheless
+   * @throws CommandException if the input cannot be read
+   */
+  byte[] next() {
+    try {
+      byte[] bytes;
+      int first;
+      do {
+        first = in.read();
+        number++;
+        column = 1;
+        bytes = first == END ? new byte[0] : readLine(first);
+      } while (bytes.length == 0 && first != END);
+      return bytes;
+    } catch (IOException e) {
+      throw new CommandException("Error reading standard input: " + e.getMessage());
+    }
+  }
+
+  private byte[] readLine(int first) throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    int high = -1;
+    for (int c = first; !isEnd(c); c = in.read(), column++) {
+      if (c == ' ' || c == ':' || c == '\t' || c == '\r') {
+        continue;
+      }
+      int digit = c < 0x80 ? Character.digit(c, 16) : -1;
+      if (digit < 0) {
+        throw refuse("column " + column + " is no hexadecimal digit");
+      }
+      if (high < 0) {
+        high = digit;
+      } else if (bytes.size() == limit) {
+        throw refuse(tooLong);
+      } else {
+        bytes.write(high << 4 | digit);
+        high = -1;
+      }
+    }
+    if (high >= 0) {
+      throw new InvalidLineException(
+          "an odd number of hexadecimal digits, %d (is the last one missing?)"
+              .formatted(2 * bytes.size() + 1));
+    }
+    return bytes.toByteArray();
+  }
+
+  private static boolean isEnd(int c) {
+    return c == END || c == '\n';
+  }
+
+  /** Skips the rest of the line, and returns the error. */
+  private InvalidLineException refuse(String why) throws IOException {
+    int c;
+    do {
+      c = in.read();
+    } while (!isEnd(c));
+    return new InvalidLineException(why);
+  }
+
+  /** An invalid line of input; the message says why, and what to try. */
+  static final class InvalidLineException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    InvalidLineException(String message) {
+      super(message);
+    }
+  }
+}

@@ -1,0 +1,201 @@
+package io.kserf.cli.ui;
+
+import io.kserf.cli.kubectl.Kubectl;
+import io.kserf.cli.kubectl.ResourceWatch;
+import io.kserf.cli.ui.ClusterState.SerfClusterView;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reports to the web page what the operator writes to the API server about a SerfCluster. */
+public final class OperatorFollower implements AutoCloseable {
+  private static final String API = "/apis/kserf.io/v1alpha1/";
+  private static final String OPERATORS_EVENTS =
+      "fieldSelector=reportingComponent=kserf.io/operator";
+
+  private final String namespace;
+  private final String cluster;
+  private final ClusterFeed feed;
+  private final List<ResourceWatch> watches = new ArrayList<>();
+
+  // Guarded by this.
+  private final SortedMap<String, Map<String, Object>> clusters = new TreeMap<>();
+  private final SortedMap<String, Map<String, Object>> policies = new TreeMap<>();
+  private final SortedMap<String, Map<String, Object>> healings = new TreeMap<>();
+  private final SortedMap<String, Map<String, Object>> problems = new TreeMap<>();
+
+  private OperatorFollower(String namespace, String cluster, ClusterFeed feed) {
+    this.namespace = namespace;
+    this.cluster = cluster;
+    this.feed = feed;
+  }
+
+  /**
+   * Returns at once. What the user may not read in all namespaces is read in the cluster's.
+   *
+   * @param cluster name of the SerfCluster
+   */
+  public static OperatorFollower start(
+      Kubectl kubectl, String namespace, String cluster, ClusterFeed feed) {
+    var follower = new OperatorFollower(namespace, cluster, feed);
+    String inNamespace = "namespaces/" + namespace + "/";
+    follower.watches.addAll(
+        List.of(
+            ResourceWatch.start(
+                kubectl,
+                List.of(API + "serfclusters", API + inNamespace + "serfclusters"),
+                "",
+                follower.new ObjectList("SerfClusters", follower.clusters)),
+            ResourceWatch.start(
+                kubectl,
+                List.of(API + "serfhealingpolicies"),
+                "",
+                follower.new ObjectList("SerfHealingPolicies", follower.policies)),
+            ResourceWatch.start(
+                kubectl,
+                List.of(API + "serfhealings"),
+                "",
+                follower.new ObjectList("SerfHealings", follower.healings)),
+            ResourceWatch.start(
+                kubectl,
+                List.of("/api/v1/events", "/api/v1/" + inNamespace + "events"),
+                OPERATORS_EVENTS,
+                follower.new EventList())));
+    return follower;
+  }
+
+  @Override
+  public void close() {
+    watches.forEach(ResourceWatch::close);
+  }
+
+  private synchronized void publish() {
+    var view =
+        new SerfClusterView(
+            namespace,
+            cluster,
+            List.copyOf(clusters.values()),
+            List.copyOf(policies.values()),
+            List.copyOf(healings.values()),
+            List.copyOf(problems.values()));
+    feed.update(before -> before.withKubernetes(view));
+  }
+
+  private synchronized void setProblem(String resource, String reason) {
+    if (reason.isEmpty()) {
+      problems.remove(resource);
+    } else {
+      Map<String, Object> before = problems.getOrDefault(resource, Map.of());
+      Object since = before.getOrDefault("since", Instant.now().toString());
+      problems.put(resource, Map.of("resource", resource, "since", since, "reason", reason));
+    }
+    publish();
+  }
+
+  /** The objects of one kind, by namespace and name. */
+  private final class ObjectList implements ResourceWatch.Listener {
+    private final String resource;
+    private final Map<String, Map<String, Object>> objects; // guarded by the follower
+
+    private ObjectList(String resource, Map<String, Map<String, Object>> objects) {
+      this.resource = resource;
+      this.objects = objects;
+    }
+
+    @Override
+    public void onStart() {
+      synchronized (OperatorFollower.this) {
+        objects.clear();
+      }
+    }
+
+    @Override
+    public void onObject(Map<String, Object> object, boolean exists) {
+      Map<String, Object> metadata = ResourceWatch.object(object.get("metadata"));
+      String key = metadata.get("namespace") + "/" + metadata.get("name");
+      synchronized (OperatorFollower.this) {
+        if (exists) {
+          metadata.remove("managedFields"); // Long, and of no use here.
+          objects.put(key, object);
+        } else {
+          objects.remove(key);
+        }
+        publish();
+      }
+    }
+
+    @Override
+    public void onProblem(String message) {
+      setProblem(resource, message);
+    }
+  }
+
+  /** Kubernetes Events of the operator, which the page shows among the cluster's events. */
+  private final class EventList implements ResourceWatch.Listener {
+    private final Instant start = Instant.now();
+    private final Set<Object> known = new HashSet<>();
+
+    @Override
+    public void onStart() {}
+
+    @Override
+    public void onObject(Map<String, Object> event, boolean exists) {
+      Object uid = Objects.requireNonNull(ResourceWatch.object(event.get("metadata")).get("uid"));
+      if (!exists) {
+        known.remove(uid);
+      } else if (known.add(uid) && isNews(event)) {
+        toJson(event).ifPresent(json -> feed.update(before -> before.withEvent(json)));
+      }
+    }
+
+    /** The agent itself reports changes of members since the start. */
+    private boolean isNews(Map<String, Object> event) {
+      return !String.valueOf(event.get("reason")).startsWith("Member")
+          || timeOf(event).isBefore(start);
+    }
+
+    private static Instant timeOf(Map<String, Object> event) {
+      return Instant.parse(String.valueOf(event.get("eventTime")));
+    }
+
+    /**
+     * Empty if it is about another cluster, or about a Node, which has the same Events as its
+     * policy or healing.
+     */
+    private Optional<Map<String, Object>> toJson(Map<String, Object> event) {
+      Map<String, Object> object = ResourceWatch.object(event.get("involvedObject"));
+      boolean isPolicy = "SerfHealingPolicy".equals(object.get("kind"));
+      boolean isHealing = "SerfHealing".equals(object.get("kind"));
+      boolean isCluster =
+          "SerfCluster".equals(object.get("kind"))
+              && namespace.equals(object.get("namespace"))
+              && cluster.equals(object.get("name"));
+      if (!isPolicy && !isHealing && !isCluster) {
+        return Optional.empty();
+      }
+      Map<String, Object> json = new LinkedHashMap<>();
+      json.put("time", timeOf(event).toString());
+      json.put("event", "operator");
+      json.put("reason", event.get("reason"));
+      if (!isCluster) {
+        json.put(isPolicy ? "policy" : "healing", object.get("name"));
+      }
+      json.put("warning", "Warning".equals(event.get("type")));
+      json.put("note", event.get("message"));
+      return Optional.of(json);
+    }
+
+    @Override
+    public void onProblem(String message) {
+      setProblem("Events", message);
+    }
+  }
+}
