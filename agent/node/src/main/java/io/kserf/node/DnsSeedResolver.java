@@ -1,9 +1,9 @@
 package io.kserf.node;
 
 import io.kserf.serf.SeedResolver;
-import io.kserf.swim.JoinTarget;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
+import io.kserf.swim.membership.JoinTarget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

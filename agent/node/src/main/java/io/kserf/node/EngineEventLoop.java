@@ -1,8 +1,8 @@
 package io.kserf.node;
 
 import io.kserf.serf.SerfException;
-import io.kserf.swim.CompletionHandler;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoop;

@@ -1,7 +1,7 @@
 package io.kserf.node;
 
-import io.kserf.swim.Identities;
-import io.kserf.swim.Identity;
+import io.kserf.swim.table.Identities;
+import io.kserf.swim.table.Identity;
 import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.Map;

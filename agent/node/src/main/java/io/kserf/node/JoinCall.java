@@ -1,9 +1,9 @@
 package io.kserf.node;
 
 import io.kserf.serf.SerfException;
-import io.kserf.swim.CompletionHandler;
 import io.kserf.swim.JoinFailedException;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kserf.node;
 
-import io.kserf.swim.ErrorBoundary;
-import io.kserf.swim.Timers;
+import io.kserf.swim.runtime.ErrorBoundary;
+import io.kserf.swim.runtime.Timers;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.TimeUnit;
 

@@ -1,10 +1,10 @@
 package io.kserf.node;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.CompletionHandler;
-import io.kserf.swim.ErrorBoundary;
 import io.kserf.swim.Log;
-import io.kserf.swim.Network;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.ErrorBoundary;
+import io.kserf.swim.runtime.Network;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 

@@ -1,7 +1,7 @@
 package io.kserf.node;
 
 import io.kserf.serf.SerfException;
-import io.kserf.swim.JoinTarget;
+import io.kserf.swim.membership.JoinTarget;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

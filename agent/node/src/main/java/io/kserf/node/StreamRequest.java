@@ -2,7 +2,7 @@ package io.kserf.node;
 
 import io.kserf.serf.GossipSystem;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.StreamCodec;
 import io.kserf.swim.wire.StreamFrameDecoder;

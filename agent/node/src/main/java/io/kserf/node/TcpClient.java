@@ -1,9 +1,9 @@
 package io.kserf.node;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.CompletionHandler;
-import io.kserf.swim.ErrorBoundary;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.ErrorBoundary;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
@@ -28,7 +28,7 @@ final class TcpClient {
     streams = new DefaultChannelGroup(loop);
   }
 
-  /** See {@link io.kserf.swim.Network#exchange}. */
+  /** See {@link io.kserf.swim.runtime.Network#exchange}. */
   void exchange(Address to, byte[] request, Duration timeout, CompletionHandler<byte[]> reply) {
     InetSocketAddress remote;
     try {

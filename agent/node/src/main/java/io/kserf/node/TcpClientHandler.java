@@ -1,11 +1,11 @@
 package io.kserf.node;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.CompletionHandler;
-import io.kserf.swim.ConnectFailedException;
-import io.kserf.swim.ErrorBoundary;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.SwimException;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.ConnectFailedException;
+import io.kserf.swim.runtime.ErrorBoundary;
 import io.kserf.swim.wire.PortState;
 import io.kserf.swim.wire.StreamFrameDecoder;
 import io.kserf.swim.wire.StreamRole;

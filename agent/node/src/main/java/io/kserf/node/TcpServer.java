@@ -2,7 +2,7 @@ package io.kserf.node;
 
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
-import io.kserf.swim.RateLimitedLog;
+import io.kserf.swim.runtime.RateLimitedLog;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;

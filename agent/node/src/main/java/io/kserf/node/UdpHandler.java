@@ -3,8 +3,8 @@ package io.kserf.node;
 import io.kserf.swim.Address;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
-import io.kserf.swim.RateLimitedLog;
-import io.kserf.swim.SendFailedException;
+import io.kserf.swim.runtime.RateLimitedLog;
+import io.kserf.swim.runtime.SendFailedException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.nio.NioEventLoop;
 import io.netty.channel.nio.NioTask;
@@ -101,8 +101,8 @@ final class UdpHandler implements NioTask<DatagramChannel> {
   }
 
   /**
-   * See {@link io.kserf.swim.Network#send}. If the kernel's buffer is full, the packet is dropped:
-   * a queue would only delay gossip.
+   * See {@link io.kserf.swim.runtime.Network#send}. If the kernel's buffer is full, the packet is
+   * dropped: a queue would only delay gossip.
    */
   void send(Address to, byte[] datagram) {
     try {

@@ -1,9 +1,9 @@
 package io.kserf.node;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.CompletionHandler;
-import io.kserf.swim.ErrorBoundary;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.ErrorBoundary;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;

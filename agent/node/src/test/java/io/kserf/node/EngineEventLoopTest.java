@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.serf.SerfException;
-import io.kserf.swim.CompletionHandler;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
 import io.netty.channel.nio.NioEventLoopGroup;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package io.kserf.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.JoinTarget;
+import io.kserf.swim.membership.JoinTarget;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfException;
-import io.kserf.swim.JoinTarget;
 import io.kserf.swim.Log;
+import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.ConnectFailedException;
+import io.kserf.swim.runtime.ConnectFailedException;
 import io.kserf.swim.wire.PortState;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.kserf.rpc;
 
-import io.kserf.swim.wire.MsgpackFormat;
+import io.kserf.swim.msgpack.MsgpackFormat;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.kserf.rpc;
 
-import io.kserf.swim.wire.MsgpackWriter;
+import io.kserf.swim.msgpack.MsgpackWriter;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.kserf.rpc;
 
-import io.kserf.swim.wire.MalformedMessageException;
-import io.kserf.swim.wire.MsgpackReader;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.MsgpackReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

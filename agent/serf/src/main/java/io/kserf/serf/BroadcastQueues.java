@@ -1,8 +1,8 @@
 package io.kserf.serf;
 
 import io.kserf.serf.wire.SerfMessage;
-import io.kserf.swim.BroadcastQueue;
-import io.kserf.swim.TransmitRound;
+import io.kserf.swim.gossip.BroadcastQueue;
+import io.kserf.swim.runtime.TransmitRound;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kserf.serf;
 import io.kserf.serf.Vivaldi.Nanos;
 import io.kserf.serf.wire.WireCoordinate;
 import io.kserf.swim.Log;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

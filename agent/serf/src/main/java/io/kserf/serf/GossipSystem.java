@@ -3,7 +3,7 @@ package io.kserf.serf;
 import io.kserf.serf.wire.DskitRings;
 import io.kserf.serf.wire.PushPullState;
 import io.kserf.swim.Address;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import java.util.List;
 import java.util.Map;

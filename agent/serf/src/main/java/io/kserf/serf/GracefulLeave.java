@@ -1,10 +1,10 @@
 package io.kserf.serf;
 
 import io.kserf.serf.SerfInstance.State;
-import io.kserf.swim.CompletionHandler;
-import io.kserf.swim.PendingOperations;
-import io.kserf.swim.Swim;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.instance.Swim;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.PendingOperations;
 
 /**
  * Leaves the cluster gracefully, in three steps: broadcasts a leave intent, so that the other

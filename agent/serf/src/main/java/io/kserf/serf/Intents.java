@@ -2,7 +2,7 @@ package io.kserf.serf;
 
 import io.kserf.serf.wire.JoinIntent;
 import io.kserf.serf.wire.LeaveIntent;
-import io.kserf.swim.JoinTarget;
+import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.kserf.serf;
 import io.kserf.serf.wire.ConflictResponse;
 import io.kserf.serf.wire.ConflictResponse.Known;
 import io.kserf.serf.wire.SerfMessage;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import org.jspecify.annotations.Nullable;
 
 /** Serf's internal queries. They are answered here and never reach the application. */

@@ -1,7 +1,7 @@
 package io.kserf.serf;
 
-import io.kserf.swim.CompletionHandler;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
 
 /**
  * Completes a join: announces this member with a Lamport time later than all that it has received

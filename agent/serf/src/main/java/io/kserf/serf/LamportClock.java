@@ -1,6 +1,6 @@
 package io.kserf.serf;
 
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 
 /**
  * A logical clock. It is ahead of every time that it has witnessed, and only {@link

@@ -1,8 +1,8 @@
 package io.kserf.serf;
 
 import io.kserf.serf.wire.Tags;
-import io.kserf.swim.Identity;
 import io.kserf.swim.SwimConfig;
+import io.kserf.swim.table.Identity;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

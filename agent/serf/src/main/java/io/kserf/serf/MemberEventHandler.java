@@ -1,9 +1,9 @@
 package io.kserf.serf;
 
 import io.kserf.serf.ClusterEvent.Members.Kind;
-import io.kserf.swim.Member;
-import io.kserf.swim.MemberState;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.table.Member;
+import io.kserf.swim.table.MemberState;
 import java.time.Duration;
 import java.util.List;
 

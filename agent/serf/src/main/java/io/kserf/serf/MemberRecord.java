@@ -1,7 +1,7 @@
 package io.kserf.serf;
 
 import io.kserf.serf.TagDecoder.DecodedTags;
-import io.kserf.swim.Identity;
+import io.kserf.swim.table.Identity;
 
 /**
  * What this instance stores about a member at one moment: its public data, and the times that later

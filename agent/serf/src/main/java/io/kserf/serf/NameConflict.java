@@ -3,12 +3,12 @@ package io.kserf.serf;
 import io.kserf.serf.wire.ConflictResponse;
 import io.kserf.serf.wire.SerfMessage;
 import io.kserf.swim.Address;
-import io.kserf.swim.CompletionHandler;
-import io.kserf.swim.Member;
-import io.kserf.swim.Swim;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.SwimException;
-import io.kserf.swim.wire.GoString;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.instance.Swim;
+import io.kserf.swim.msgpack.GoString;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.table.Member;
 
 /**
  * Two members claim one name. If it is this member's, the cluster votes: each member responds with

@@ -2,8 +2,8 @@ package io.kserf.serf;
 
 import io.kserf.serf.wire.PushPullState;
 import io.kserf.swim.Address;
-import io.kserf.swim.MemberState;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.table.MemberState;
 import io.kserf.swim.wire.Message;
 import java.util.Collections;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.kserf.serf.wire.JoinIntent;
 import io.kserf.serf.wire.LeaveIntent;
 import io.kserf.serf.wire.PastEvents;
 import io.kserf.serf.wire.PushPullState;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

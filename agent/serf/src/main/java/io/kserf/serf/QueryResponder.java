@@ -4,9 +4,9 @@ import io.kserf.serf.wire.QueryMessage;
 import io.kserf.serf.wire.QueryResponse;
 import io.kserf.serf.wire.RelayMessage;
 import io.kserf.swim.Address;
-import io.kserf.swim.Member;
-import io.kserf.swim.Swim;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.instance.Swim;
+import io.kserf.swim.table.Member;
 
 /**
  * Sends acks and responses to the sender of a query: directly, and through as many other members as

@@ -1,7 +1,7 @@
 package io.kserf.serf;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.JoinTarget;
+import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package io.kserf.serf;
 
-import io.kserf.swim.JoinTarget;
+import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.kserf.serf;
 
-import io.kserf.swim.Identity;
+import io.kserf.swim.table.Identity;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

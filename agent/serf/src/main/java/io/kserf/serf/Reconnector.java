@@ -1,11 +1,11 @@
 package io.kserf.serf;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.JoinListener;
-import io.kserf.swim.JoinTarget;
 import io.kserf.swim.Log;
-import io.kserf.swim.Swim;
-import io.kserf.swim.Timers;
+import io.kserf.swim.instance.Swim;
+import io.kserf.swim.membership.JoinListener;
+import io.kserf.swim.membership.JoinTarget;
+import io.kserf.swim.runtime.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package io.kserf.serf;
 
-import io.kserf.swim.ErrorBoundary;
 import io.kserf.swim.Log;
-import io.kserf.swim.RateLimitedLog;
 import io.kserf.swim.Telemetry;
-import io.kserf.swim.TimerScope;
-import io.kserf.swim.Timers;
+import io.kserf.swim.runtime.ErrorBoundary;
+import io.kserf.swim.runtime.RateLimitedLog;
+import io.kserf.swim.runtime.TimerScope;
+import io.kserf.swim.runtime.Timers;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;

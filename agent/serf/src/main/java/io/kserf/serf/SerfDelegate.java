@@ -12,11 +12,11 @@ import io.kserf.serf.wire.RelayMessage;
 import io.kserf.serf.wire.SerfMessage;
 import io.kserf.serf.wire.UserEventMessage;
 import io.kserf.swim.Address;
-import io.kserf.swim.Delegate;
 import io.kserf.swim.Log;
-import io.kserf.swim.Member;
-import io.kserf.swim.TransmitRound;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.runtime.Delegate;
+import io.kserf.swim.runtime.TransmitRound;
+import io.kserf.swim.table.Member;
 import io.kserf.swim.wire.PortState;
 import java.util.List;
 

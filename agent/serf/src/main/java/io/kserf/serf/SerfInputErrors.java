@@ -2,10 +2,10 @@ package io.kserf.serf;
 
 import io.kserf.swim.Address;
 import io.kserf.swim.Log;
-import io.kserf.swim.RateLimitedLog;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.Telemetry;
-import io.kserf.swim.Timers;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.runtime.RateLimitedLog;
+import io.kserf.swim.runtime.Timers;
 import java.util.function.Supplier;
 
 /**

@@ -1,6 +1,6 @@
 package io.kserf.serf;
 
-import io.kserf.swim.CompletionHandler;
+import io.kserf.swim.runtime.CompletionHandler;
 import java.util.List;
 
 /** Receives the events of an instance, on the instance's thread. Implemented by the shell. */

@@ -5,7 +5,7 @@ import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.serf.snapshot.SnapshotRecord;
 import io.kserf.serf.snapshot.SnapshotStore;
 import io.kserf.swim.Address;
-import io.kserf.swim.Member;
+import io.kserf.swim.table.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

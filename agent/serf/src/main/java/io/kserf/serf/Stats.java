@@ -1,7 +1,7 @@
 package io.kserf.serf;
 
 import io.kserf.swim.Keyring;
-import io.kserf.swim.Swim;
+import io.kserf.swim.instance.Swim;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -2,8 +2,8 @@ package io.kserf.serf;
 
 import io.kserf.serf.SerfMember.Versions;
 import io.kserf.serf.wire.Tags;
-import io.kserf.swim.Identity;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.table.Identity;
 import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.kserf.serf;
 
 import io.kserf.serf.wire.QueryMessage;
-import io.kserf.swim.Swim;
+import io.kserf.swim.instance.Swim;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;

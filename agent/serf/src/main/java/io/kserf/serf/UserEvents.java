@@ -2,7 +2,7 @@ package io.kserf.serf;
 
 import io.kserf.serf.wire.PastEvents;
 import io.kserf.serf.wire.UserEventMessage;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.kserf.serf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.serf.wire.JoinIntent;
-import io.kserf.swim.TransmitRound;
+import io.kserf.swim.runtime.TransmitRound;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kserf.serf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.serf.wire.WireCoordinate;
-import io.kserf.swim.Identity;
+import io.kserf.swim.table.Identity;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.serf.wire.JoinIntent;
 import io.kserf.serf.wire.LeaveIntent;
 import io.kserf.serf.wire.SerfMessage;
-import io.kserf.swim.TransmitRound;
+import io.kserf.swim.runtime.TransmitRound;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

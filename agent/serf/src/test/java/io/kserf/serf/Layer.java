@@ -2,9 +2,9 @@ package io.kserf.serf;
 
 import io.kserf.serf.wire.Tags;
 import io.kserf.swim.Address;
-import io.kserf.swim.Identity;
-import io.kserf.swim.Member;
-import io.kserf.swim.MemberState;
+import io.kserf.swim.table.Identity;
+import io.kserf.swim.table.Member;
+import io.kserf.swim.table.MemberState;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SplittableRandom;

@@ -10,7 +10,7 @@ import io.kserf.serf.wire.QueryMessage;
 import io.kserf.serf.wire.QueryResponse;
 import io.kserf.swim.Address;
 import io.kserf.swim.Pacing;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.kserf.serf;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kserf.swim.CompletionHandler;
 import io.kserf.swim.Log;
 import io.kserf.swim.Telemetry;
+import io.kserf.swim.runtime.CompletionHandler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

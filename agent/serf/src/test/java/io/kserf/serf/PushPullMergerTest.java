@@ -12,7 +12,7 @@ import io.kserf.serf.wire.PastEvents;
 import io.kserf.serf.wire.PastEvents.PastEvent;
 import io.kserf.serf.wire.PushPullState;
 import io.kserf.serf.wire.SerfMessage;
-import io.kserf.swim.TransmitRound;
+import io.kserf.swim.runtime.TransmitRound;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

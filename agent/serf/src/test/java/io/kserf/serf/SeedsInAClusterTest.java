@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import io.kserf.serf.SerfTestCluster.Node;
 import io.kserf.swim.Address;
-import io.kserf.swim.JoinTarget;
+import io.kserf.swim.membership.JoinTarget;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

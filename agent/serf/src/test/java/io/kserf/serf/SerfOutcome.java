@@ -1,7 +1,7 @@
 package io.kserf.serf;
 
-import io.kserf.swim.CompletionHandler;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import io.kserf.serf.wire.PastEvents.PastEvent;
 import io.kserf.serf.wire.PushPullState;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.StreamCodec;
 import io.kserf.swim.wire.StreamRole;

@@ -6,7 +6,7 @@ import io.kserf.serf.wire.SerfMessage;
 import io.kserf.serf.wire.Tags;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.MessageCodec;
 import io.kserf.swim.wire.PacketCodec;

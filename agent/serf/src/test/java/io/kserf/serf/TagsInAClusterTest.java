@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import io.kserf.serf.SerfTestCluster.Node;
 import io.kserf.serf.wire.Tags;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

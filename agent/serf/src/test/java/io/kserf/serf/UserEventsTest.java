@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kserf.serf.wire.PastEvents;
 import io.kserf.serf.wire.SerfMessage;
 import io.kserf.serf.wire.UserEventMessage;
-import io.kserf.swim.TransmitRound;
+import io.kserf.swim.runtime.TransmitRound;
 import org.junit.jupiter.api.Test;
 
 class UserEventsTest {

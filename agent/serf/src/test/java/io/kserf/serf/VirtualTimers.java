@@ -1,6 +1,6 @@
 package io.kserf.serf;
 
-import io.kserf.swim.Timers;
+import io.kserf.swim.runtime.Timers;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.TreeSet;

@@ -62,7 +62,7 @@ public final class Address implements Comparable<Address> {
   }
 
   /** The IP address alone, with the port 0: one value for both forms of an IPv4 address. */
-  Address host() {
+  public Address host() {
     return of(unmappedIp(ip), 0);
   }
 

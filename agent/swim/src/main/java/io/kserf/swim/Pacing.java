@@ -10,8 +10,8 @@ import java.time.Duration;
  *     Messages of a burst share packets that way; the first one waits for 2 ms. While new messages
  *     keep coming, the pause doubles, up to a quarter of the gossip interval
  * @param eagerFanout how many peers get a broadcast ahead of the ticks: the neighbours on as many
- *     {@link DisseminationRings}. 0 turns eager gossip off, and two rules that save gossip in large
- *     clusters: the extra push/pull after many joins ({@link JoinBurstSync}), and that a joining
+ *     {@code DisseminationRings}. 0 turns eager gossip off, and two rules that save gossip in large
+ *     clusters: the extra push/pull after many joins ({@code JoinBurstSync}), and that a joining
  *     member does not gossip the state that it receives
  * @param packetsPerPeer how many packets a peer may get at once if the queued messages do not fit
  *     into one. With more than one, packets are filled up to their compressed size
@@ -21,11 +21,11 @@ import java.time.Duration;
  *     otherwise peers are random
  * @param fairQueueing whether membership messages and the delegate's messages take turns at filling
  *     a packet first; otherwise the delegate's always get the room that is left
- * @param extendedFailureDetection whether {@link NeighbourWatch} probes some members more often;
+ * @param extendedFailureDetection whether {@code NeighbourWatch} probes some members more often;
  *     late answers count; a member that gets no answers announces that it is alive; {@link
- *     Timing#failureTimeout} applies; what a suspect's port did changes the {@link
+ *     Timing#failureTimeout} applies; what a suspect's port did changes the {@code
  *     SuspicionTimeout}; suspicions are sent directly to the suspect, and refutations directly to
- *     members that missed them; a member that was not suspected can refute its death; {@link
+ *     members that missed them; a member that was not suspected can refute its death; {@code
  *     AddressConflicts} are resolved by a probe; and nacks are sent early enough to arrive in time.
  *     Otherwise all that is as in Serf
  * @param countInboundPushPulls whether, with more than 32 members, a push/pull that another member

@@ -83,20 +83,15 @@ public record SwimConfig(
    * Pacing#minRetransmits} if that is higher, but then at most once for each member.
    */
   public int retransmits(int members) {
-    return Math.max(
-        retransmits(timing.retransmitMult(), members), Math.min(members, pacing.minRetransmits()));
-  }
-
-  /** How often one member sends a broadcast, as in memberlist. Others send their own copies. */
-  static int retransmits(int mult, int members) {
-    return mult * (int) Math.ceil(Math.log10(members + 1.0));
+    int asSerf = timing.retransmitMult() * (int) Math.ceil(Math.log10(members + 1.0));
+    return Math.max(asSerf, Math.min(members, pacing.minRetransmits()));
   }
 
   /**
    * The six protocol numbers that this member announces, {@code min, max, current} of memberlist
    * and of Serf. All of Serf's protocols use memberlist's protocol 2.
    */
-  byte[] versions() {
+  public byte[] versions() {
     return new byte[] {1, 5, 2, 2, 5, (byte) protocolCurrent};
   }
 }

@@ -1,10 +1,6 @@
 /**
- * SWIM membership with the Lifeguard extensions, in the wire format of HashiCorp's memberlist.
- *
- * <p>{@link io.kserf.swim.Swim} is the instance: a single-threaded state machine that performs no
- * I/O, reads no clock and draws no randomness of its own. A shell implements {@link
- * io.kserf.swim.Network}, {@link io.kserf.swim.Timers} and the other small interfaces here, and
- * calls the instance from one thread at a time.
+ * The types of the SWIM module that applications use: addresses, keys, settings, logging, metrics
+ * and exceptions. The protocol itself starts at {@code io.kserf.swim.instance.Swim}.
  */
 @NullMarked
 package io.kserf.swim;

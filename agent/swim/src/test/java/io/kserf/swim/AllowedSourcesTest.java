@@ -5,6 +5,9 @@ import static io.kserf.swim.Instance.alive;
 import static io.kserf.swim.Instance.suspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.swim.membership.JoinTarget;
+import io.kserf.swim.runtime.InputErrors;
+import io.kserf.swim.table.MemberState;
 import io.kserf.swim.wire.Message;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Counters, and the last value of everything else. */
-final class CountingTelemetry implements Telemetry {
+public final class CountingTelemetry implements Telemetry {
   private final Map<String, Long> counters = new HashMap<>();
   private final Map<String, Double> values = new HashMap<>();
 
@@ -23,11 +23,11 @@ final class CountingTelemetry implements Telemetry {
     values.put(name, value);
   }
 
-  long count(String name) {
+  public long count(String name) {
     return counters.getOrDefault(name, 0L);
   }
 
-  double value(String name) {
+  public double value(String name) {
     return values.getOrDefault(name, Double.NaN);
   }
 }

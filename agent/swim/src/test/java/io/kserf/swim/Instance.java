@@ -1,7 +1,10 @@
 package io.kserf.swim;
 
+import io.kserf.swim.instance.Swim;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.Network;
+import io.kserf.swim.table.Member;
 import io.kserf.swim.wire.Compound;
-import io.kserf.swim.wire.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.MessageCodec;
 import io.kserf.swim.wire.PacketCodec;
@@ -22,30 +25,31 @@ import java.util.stream.Stream;
  * One instance, {@code self}, controlled by a test: the test supplies all input from the network,
  * all output is recorded, and time advances only when the test advances it.
  */
-final class Instance implements Network {
-  static final Address ADDRESS = Address.ipv4(10, 0, 0, 1, 7946);
-  static final byte[] VERSIONS = {1, 5, 2, 2, 5, 5};
-  static final byte[] META = {(byte) 0xff, (byte) 0x80};
+public final class Instance implements Network {
+  public static final Address ADDRESS = Address.ipv4(10, 0, 0, 1, 7946);
+  public static final byte[] VERSIONS = {1, 5, 2, 2, 5, 5};
+  public static final byte[] META = {(byte) 0xff, (byte) 0x80};
 
-  final ManualTime time = new ManualTime();
-  final RecordingDelegate delegate = new RecordingDelegate();
-  final CountingTelemetry telemetry = new CountingTelemetry();
-  final List<String> log = new ArrayList<>();
-  final List<Sent> sent = new ArrayList<>();
-  final List<Exchange> exchanges = new ArrayList<>();
-  final Swim swim;
+  public final ManualTime time = new ManualTime();
+  public final RecordingDelegate delegate = new RecordingDelegate();
+  public final CountingTelemetry telemetry = new CountingTelemetry();
+  public final List<String> log = new ArrayList<>();
+  public final List<Sent> sent = new ArrayList<>();
+  public final List<Exchange> exchanges = new ArrayList<>();
+  public final Swim swim;
   private final PacketCodec packets;
   private final StreamCodec streams;
   private final Map<Address, SwimException> sendFailures = new HashMap<>();
   private Predicate<Address> answersPings = to -> false;
 
   /** A datagram that was sent, and the messages in it. */
-  record Sent(Address to, byte[] datagram, List<Message> messages) {}
+  public record Sent(Address to, byte[] datagram, List<Message> messages) {}
 
   /** A stream that was dialled. */
-  record Exchange(Address to, Message request, Duration timeout, CompletionHandler<byte[]> reply) {}
+  public record Exchange(
+      Address to, Message request, Duration timeout, CompletionHandler<byte[]> reply) {}
 
-  Instance(Consumer<SwimSettings> change, Keyring keyring) {
+  public Instance(Consumer<SwimSettings> change, Keyring keyring) {
     SwimSettings settings = SwimSettings.lan("self", ADDRESS);
     change.accept(settings);
     SwimConfig config = settings.build();
@@ -71,33 +75,33 @@ final class Instance implements Network {
   }
 
   /** Starts an instance with the LAN's settings. */
-  static Instance started() {
+  public static Instance started() {
     return started(settings -> {});
   }
 
-  static Instance started(Consumer<SwimSettings> change) {
+  public static Instance started(Consumer<SwimSettings> change) {
     return started(change, Keyring.disabled());
   }
 
-  static Instance started(Consumer<SwimSettings> change, Keyring keyring) {
+  public static Instance started(Consumer<SwimSettings> change, Keyring keyring) {
     var instance = new Instance(change, keyring);
     instance.swim.start(0);
     return instance;
   }
 
   /** Lets every direct ping be answered after a millisecond, as if all members were well. */
-  Instance withHealthyPeers() {
+  public Instance withHealthyPeers() {
     answerPings(to -> true);
     return this;
   }
 
   /** Lets these members answer direct pings after a millisecond. */
-  void answerPings(Predicate<Address> members) {
+  public void answerPings(Predicate<Address> members) {
     answersPings = members;
   }
 
   /** Lets every datagram to {@code to} fail locally. */
-  void failSending(Address to, SwimException cause) {
+  public void failSending(Address to, SwimException cause) {
     sendFailures.put(to, cause);
   }
 
@@ -122,45 +126,45 @@ final class Instance implements Network {
   }
 
   /** A packet with these messages arrives. */
-  void receive(Address from, Message... messages) {
+  public void receive(Address from, Message... messages) {
     List<byte[]> encoded = Stream.of(messages).map(MessageCodec::encode).toList();
     swim.onDatagram(from, packets.encode(Compound.packet(encoded), false));
   }
 
   /** A packet with one message arrives from somewhere. */
-  void receive(Message message) {
+  public void receive(Message message) {
     receive(address(99), message);
   }
 
   /** A stream arrives. Returns the answer, or null if the stream was closed without one. */
-  Message receiveStream(Message request) {
+  public Message receiveStream(Message request) {
     return receiveStream(address(99), request);
   }
 
-  Message receiveStream(Address from, Message request) {
+  public Message receiveStream(Address from, Message request) {
     byte[] answer = swim.onStream(from, streams.encode(request, StreamRole.CLIENT));
     return answer == null ? null : openAnswer(answer);
   }
 
   /** Decodes this member's answer to a stream. */
-  Message openAnswer(byte[] answer) {
+  public Message openAnswer(byte[] answer) {
     return streams.decode(answer, StreamRole.SERVER);
   }
 
   /** The peer answers a stream. */
-  void answer(Exchange exchange, Message answer) {
+  public void answer(Exchange exchange, Message answer) {
     exchange.reply.succeeded(streams.encode(answer, StreamRole.SERVER));
   }
 
   /** Adds members at 10.0.0.N, with incarnation 1 and the newest protocol. */
-  void addMembers(int... numbers) {
+  public void addMembers(int... numbers) {
     for (int number : numbers) {
       receive(alive(number, 1));
     }
   }
 
   /** The state of a member, or {@code unknown}. */
-  String stateOf(String name) {
+  public String stateOf(String name) {
     Member member = swim.member(name);
     return member == null
         ? "unknown"
@@ -168,7 +172,7 @@ final class Instance implements Network {
   }
 
   /** All messages of a kind that were sent, in order. */
-  <T extends Message> List<T> sent(Class<T> kind) {
+  public <T extends Message> List<T> sent(Class<T> kind) {
     return sent.stream()
         .flatMap(packet -> packet.messages.stream())
         .filter(kind::isInstance)
@@ -177,14 +181,14 @@ final class Instance implements Network {
   }
 
   /** Everything that is queued for gossip now, each once: the answer to a ping carries it. */
-  List<Message> gossiped() {
+  public List<Message> gossiped() {
     sent.clear();
     receive(ADDRESS, new Message.Ping(1, "", ADDRESS.ip(), ADDRESS.port(), "self"));
     return sent.getLast().messages.stream().skip(1).toList();
   }
 
   /** The messages of a datagram that this member sent. */
-  List<Message> open(byte[] datagram) {
+  public List<Message> open(byte[] datagram) {
     var messages = new ArrayList<Message>();
     packets.decode(
         datagram,
@@ -202,40 +206,40 @@ final class Instance implements Network {
     return messages;
   }
 
-  static Address address(int number) {
+  public static Address address(int number) {
     return Address.ipv4(10, 0, 0, number, 7946);
   }
 
-  static String name(int number) {
+  public static String name(int number) {
     return "m" + number;
   }
 
-  static Message.Alive alive(int number, long incarnation) {
+  public static Message.Alive alive(int number, long incarnation) {
     return alive(name(number), address(number), incarnation, META);
   }
 
-  static Message.Alive alive(String name, Address address, long incarnation, byte[] meta) {
+  public static Message.Alive alive(String name, Address address, long incarnation, byte[] meta) {
     return new Message.Alive(incarnation, name, address.ip(), address.port(), meta, VERSIONS);
   }
 
-  static Message.Suspect suspect(int number, long incarnation, String from) {
+  public static Message.Suspect suspect(int number, long incarnation, String from) {
     return new Message.Suspect(incarnation, name(number), from);
   }
 
-  static Message.Dead dead(int number, long incarnation) {
+  public static Message.Dead dead(int number, long incarnation) {
     return dead(number, incarnation, "m98");
   }
 
-  static Message.Dead dead(int number, long incarnation, String from) {
+  public static Message.Dead dead(int number, long incarnation, String from) {
     return new Message.Dead(incarnation, name(number), from);
   }
 
-  static Message.Dead left(int number, long incarnation) {
+  public static Message.Dead left(int number, long incarnation) {
     return new Message.Dead(incarnation, name(number), name(number));
   }
 
   /** The lines of the log that contain a text. */
-  Stream<String> logged(String text) {
+  public Stream<String> logged(String text) {
     return log.stream().filter(line -> line.contains(text));
   }
 }

@@ -1,10 +1,11 @@
 package io.kserf.swim;
 
+import io.kserf.swim.runtime.Timers;
 import java.time.Duration;
 import java.util.PriorityQueue;
 
 /** A clock that advances only when a test advances it. Due tasks run in the order of their time. */
-final class ManualTime implements Timers {
+public final class ManualTime implements Timers {
   /** 2026-07-01, when the time is 0. */
   private long epochMicros = 1_782_864_000_000_000L;
 
@@ -36,12 +37,12 @@ final class ManualTime implements Timers {
   }
 
   /** Sets the wall clock, which timers do not use. */
-  void setEpochMicros(long micros) {
+  public void setEpochMicros(long micros) {
     epochMicros = micros - now / 1_000;
   }
 
   /** Runs everything that is due until {@code duration} from now. */
-  void advance(Duration duration) {
+  public void advance(Duration duration) {
     long until = now + duration.toNanos();
     while (!tasks.isEmpty() && tasks.peek().at <= until) {
       Task next = tasks.remove();
@@ -52,15 +53,15 @@ final class ManualTime implements Timers {
   }
 
   /** Lets time pass within a call, as if it took so long. No due tasks run meanwhile. */
-  void passMillis(long millis) {
+  public void passMillis(long millis) {
     now += Duration.ofMillis(millis).toNanos();
   }
 
-  void advanceMillis(long millis) {
+  public void advanceMillis(long millis) {
     advance(Duration.ofMillis(millis));
   }
 
-  int waiting() {
+  public int waiting() {
     return tasks.size();
   }
 

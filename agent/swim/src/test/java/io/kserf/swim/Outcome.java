@@ -1,10 +1,11 @@
 package io.kserf.swim;
 
+import io.kserf.swim.runtime.CompletionHandler;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The outcome of an operation: {@code ok}, {@code ok 3} or the reason of its failure. */
-final class Outcome<T> implements CompletionHandler<T> {
+public final class Outcome<T> implements CompletionHandler<T> {
   private final List<String> outcomes = new ArrayList<>();
 
   @Override
@@ -18,7 +19,7 @@ final class Outcome<T> implements CompletionHandler<T> {
   }
 
   /** All outcomes; a correct operation has at most one. */
-  List<String> all() {
+  public List<String> all() {
     return List.copyOf(outcomes);
   }
 }

@@ -1,5 +1,9 @@
 package io.kserf.swim;
 
+import io.kserf.swim.runtime.Delegate;
+import io.kserf.swim.runtime.TransmitRound;
+import io.kserf.swim.table.Member;
+import io.kserf.swim.table.MemberState;
 import io.kserf.swim.wire.PortState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,31 +11,31 @@ import java.util.Deque;
 import java.util.List;
 
 /** A delegate that records its calls, as {@code join b}, {@code failed c}. */
-final class RecordingDelegate implements Delegate {
-  final List<String> events = new ArrayList<>();
+public final class RecordingDelegate implements Delegate {
+  public final List<String> events = new ArrayList<>();
 
   /** What the ports of members that are gone did. */
-  final List<PortState> ports = new ArrayList<>();
+  public final List<PortState> ports = new ArrayList<>();
 
-  final List<byte[]> userMessages = new ArrayList<>();
-  final List<byte[]> remoteStates = new ArrayList<>();
-  final List<Long> roundTrips = new ArrayList<>();
-  final List<byte[]> payloads = new ArrayList<>();
-  final Deque<byte[]> outgoing = new ArrayDeque<>();
-  int broadcastsCalls;
+  public final List<byte[]> userMessages = new ArrayList<>();
+  public final List<byte[]> remoteStates = new ArrayList<>();
+  public final List<Long> roundTrips = new ArrayList<>();
+  public final List<byte[]> payloads = new ArrayList<>();
+  public final Deque<byte[]> outgoing = new ArrayDeque<>();
+  public int broadcastsCalls;
 
   /** Runs when {@link #broadcasts} is called, which is while a packet is built. */
-  Runnable onBroadcasts = () -> {};
+  public Runnable onBroadcasts = () -> {};
 
   /** Whether {@link #hasBroadcasts} returns false when nothing is queued. */
-  boolean reportsEmptyQueue;
+  public boolean reportsEmptyQueue;
 
-  byte[] meta = {(byte) 0xff, (byte) 0x80};
-  byte[] ackPayload = {};
-  byte[] localState = {};
+  public byte[] meta = {(byte) 0xff, (byte) 0x80};
+  public byte[] ackPayload = {};
+  public byte[] localState = {};
 
   /** If set, every call that the network causes throws it. */
-  RuntimeException failure;
+  public RuntimeException failure;
 
   @Override
   public byte[] meta(int limit) {

@@ -1,12 +1,12 @@
 package io.kserf.swim;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -100,9 +100,15 @@ class SwimArchitectureTest {
   static final ArchRule theWireFormatDoesNotDependOnMembership =
       noClasses()
           .that()
-          .resideInAPackage("io.kserf.swim.wire..")
+          .resideInAnyPackage(
+              "io.kserf.swim.wire", "io.kserf.swim.msgpack", "io.kserf.swim.dissector")
           .should()
           .dependOnClassesThat(
-              resideInAnyPackage("io.kserf.swim")
-                  .and(not(assignableTo(Keyring.class).or(assignableTo(SwimException.class)))));
+              resideInAnyPackage(
+                      "..table", "..runtime", "..gossip", "..membership", "..probe", "..instance")
+                  .and(resideInAnyPackage("io.kserf.swim..")));
+
+  @ArchTest
+  static final ArchRule packagesHaveNoCycles =
+      slices().matching("io.kserf.(**)").should().beFreeOfCycles();
 }

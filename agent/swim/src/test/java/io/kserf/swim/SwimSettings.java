@@ -1,30 +1,31 @@
 package io.kserf.swim;
 
+import io.kserf.swim.table.Identities;
 import java.time.Duration;
 
 /** The LAN's settings, of which a test changes those that it needs. */
-final class SwimSettings {
+public final class SwimSettings {
   private final SwimConfig config;
   private final Timing lan;
-  String name;
-  Address address;
+  public String name;
+  public Address address;
 
   /** Serf's, because most tests check at which tick something is sent. */
-  Pacing pacing = Pacing.SERF;
+  public Pacing pacing = Pacing.SERF;
 
-  Identities identities = Identities.unshared();
-  AllowedSources allowedSources = AllowedSources.OPEN;
+  public Identities identities = Identities.unshared();
+  public AllowedSources allowedSources = AllowedSources.OPEN;
 
-  boolean compression = false;
-  String label = "";
-  int udpBufferSize;
+  public boolean compression = false;
+  public String label = "";
+  public int udpBufferSize;
   int indirectChecks;
-  int gossipNodes;
+  public int gossipNodes;
   int suspicionMult;
-  boolean tcpPings;
-  Duration probeInterval;
-  Duration pushPullInterval;
-  Duration deadNodeReclaimTime;
+  public boolean tcpPings;
+  public Duration probeInterval;
+  public Duration pushPullInterval;
+  public Duration deadNodeReclaimTime;
 
   private SwimSettings(String name, Address address) {
     this.name = name;
@@ -41,17 +42,17 @@ final class SwimSettings {
     deadNodeReclaimTime = lan.deadNodeReclaimTime();
   }
 
-  static SwimSettings lan(String name, Address address) {
+  public static SwimSettings lan(String name, Address address) {
     return new SwimSettings(name, address);
   }
 
   /** Neither probes nor gossips: whatever is sent is an answer. */
-  void quiet() {
+  public void quiet() {
     probeInterval = Duration.ZERO;
     gossipNodes = 0;
   }
 
-  SwimConfig build() {
+  public SwimConfig build() {
     return new SwimConfig(
         name,
         address,

@@ -3,6 +3,7 @@ package io.kserf.swim;
 import static io.kserf.swim.Instance.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.swim.membership.JoinTarget;
 import io.kserf.swim.wire.Message;
 import java.time.Duration;
 import java.util.List;

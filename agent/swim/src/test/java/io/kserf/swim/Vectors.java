@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 
 /** Vectors recorded from, or computed by, HashiCorp's libraries. */
-final class Vectors {
+public final class Vectors {
   private Vectors() {}
 
-  static JsonNode file(String name) {
+  public static JsonNode file(String name) {
     try (var in = Vectors.class.getResourceAsStream("/vectors/" + name + ".json")) {
       return new ObjectMapper().readTree(in);
     } catch (IOException e) {
@@ -19,7 +19,7 @@ final class Vectors {
     }
   }
 
-  static List<JsonNode> list(String file, String field) {
+  public static List<JsonNode> list(String file, String field) {
     List<JsonNode> list =
         StreamSupport.stream(file(file).path(field).spliterator(), false).toList();
     if (list.isEmpty()) {

@@ -1,9 +1,9 @@
 package io.kserf.cli.doctor;
 
 import io.kserf.node.GossipCredentials;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.wire.Message;
-import io.kserf.swim.wire.MsgpackWriter;
 import io.kserf.swim.wire.PacketCodec;
 import java.io.IOException;
 import java.net.DatagramPacket;

@@ -4,7 +4,7 @@ import static io.kserf.cli.packet.FieldMap.hex;
 
 import io.kserf.serf.wire.Tags;
 import io.kserf.serf.wire.WireCoordinate;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.PortState;
 import java.util.Arrays;

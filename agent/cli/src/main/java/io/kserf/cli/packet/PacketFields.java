@@ -2,12 +2,12 @@ package io.kserf.cli.packet;
 
 import static io.kserf.cli.packet.FieldMap.hexText;
 
+import io.kserf.swim.dissector.DissectedPacket;
+import io.kserf.swim.dissector.DissectedStream;
+import io.kserf.swim.dissector.PacketLayer;
 import io.kserf.swim.wire.Compression.DecompressedMessage;
-import io.kserf.swim.wire.DissectedPacket;
-import io.kserf.swim.wire.DissectedStream;
 import io.kserf.swim.wire.EncryptionDetails;
 import io.kserf.swim.wire.Message;
-import io.kserf.swim.wire.PacketLayer;
 import io.kserf.swim.wire.StreamRole;
 import java.util.Base64;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class PacketFields {
   /**
    * The layers of a packet: {@code label} and {@code encryption} if present, and {@code message}.
    *
-   * @throws io.kserf.swim.wire.MalformedMessageException if it contains a malformed message of Serf
+   * @throws io.kserf.swim.MalformedMessageException if it contains a malformed message of Serf
    */
   public static Map<String, @Nullable Object> describe(DissectedPacket packet) {
     var described = FieldMap.of();
@@ -84,7 +84,7 @@ public final class PacketFields {
    * The layers of a stream: {@code label}, {@code encryption} and {@code compression} if present,
    * and the fields of the message. Of recent events only the slots in use are listed.
    *
-   * @throws io.kserf.swim.wire.MalformedMessageException if it contains a malformed message of Serf
+   * @throws io.kserf.swim.MalformedMessageException if it contains a malformed message of Serf
    */
   public static Map<String, @Nullable Object> describe(DissectedStream stream) {
     var described = FieldMap.of();

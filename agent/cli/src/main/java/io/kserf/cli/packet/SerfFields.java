@@ -17,7 +17,7 @@ import io.kserf.serf.wire.QueryResponse;
 import io.kserf.serf.wire.RelayMessage;
 import io.kserf.serf.wire.SerfMessage;
 import io.kserf.serf.wire.UserEventMessage;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

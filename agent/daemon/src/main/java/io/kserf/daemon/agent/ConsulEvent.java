@@ -1,8 +1,8 @@
 package io.kserf.daemon.agent;
 
-import io.kserf.swim.wire.MalformedMessageException;
-import io.kserf.swim.wire.MsgpackReader;
-import io.kserf.swim.wire.StructSchema;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.MsgpackReader;
+import io.kserf.swim.msgpack.StructSchema;
 import java.util.Optional;
 
 /**

@@ -15,7 +15,7 @@ import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.Telemetry;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 
 /** Runs event handlers for what happens in a cluster that it does not join. */
 public final class SpectatingAgent implements AutoCloseable {

@@ -2,7 +2,7 @@ package io.kserf.daemon.handler;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfMember;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

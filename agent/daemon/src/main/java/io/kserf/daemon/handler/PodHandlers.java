@@ -7,7 +7,7 @@ import io.kserf.serf.ClusterEvent;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.Telemetry;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.kserf.daemon.handler;
 
 import io.kserf.rpc.HandlerSync;
 import io.kserf.serf.ClusterEvent;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;

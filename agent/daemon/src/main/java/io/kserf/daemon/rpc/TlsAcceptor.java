@@ -6,7 +6,7 @@ import io.kserf.rpc.tls.TlsException;
 import io.kserf.rpc.tls.TlsServer;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
-import io.kserf.swim.RateLimitedLog;
+import io.kserf.swim.runtime.RateLimitedLog;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;

@@ -2,7 +2,7 @@ package io.kserf.daemon.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.swim.wire.MsgpackWriter;
+import io.kserf.swim.msgpack.MsgpackWriter;
 import org.junit.jupiter.api.Test;
 
 class ConsulEventTest {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.ClusterEvent.Members.Kind;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

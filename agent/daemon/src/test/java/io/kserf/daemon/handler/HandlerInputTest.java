@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfMember;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.kserf.serf.snapshot;
 
 import io.kserf.swim.Address;
 import io.kserf.swim.Log;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 

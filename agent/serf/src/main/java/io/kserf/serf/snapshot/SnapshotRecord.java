@@ -1,7 +1,7 @@
 package io.kserf.serf.snapshot;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import java.util.List;
 
 /** One line of a snapshot. {@link Object#toString} gives that line without its line break. */

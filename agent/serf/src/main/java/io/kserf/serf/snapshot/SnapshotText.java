@@ -1,7 +1,7 @@
 package io.kserf.serf.snapshot;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.Member;
+import io.kserf.swim.table.Member;
 import java.util.regex.Pattern;
 
 /** How Serf writes the records of a snapshot. */

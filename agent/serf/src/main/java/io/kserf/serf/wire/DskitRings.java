@@ -1,7 +1,7 @@
 package io.kserf.serf.wire;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

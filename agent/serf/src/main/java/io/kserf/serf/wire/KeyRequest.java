@@ -1,8 +1,8 @@
 package io.kserf.serf.wire;
 
-import io.kserf.swim.wire.MsgpackReader;
-import io.kserf.swim.wire.MsgpackWriter;
-import io.kserf.swim.wire.StructSchema;
+import io.kserf.swim.msgpack.MsgpackReader;
+import io.kserf.swim.msgpack.MsgpackWriter;
+import io.kserf.swim.msgpack.StructSchema;
 import org.jspecify.annotations.Nullable;
 
 /**

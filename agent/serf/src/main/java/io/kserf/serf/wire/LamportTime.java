@@ -1,7 +1,7 @@
 package io.kserf.serf.wire;
 
-import io.kserf.swim.wire.MalformedMessageException;
-import io.kserf.swim.wire.MsgpackReader;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.MsgpackReader;
 
 /**
  * Times of Lamport clocks on the wire: unsigned 64 bit. Clocks count from 1 and never get near 2^63

@@ -2,7 +2,7 @@ package io.kserf.serf.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

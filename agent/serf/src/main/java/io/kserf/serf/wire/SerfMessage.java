@@ -1,9 +1,9 @@
 package io.kserf.serf.wire;
 
-import io.kserf.swim.wire.IntegerEncoding;
-import io.kserf.swim.wire.MalformedMessageException;
-import io.kserf.swim.wire.MsgpackReader;
-import io.kserf.swim.wire.MsgpackWriter;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.IntegerEncoding;
+import io.kserf.swim.msgpack.MsgpackReader;
+import io.kserf.swim.msgpack.MsgpackWriter;
 
 /** One message of Serf: a type byte, and a struct after it. */
 public sealed interface SerfMessage

@@ -13,7 +13,7 @@ import io.kserf.serf.snapshot.SnapshotRecord.MemberClock;
 import io.kserf.serf.snapshot.SnapshotRecord.NotAlive;
 import io.kserf.serf.snapshot.SnapshotRecord.QueryClock;
 import io.kserf.swim.Address;
-import io.kserf.swim.wire.GoString;
+import io.kserf.swim.msgpack.GoString;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.kserf.swim.Address;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.serf.wire.GoldenVectors.Capture;
-import io.kserf.swim.wire.IntegerEncoding;
+import io.kserf.swim.msgpack.IntegerEncoding;
 import io.kserf.swim.wire.Message;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kserf.serf.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

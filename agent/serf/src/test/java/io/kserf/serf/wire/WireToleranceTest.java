@@ -3,9 +3,9 @@ package io.kserf.serf.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kserf.swim.wire.IntegerEncoding;
-import io.kserf.swim.wire.MalformedMessageException;
-import io.kserf.swim.wire.MsgpackWriter;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.IntegerEncoding;
+import io.kserf.swim.msgpack.MsgpackWriter;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.MalformedMessageException;
 import java.util.List;
 
 /** Several messages in one datagram, each of at most 65,535 bytes. */
@@ -59,7 +60,7 @@ public final class Compound {
   }
 
   /** Receives the position of each part of a compound. */
-  interface Parts {
+  public interface Parts {
     void onPart(int from, int length);
   }
 
@@ -68,7 +69,7 @@ public final class Compound {
    *
    * @throws MalformedMessageException if not: then none of its parts can be located
    */
-  static void requireLengths(byte[] bytes, int from, int length) {
+  public static void requireLengths(byte[] bytes, int from, int length) {
     if (length < OVERHEAD_BYTES) {
       throw new MalformedMessageException("missing compound length byte").causing(DECODE_FAILED);
     }
@@ -77,7 +78,7 @@ public final class Compound {
     }
   }
 
-  static MalformedMessageException truncated(int parts) {
+  public static MalformedMessageException truncated(int parts) {
     return new MalformedMessageException("Compound request had " + parts + " truncated messages");
   }
 
@@ -85,7 +86,7 @@ public final class Compound {
    * Passes on the complete parts in order, and returns how many parts at the end are missing or
    * truncated. The lengths of all parts must be present.
    */
-  static int split(byte[] bytes, int from, int length, Parts parts) {
+  public static int split(byte[] bytes, int from, int length, Parts parts) {
     int count = bytes[from + 1] & 0xff;
     int table = from + OVERHEAD_BYTES;
     int body = table + PART_OVERHEAD_BYTES * count;

@@ -1,5 +1,11 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.IntegerEncoding;
+import io.kserf.swim.msgpack.MsgpackReader;
+import io.kserf.swim.msgpack.MsgpackWriter;
+import io.kserf.swim.msgpack.StructSchema;
+
 /** The layer of a compressed message: a struct of the algorithm and the LZW data. */
 public final class Compression {
   private static final StructSchema COMPRESS = StructSchema.of("Algo", "Buf");
@@ -42,7 +48,7 @@ public final class Compression {
   }
 
   /** As the other method with a new decompressor, for rare messages. */
-  static DecompressedMessage unwrap(byte[] bytes, int from, int length, int limit) {
+  public static DecompressedMessage unwrap(byte[] bytes, int from, int length, int limit) {
     return unwrap(bytes, from, length, limit, new Lzw.Decompressor());
   }
 

@@ -1,10 +1,12 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.DropReason;
+import io.kserf.swim.MalformedMessageException;
 import java.util.zip.CRC32;
 
 /** The checksum layer: IEEE CRC-32, big endian, over all bytes after it. Datagrams only. */
-final class Crc {
-  static final int HEADER_BYTES = 5;
+public final class Crc {
+  public static final int HEADER_BYTES = 5;
 
   private Crc() {}
 
@@ -20,14 +22,14 @@ final class Crc {
   }
 
   /** Whether the bytes begin with a checksum. */
-  static boolean isPresent(byte[] bytes, int from, int length) {
+  public static boolean isPresent(byte[] bytes, int from, int length) {
     return length >= HEADER_BYTES && bytes[from] == MessageType.HAS_CRC;
   }
 
   /**
    * @throws MalformedMessageException if the checksum does not match the bytes after it
    */
-  static void verify(byte[] bytes, int from, int length) {
+  public static void verify(byte[] bytes, int from, int length) {
     int claimed = claimed(bytes, from);
     int actual = checksum(bytes, from + HEADER_BYTES, length - HEADER_BYTES);
     if (claimed != actual) {
@@ -38,7 +40,7 @@ final class Crc {
   }
 
   /** The sum in the header. */
-  static int claimed(byte[] bytes, int from) {
+  public static int claimed(byte[] bytes, int from) {
     int claimed = 0;
     for (int i = 1; i < HEADER_BYTES; i++) {
       claimed = claimed << 8 | bytes[from + i] & 0xff;

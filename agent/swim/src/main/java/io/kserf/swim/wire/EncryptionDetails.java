@@ -1,6 +1,7 @@
 package io.kserf.swim.wire;
 
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
 import java.util.Arrays;
 import javax.crypto.SecretKey;
 
@@ -19,7 +20,7 @@ public record EncryptionDetails(
   /**
    * @throws MalformedMessageException with Serf's error text
    */
-  static EncryptionDetails open(
+  public static EncryptionDetails open(
       PacketEncryption encryption, byte[] bytes, int from, int length, byte[] associatedData) {
     PacketEncryption.Opened opened = encryption.openWithKey(bytes, from, length, associatedData);
     byte[] nonce = Arrays.copyOfRange(bytes, from + 1, from + 1 + Aead.NONCE_BYTES);

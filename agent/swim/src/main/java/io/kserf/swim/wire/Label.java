@@ -1,12 +1,15 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.DropReason;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.GoString;
 import java.util.Arrays;
 
 /**
  * Memberlist's label separates clusters that share a network. It precedes everything else, in
  * clear, and encryption authenticates it. Serf's own agent uses none.
  */
-final class Label {
+public final class Label {
   private static final int HEADER_BYTES = 2;
   private static final int MAX_BYTES = 255;
 
@@ -17,7 +20,7 @@ final class Label {
   /**
    * @param text at most 255 bytes of UTF-8; empty for none
    */
-  Label(String text) {
+  public Label(String text) {
     this.text = text;
     this.bytes = GoString.encode(text);
     if (bytes.length > MAX_BYTES) {
@@ -35,19 +38,19 @@ final class Label {
     return header;
   }
 
-  String text() {
+  public String text() {
     return text;
   }
 
   /** The label as associated data of encryption; empty without a label. Shared. */
-  byte[] bytes() {
+  public byte[] bytes() {
     return bytes;
   }
 
   /**
    * The header of datagrams and of the client's side of a stream; empty without a label. Shared.
    */
-  byte[] header() {
+  public byte[] header() {
     return header;
   }
 
@@ -60,7 +63,7 @@ final class Label {
    * The text of the label at the beginning of these bytes; empty if there is none or it is
    * malformed.
    */
-  static String textIn(byte[] data) {
+  public static String textIn(byte[] data) {
     int length =
         data.length < HEADER_BYTES || (data[0] & 0xff) != MessageType.HAS_LABEL
             ? 0
@@ -74,7 +77,7 @@ final class Label {
    * @throws MalformedMessageException if the label of the bytes is not this one, missing where one
    *     is expected, or present where none is
    */
-  int strip(byte[] data, int from, int length) {
+  public int strip(byte[] data, int from, int length) {
     return strip(data, from, length, "packet");
   }
 

@@ -1,5 +1,7 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.DropReason;
+import io.kserf.swim.MalformedMessageException;
 import java.util.Arrays;
 
 /**

@@ -102,7 +102,7 @@ public sealed interface Message {
 
   /**
    * An entry of a push/pull. {@code state} is memberlist's number, see {@link
-   * io.kserf.swim.MemberState}.
+   * io.kserf.swim.table.MemberState}.
    */
   record NodeState(
       String name,

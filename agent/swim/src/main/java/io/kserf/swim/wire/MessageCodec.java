@@ -1,5 +1,9 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.MsgpackReader;
+import io.kserf.swim.msgpack.MsgpackWriter;
+import io.kserf.swim.msgpack.StructSchema;
 import io.kserf.swim.wire.Message.Ack;
 import io.kserf.swim.wire.Message.Alive;
 import io.kserf.swim.wire.Message.Dead;

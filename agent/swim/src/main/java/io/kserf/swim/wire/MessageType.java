@@ -1,7 +1,7 @@
 package io.kserf.swim.wire;
 
 /** The first byte of every message and layer. */
-final class MessageType {
+public final class MessageType {
   static final int PING = 0;
   static final int INDIRECT_PING = 1;
   static final int ACK = 2;
@@ -9,12 +9,12 @@ final class MessageType {
   static final int ALIVE = 4;
   static final int DEAD = 5;
   static final int PUSH_PULL = 6;
-  static final int COMPOUND = 7;
+  public static final int COMPOUND = 7;
   static final int USER = 8;
-  static final int COMPRESS = 9;
+  public static final int COMPRESS = 9;
   static final int ENCRYPT = 10;
   static final int NACK = 11;
-  static final int HAS_CRC = 12;
+  public static final int HAS_CRC = 12;
   static final int ERROR = 13;
   static final int HAS_LABEL = 244;
 

@@ -1,6 +1,8 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.DropReason;
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
 import java.util.random.RandomGenerator;
 
 /**
@@ -9,7 +11,7 @@ import java.util.random.RandomGenerator;
  */
 public final class PacketCodec {
   /** Senders need only two: a compound in a compressed message. */
-  static final int MAX_NESTING = 16;
+  public static final int MAX_NESTING = 16;
 
   /**
    * The most messages and layers in one datagram. Senders use one compound, which has 255 parts at
@@ -18,7 +20,7 @@ public final class PacketCodec {
   static final int MAX_PARTS = 255 + MAX_NESTING;
 
   /** The most decompressed bytes of all parts of one datagram: four times the limit of UDP. */
-  static final int MAX_INFLATED_BYTES = 4 * 65_536;
+  public static final int MAX_INFLATED_BYTES = 4 * 65_536;
 
   private final Label label;
   private final boolean compression;

@@ -1,6 +1,8 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.DropReason;
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -10,7 +12,7 @@ import javax.crypto.SecretKey;
  * The encryption layer: a version byte, a nonce of 12 bytes, and AES-GCM's ciphertext with its tag
  * of 16 bytes. Version 0 pads the plaintext to blocks of 16 bytes (PKCS#7), version 1 does not.
  */
-final class PacketEncryption {
+public final class PacketEncryption {
   /** The version that Serf has sent since its protocol 2. */
   static final int VERSION = 1;
 
@@ -33,7 +35,7 @@ final class PacketEncryption {
   }
 
   /** An instance that only decrypts. */
-  static PacketEncryption decryptingOnly(Keyring keyring) {
+  public static PacketEncryption decryptingOnly(Keyring keyring) {
     return new PacketEncryption(keyring, NO_NONCES);
   }
 

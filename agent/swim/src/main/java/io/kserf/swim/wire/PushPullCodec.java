@@ -1,5 +1,10 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.IntegerEncoding;
+import io.kserf.swim.msgpack.MsgpackReader;
+import io.kserf.swim.msgpack.MsgpackWriter;
+import io.kserf.swim.msgpack.StructSchema;
 import io.kserf.swim.wire.Message.NodeState;
 import io.kserf.swim.wire.Message.PushPull;
 import java.util.ArrayList;

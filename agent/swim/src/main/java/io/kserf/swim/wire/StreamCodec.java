@@ -1,12 +1,18 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.DropReason;
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.IntegerEncoding;
+import io.kserf.swim.msgpack.MsgpackReader;
+import io.kserf.swim.msgpack.MsgpackWriter;
+import io.kserf.swim.msgpack.StructSchema;
 import io.kserf.swim.wire.Compression.DecompressedMessage;
 import io.kserf.swim.wire.Message.PushPull;
 import io.kserf.swim.wire.Message.User;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the one message that each side of a stream writes, with its layers: label,
@@ -58,7 +64,7 @@ public final class StreamCodec {
   }
 
   /** A codec that only decodes. */
-  static StreamCodec decodingOnly(String label, Keyring keyring) {
+  public static StreamCodec decodingOnly(String label, Keyring keyring) {
     return new StreamCodec(label, false, keyring, PacketEncryption.NO_NONCES);
   }
 
@@ -101,8 +107,15 @@ public final class StreamCodec {
     return dissect(stream, writer).message();
   }
 
-  /** As {@link #decode}, but also returns the layers around the message. */
-  DissectedStream dissect(byte[] stream, StreamRole writer) {
+  /** A message with its type byte, and the layers that were around it. */
+  public record Layers(
+      @Nullable EncryptionDetails encryption,
+      @Nullable DecompressedMessage decompressed,
+      int type,
+      Message message) {}
+
+  /** Decodes a stream as {@link #decode} does, and also returns the layers around the message. */
+  public Layers dissect(byte[] stream, StreamRole writer) {
     int from = writer == StreamRole.CLIENT ? label.stripStream(stream) : 0;
     if (from == stream.length) {
       throw new MalformedMessageException("missing message type byte");
@@ -128,14 +141,7 @@ public final class StreamCodec {
       throw e.causing(RECEIVE_FAILED);
     }
     Message message = decode(bytes, from, bytes.length - from);
-    return new DissectedStream(
-        label.text(),
-        writer,
-        Optional.ofNullable(decrypted),
-        Optional.ofNullable(decompressed),
-        bytes[from] & 0xff,
-        message,
-        0);
+    return new Layers(decrypted, decompressed, bytes[from] & 0xff, message);
   }
 
   private EncryptionDetails decrypt(byte[] bytes, int from) {

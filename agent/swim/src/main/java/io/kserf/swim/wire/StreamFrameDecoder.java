@@ -1,5 +1,8 @@
 package io.kserf.swim.wire;
 
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.MsgpackFormat;
+import io.kserf.swim.msgpack.MsgpackReader;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

@@ -1,4 +1,4 @@
-/** Memberlist's wire format: messages as values, and their codecs. */
+/** Memberlist's wire format: the messages, and the codecs for packets and streams. */
 @NullMarked
 package io.kserf.swim.wire;
 

@@ -2,6 +2,8 @@ package io.kserf.swim.wire;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.MsgpackWriter;
 import org.junit.jupiter.api.Test;
 
 class CompressionTest {

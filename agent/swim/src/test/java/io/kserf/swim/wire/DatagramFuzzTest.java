@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

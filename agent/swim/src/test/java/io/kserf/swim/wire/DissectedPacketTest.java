@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.dissector.DissectedPacket;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -3,6 +3,7 @@ package io.kserf.swim.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message.Ping;
 import java.util.ArrayList;
 import java.util.Arrays;

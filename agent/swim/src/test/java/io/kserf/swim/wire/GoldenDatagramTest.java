@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Named.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.swim.Keyring;
+import io.kserf.swim.dissector.DissectedPacket;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Named.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.swim.Keyring;
+import io.kserf.swim.dissector.DissectedStream;
+import io.kserf.swim.msgpack.IntegerEncoding;
 import io.kserf.swim.wire.Message.PushPull;
 import io.kserf.swim.wire.Message.User;
 import java.util.Arrays;

@@ -3,6 +3,9 @@ package io.kserf.swim.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.MsgpackReader;
+import io.kserf.swim.msgpack.StructSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

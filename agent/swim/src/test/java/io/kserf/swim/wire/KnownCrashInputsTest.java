@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.MsgpackWriter;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;

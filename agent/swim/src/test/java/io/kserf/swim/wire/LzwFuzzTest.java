@@ -3,6 +3,7 @@ package io.kserf.swim.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.kserf.swim.MalformedMessageException;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Named.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kserf.swim.MalformedMessageException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;

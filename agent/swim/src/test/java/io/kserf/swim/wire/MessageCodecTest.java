@@ -3,6 +3,7 @@ package io.kserf.swim.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message.Ack;
 import io.kserf.swim.wire.Message.Alive;
 import io.kserf.swim.wire.Message.Dead;

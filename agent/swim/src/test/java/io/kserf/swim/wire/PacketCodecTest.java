@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message.Nack;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

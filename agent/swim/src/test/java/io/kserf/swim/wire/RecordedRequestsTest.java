@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Named.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message.Ping;
 import io.kserf.swim.wire.Message.PushPull;
 import java.util.ArrayList;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.wire.Message.Ack;
 import io.kserf.swim.wire.Message.Nack;
 import io.kserf.swim.wire.Message.NodeState;

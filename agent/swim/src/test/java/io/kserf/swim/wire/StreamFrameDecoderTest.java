@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message.NodeState;
 import io.kserf.swim.wire.Message.PushPull;
 import java.nio.ByteBuffer;

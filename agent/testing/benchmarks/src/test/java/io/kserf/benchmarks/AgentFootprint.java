@@ -1,7 +1,7 @@
 package io.kserf.benchmarks;
 
-import io.kserf.swim.Identities;
-import io.kserf.swim.Identity;
+import io.kserf.swim.table.Identities;
+import io.kserf.swim.table.Identity;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.kserf.benchmarks;
 
-import io.kserf.swim.Timers.ScheduledTask;
+import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.TreeSet;

@@ -3,7 +3,7 @@ package io.kserf.benchmarks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.PacketCodec;
 import java.io.IOException;

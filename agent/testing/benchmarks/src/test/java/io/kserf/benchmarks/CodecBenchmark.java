@@ -1,6 +1,6 @@
 package io.kserf.benchmarks;
 
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.PacketCodec;
 import java.util.List;

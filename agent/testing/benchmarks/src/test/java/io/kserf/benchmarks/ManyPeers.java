@@ -4,7 +4,7 @@ import io.kserf.serf.wire.PushPullState;
 import io.kserf.serf.wire.Tags;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.MemberState;
+import io.kserf.swim.table.MemberState;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.StreamCodec;
 import io.kserf.swim.wire.StreamRole;

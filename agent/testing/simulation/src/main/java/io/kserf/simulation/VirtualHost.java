@@ -1,11 +1,11 @@
 package io.kserf.simulation;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.CompletionHandler;
 import io.kserf.swim.Log;
-import io.kserf.swim.Network;
 import io.kserf.swim.Telemetry;
-import io.kserf.swim.Timers;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.Network;
+import io.kserf.swim.runtime.Timers;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;

@@ -1,8 +1,8 @@
 package io.kserf.simulation;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.Identities;
-import io.kserf.swim.Identity;
+import io.kserf.swim.table.Identities;
+import io.kserf.swim.table.Identity;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.kserf.simulation;
 
 import io.kserf.simulation.TaskHeap.Task;
-import io.kserf.swim.Timers.ScheduledTask;
+import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

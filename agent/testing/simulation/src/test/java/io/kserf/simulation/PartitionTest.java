@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfEngineConfig;
-import io.kserf.swim.JoinTarget;
+import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

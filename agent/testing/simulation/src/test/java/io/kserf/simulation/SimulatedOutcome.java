@@ -1,7 +1,7 @@
 package io.kserf.simulation;
 
-import io.kserf.swim.CompletionHandler;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
 
 /** The result of an operation, once it has ended. */
 final class SimulatedOutcome<T> implements CompletionHandler<T> {

@@ -12,7 +12,7 @@ import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.MemberObservation;
 import io.kserf.rpc.RpcPortProbe;
 import io.kserf.serf.SerfMember;
-import io.kserf.swim.Timers.ScheduledTask;
+import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

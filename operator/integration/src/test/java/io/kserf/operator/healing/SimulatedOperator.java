@@ -15,7 +15,7 @@ import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.healing.traffic.PodReadinessMarker;
-import io.kserf.swim.Timers.ScheduledTask;
+import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

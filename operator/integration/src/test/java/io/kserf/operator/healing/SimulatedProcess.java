@@ -3,7 +3,7 @@ package io.kserf.operator.healing;
 import io.kserf.simulation.HostProcess;
 import io.kserf.simulation.HostServices;
 import io.kserf.swim.Address;
-import io.kserf.swim.Timers.ScheduledTask;
+import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;

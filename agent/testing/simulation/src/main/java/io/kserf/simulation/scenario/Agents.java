@@ -3,9 +3,9 @@ package io.kserf.simulation.scenario;
 import io.kserf.simulation.SerfProcess;
 import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
-import io.kserf.swim.CompletionHandler;
-import io.kserf.swim.JoinTarget;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.membership.JoinTarget;
+import io.kserf.swim.runtime.CompletionHandler;
 import java.time.Duration;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.kserf.simulation.scenario;
 import io.kserf.simulation.SerfProcess;
 import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
-import io.kserf.swim.JoinTarget;
+import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.kserf.simulation.TrafficWatch;
 import io.kserf.simulation.VirtualCluster;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.wire.MalformedMessageException;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.MessageCodec;
 import io.kserf.swim.wire.PacketCodec;

@@ -167,6 +167,6 @@ final class Attacker implements HostProcess {
     }
 
     @Override
-    public void onMalformed(io.kserf.swim.wire.MalformedMessageException cause) {}
+    public void onMalformed(io.kserf.swim.MalformedMessageException cause) {}
   }
 }

@@ -4,8 +4,8 @@ import io.kserf.serf.KeyResult;
 import io.kserf.simulation.SerfProcess;
 import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
-import io.kserf.swim.CompletionHandler;
 import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
 import java.util.Arrays;
 import java.util.Base64;
 

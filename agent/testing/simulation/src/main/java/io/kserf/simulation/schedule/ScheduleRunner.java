@@ -6,7 +6,7 @@ import io.kserf.simulation.SerfProcess;
 import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
 import io.kserf.simulation.oracle.OracleViolatedException;
-import io.kserf.swim.JoinTarget;
+import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,0 +1,45 @@
+package io.kserf.swim.gossip;
+
+import io.kserf.swim.Address;
+import java.util.Arrays;
+
+/**
+ * Limits what this member sends to addresses of non-members. A forged packet can name any address
+ * as its sender, so without a limit a cluster could be used to flood others.
+ *
+ * <p>One token bucket for each IP address, kept as the time at which it is full again. Addresses
+ * share a fixed number of buckets by a hash. Costs 8 KiB.
+ */
+public final class AmplificationLimiter {
+  /** The average rate for one IP address: about thirty answers a second. */
+  static final int BYTES_PER_SECOND = 4096;
+
+  /** The most bytes at once, after a second without any. */
+  static final int BURST_BYTES = BYTES_PER_SECOND;
+
+  private static final int BUCKETS = 1024;
+  private static final long NANOS_PER_BYTE = 1_000_000_000 / BYTES_PER_SECOND;
+  private static final long BURST_NANOS = BURST_BYTES * NANOS_PER_BYTE;
+
+  private final long[] fullAtNanos = new long[BUCKETS];
+
+  /** Takes {@code bytes} from the budget of an address; false if not enough is left. */
+  boolean take(Address to, int bytes, long nowNanos) {
+    int bucket = bucket(to);
+    long fullAt = Math.max(fullAtNanos[bucket], nowNanos) + bytes * NANOS_PER_BYTE;
+    if (fullAt - nowNanos > BURST_NANOS) {
+      return false;
+    }
+    fullAtNanos[bucket] = fullAt;
+    return true;
+  }
+
+  /** By the IP address, as a host can be flooded on any port. */
+  private int bucket(Address to) {
+    byte[] ip = to.ip();
+    // Both forms of an IPv4 address are one host, so only the last four bytes may count.
+    int hash = Arrays.hashCode(Arrays.copyOfRange(ip, Math.max(ip.length - 4, 0), ip.length));
+    int mixed = hash * 0x9e37_79b9;
+    return (mixed ^ mixed >>> 15) & BUCKETS - 1;
+  }
+}

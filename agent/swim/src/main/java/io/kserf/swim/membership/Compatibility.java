@@ -1,0 +1,116 @@
+package io.kserf.swim.membership;
+
+import io.kserf.swim.SwimException;
+import io.kserf.swim.table.Member;
+import io.kserf.swim.table.MemberState;
+import io.kserf.swim.wire.Message;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that the members of two clusters have compatible protocol versions. The version ranges of
+ * all living members are intersected, and the current version of every member, in any state, must
+ * be in that range. Otherwise the states are not merged.
+ */
+final class Compatibility {
+  static final int VERSION_BYTES = 6;
+
+  private static final int SHORTEST_RANGE = 5;
+
+  private final Range membership = new Range("protocol version", 0);
+  private final Range delegate = new Range("delegate protocol version", 3);
+
+  // Nearly all members of a cluster have the same versions.
+  private byte[] lastNarrowed = {};
+  private byte[] lastChecked = {};
+
+  private Compatibility() {}
+
+  /**
+   * @throws SwimException that names a member with an incompatible version
+   */
+  static void verify(List<Message.NodeState> remote, List<Member> local) {
+    var common = new Compatibility();
+    for (Message.NodeState node : remote) {
+      byte[] versions = node.vsn();
+      if (node.state() == MemberState.ALIVE.ordinal()
+          && versions != null
+          && versions.length >= SHORTEST_RANGE) {
+        common.narrow(versions);
+      }
+    }
+    for (Member member : local) {
+      if (member.state() == MemberState.ALIVE) {
+        common.narrow(member.versions());
+      }
+    }
+    remote.forEach(node -> common.check(node.name(), node.vsn()));
+    local.forEach(member -> common.check(member.name(), member.versions()));
+  }
+
+  /** The six version bytes of a message. Missing ones are 0. */
+  static byte[] toSixBytes(byte @Nullable [] versions) {
+    return versions == null ? new byte[VERSION_BYTES] : Arrays.copyOf(versions, VERSION_BYTES);
+  }
+
+  /** Whether a member's own version range is valid. A missing range is accepted. */
+  static boolean isPlausible(byte @Nullable [] versions) {
+    if (versions == null || versions.length < 3) {
+      return true;
+    }
+    int min = versions[0] & 0xff;
+    int max = versions[1] & 0xff;
+    return min != 0 && max != 0 && min <= max;
+  }
+
+  /** An invalid range, as Serf's log shows it. */
+  static String describe(byte @Nullable [] versions) {
+    byte[] six = toSixBytes(versions);
+    return "%d <= %d <= %d should be >0".formatted(six[0] & 0xff, six[2] & 0xff, six[1] & 0xff);
+  }
+
+  private void narrow(byte[] versions) {
+    if (!Arrays.equals(versions, lastNarrowed)) {
+      membership.narrow(versions);
+      delegate.narrow(versions);
+      lastNarrowed = versions;
+    }
+  }
+
+  private void check(String name, byte @Nullable [] versions) {
+    if (versions == null || !Arrays.equals(versions, lastChecked)) {
+      byte[] six = toSixBytes(versions);
+      membership.check(name, six);
+      delegate.check(name, six);
+      lastChecked = six;
+    }
+  }
+
+  /** One of the two triples {@code min, max, current} in the version bytes. */
+  private static final class Range {
+    private final String what;
+    private final int offset;
+    private int low;
+    private int high = 0xff;
+
+    Range(String what, int offset) {
+      this.what = what;
+      this.offset = offset;
+    }
+
+    void narrow(byte[] versions) {
+      low = Math.max(low, versions[offset] & 0xff);
+      high = Math.min(high, versions[offset + 1] & 0xff);
+    }
+
+    void check(String name, byte[] versions) {
+      int current = versions[offset + 2] & 0xff;
+      if (current < low || current > high) {
+        throw new SwimException(
+            "Node '%s' %s (%d) is incompatible: [%d, %d]"
+                .formatted(name, what, current, low, high));
+      }
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package io.kserf.swim.membership;
+
+import io.kserf.swim.Address;
+import io.kserf.swim.JoinFailedException;
+import io.kserf.swim.Log;
+import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.SwimContext;
+import io.kserf.swim.runtime.Timers;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins a cluster by push/pull with several addresses, as each may belong to another part of a
+ * split cluster. The next address is tried when an earlier one has answered or failed, or after 250
+ * ms: an address without an answer takes ten seconds to fail, and must not delay the others (RFC
+ * 8305 does the same for the addresses of a name).
+ */
+public final class Join {
+  static final long ATTEMPT_DELAY_NANOS = 250_000_000;
+
+  /** Each push/pull holds a connection and a copy of the member table. */
+  static final int MAX_CONCURRENT = 32;
+
+  private final SwimContext context;
+  private final PushPull pushPull;
+  private final Iterator<JoinTarget> targets;
+  private final JoinListener listener;
+  private Timers.@Nullable ScheduledTask nextAttempt;
+  private boolean isOver;
+  private int activeAttempts;
+
+  public Join(
+      SwimContext context, PushPull pushPull, List<JoinTarget> targets, JoinListener listener) {
+    this.context = context;
+    this.pushPull = pushPull;
+    this.targets = List.copyOf(targets).iterator();
+    this.listener = listener;
+  }
+
+  /** Tries the next address, if there is one and it may be tried. */
+  public void tryNext() {
+    if (nextAttempt != null) {
+      nextAttempt.cancel();
+      nextAttempt = null;
+    }
+    while (!isOver && activeAttempts < MAX_CONCURRENT && targets.hasNext()) {
+      JoinTarget target = targets.next();
+      isOver = !listener.shouldTry(target);
+      if (!isOver && startAttempt(target)) {
+        nextAttempt = context.timers().after(ATTEMPT_DELAY_NANOS, this::tryNext);
+        return;
+      }
+    }
+    if (activeAttempts == 0) {
+      listener.ended();
+    }
+  }
+
+  /** Returns false if the address is invalid or not allowed. */
+  private boolean startAttempt(JoinTarget target) {
+    Address address = target.address().withPort(context.portOrDefault(target.address().port()));
+    var contact = new Contact(target, address);
+    if (!address.isDialable()) {
+      contact.fail("this is not an address that can be dialled");
+      return false;
+    }
+    if (!context.config().allowedSources().allows(address)) {
+      contact.fail("it is in none of the networks that are allowed here");
+      return false;
+    }
+    activeAttempts++;
+    pushPull.join(address, contact);
+    return true;
+  }
+
+  private final class Contact implements CompletionHandler<Void> {
+    private final JoinTarget target;
+    private final Address address;
+
+    Contact(JoinTarget target, Address address) {
+      this.target = target;
+      this.address = address;
+    }
+
+    @Override
+    public void succeeded(Void nothing) {
+      activeAttempts--;
+      listener.answered(target);
+      tryNext();
+    }
+
+    @Override
+    public void failed(SwimException cause) {
+      activeAttempts--;
+      fail(cause.getMessage() + advice(String.valueOf(cause.getMessage())));
+      tryNext();
+    }
+
+    void fail(String why) {
+      String reason = "failed to join %s: %s".formatted(address, why);
+      context.log(Log.Level.DEBUG, () -> "memberlist: " + reason);
+      listener.failed(target, reason);
+    }
+  }
+
+  /** Recognises memberlist's error messages about keys. Their case depends on its version. */
+  private static String advice(String reason) {
+    String text = reason.toLowerCase(Locale.ROOT);
+    if (text.contains("no installed keys could decrypt")) {
+      return " (the encryption keys differ: give this agent a key of that cluster)";
+    }
+    if (text.contains("encryption is configured")
+        || text.contains("encryption is not configured")) {
+      return " (one side encrypts and the other does not: give both the same key, or none)";
+    }
+    return "";
+  }
+
+  /**
+   * Reports the outcome of a join to its caller. One answer is success, and is reported soon,
+   * without waiting for addresses that do not answer. Later answers are still merged.
+   */
+  public static final class Outcome implements JoinListener {
+    /**
+     * How long to wait for other addresses after the first answer. Enough for a connection whose
+     * first packet was lost: TCP repeats it after a second.
+     */
+    static final long WAIT_FOR_OTHERS_NANOS = 2_000_000_000;
+
+    private final Timers timers;
+    private final Runnable onAllSettled;
+    private final CompletionHandler<Integer> done;
+    private final List<String> errors = new ArrayList<>();
+    private Timers.@Nullable ScheduledTask reportTimer;
+    private int answers;
+
+    /**
+     * @param onAllSettled called when every address has answered or failed
+     * @param done gets the number of answers so far; 0 if there was no address
+     */
+    public Outcome(Timers timers, Runnable onAllSettled, CompletionHandler<Integer> done) {
+      this.timers = timers;
+      this.onAllSettled = onAllSettled;
+      this.done = done;
+    }
+
+    @Override
+    public boolean shouldTry(JoinTarget target) {
+      return true;
+    }
+
+    @Override
+    public void answered(JoinTarget target) {
+      answers++;
+      if (reportTimer == null) {
+        reportTimer = timers.after(WAIT_FOR_OTHERS_NANOS, this::report);
+      }
+    }
+
+    @Override
+    public void failed(JoinTarget target, String reason) {
+      errors.add(reason);
+    }
+
+    @Override
+    public void ended() {
+      onAllSettled.run();
+      if (reportTimer != null) {
+        reportTimer.cancel();
+      }
+      report();
+    }
+
+    /** Has no effect after the first call. */
+    private void report() {
+      if (answers > 0 || errors.isEmpty()) {
+        done.succeeded(answers);
+      } else {
+        done.failed(new JoinFailedException(errors));
+      }
+    }
+  }
+}

@@ -1,0 +1,282 @@
+package io.kserf.swim.membership;
+
+import io.kserf.swim.Address;
+import io.kserf.swim.Log;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.SwimException;
+import io.kserf.swim.TransportFailure;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.StreamTransport;
+import io.kserf.swim.runtime.SwimContext;
+import io.kserf.swim.runtime.TransportFailures;
+import io.kserf.swim.table.Member;
+import io.kserf.swim.table.MemberState;
+import io.kserf.swim.table.MemberTable;
+import io.kserf.swim.table.PeerSelector;
+import io.kserf.swim.wire.Message;
+import io.kserf.swim.wire.Message.NodeState;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Exchanges the full state of two members over TCP: at a join, and periodically with a random
+ * member. This repairs what gossip has lost.
+ */
+public final class PushPull {
+  /** Up to this many members the interval stays as configured. */
+  private static final int SCALING_THRESHOLD = 32;
+
+  private final SwimContext context;
+  private final MemberTable table;
+  private final StreamTransport streamTransport;
+  private final MembershipState membership;
+  private final JoinBurstSync joinBurstSync;
+  private final PeerSelector peers;
+  private final TransportFailures transportFailures;
+
+  /**
+   * The earliest time of the next periodic push/pull. One that another member starts postpones it.
+   */
+  private long earliestNextNanos;
+
+  public PushPull(
+      SwimContext context,
+      MemberTable table,
+      StreamTransport streamTransport,
+      MembershipState membership,
+      JoinBurstSync joinBurstSync,
+      PeerSelector peers,
+      TransportFailures transportFailures) {
+    this.context = context;
+    this.table = table;
+    this.streamTransport = streamTransport;
+    this.membership = membership;
+    this.joinBurstSync = joinBurstSync;
+    this.peers = peers;
+    this.transportFailures = transportFailures;
+  }
+
+  public void start() {
+    long interval = context.timing().pushPullInterval().toNanos();
+    if (interval > 0) {
+      earliestNextNanos = context.timers().nowNanos();
+      context.timers().after(context.random().nextLong(interval), this::scheduleNext);
+      joinBurstSync.start(this::sync);
+    }
+  }
+
+  private void scheduleNext() {
+    context.timers().after(intervalNanos(), this::tick);
+  }
+
+  private long intervalNanos() {
+    return intervalNanos(context.timing().pushPullInterval().toNanos(), table.size());
+  }
+
+  /**
+   * The time between two push/pulls. It grows by one interval with each doubling beyond 32 members,
+   * so that large clusters are not overloaded. As in memberlist.
+   */
+  static long intervalNanos(long baseNanos, int members) {
+    int doublings = 0;
+    while ((long) SCALING_THRESHOLD << doublings < members) {
+      doublings++;
+    }
+    return baseNanos * (doublings + 1);
+  }
+
+  private void tick() {
+    long wait = earliestNextNanos - context.timers().nowNanos();
+    if (wait > 0) {
+      context.timers().after(wait, this::tick);
+      return;
+    }
+    scheduleNext();
+    sync(() -> {});
+  }
+
+  /**
+   * Merges the state of a peer that has started a push/pull. Both sides have the same state
+   * afterwards, so this member's own next push/pull is postponed. A join does not count, as a
+   * joining member has little state. In a small cluster nothing is postponed: there more push/pulls
+   * cost little, and repair lost gossip sooner.
+   */
+  public void mergeRequest(Message.PushPull remote) {
+    merge(remote);
+    if (context.config().pacing().countInboundPushPulls()
+        && !remote.join()
+        && table.size() > SCALING_THRESHOLD) {
+      earliestNextNanos = context.timers().nowNanos() + intervalNanos();
+    }
+  }
+
+  private void sync(Runnable done) {
+    Member responsive = peers.randomResponsive();
+    List<Member> selected =
+        responsive != null && context.random().nextBoolean()
+            ? List.of(responsive)
+            : peers.random(1, this::isPeer);
+    for (Member peer : selected) {
+      context.log(
+          Log.Level.DEBUG, () -> "memberlist: Initiating push/pull sync with: " + peer.describe());
+      exchange(peer.address(), false, new Sync(peer, done));
+    }
+  }
+
+  private boolean isPeer(Member member) {
+    return member.state() == MemberState.ALIVE && !context.isSelf(member.name());
+  }
+
+  /** Joins the cluster of the member at this address. */
+  void join(Address seed, CompletionHandler<Void> done) {
+    exchange(seed, true, done);
+  }
+
+  /** Sends this member's state to {@code to}, and merges the reply. */
+  private void exchange(Address to, boolean join, CompletionHandler<Void> done) {
+    context.telemetry().count("memberlist.tcp.connect", 1);
+    streamTransport.exchange(
+        to,
+        localState(join),
+        context.timing().tcpTimeout(),
+        new Reply(done, context.timers().nowNanos()));
+  }
+
+  /** This member's full state, itself included. */
+  public Message.PushPull localState(boolean join) {
+    for (MemberState state : MemberState.values()) {
+      context
+          .telemetry()
+          .gauge(
+              "memberlist.node.instances." + state.name().toLowerCase(Locale.ROOT),
+              table.count(state));
+    }
+    return new Message.PushPull(join, table.nodeStates(), context.delegate().localState(join));
+  }
+
+  /**
+   * Merges a peer's state. Malformed entries are skipped.
+   *
+   * @throws SwimException if the protocol versions of two members are incompatible; then nothing is
+   *     merged
+   */
+  void merge(Message.PushPull remote) {
+    Compatibility.verify(remote.nodes(), table.members());
+    mergeAll(remote.nodes());
+    if (remote.userState().length > 0) {
+      skipIfMalformed(
+          "user state of a push/pull",
+          () -> context.delegate().mergeRemoteState(remote.userState(), remote.join()));
+    }
+  }
+
+  /**
+   * A member that joins a large cluster does not gossip the state that it receives. In a small
+   * cluster it does: with the seed's gossip alone, members that join at the same time could miss
+   * each other.
+   */
+  private void mergeAll(List<NodeState> nodes) {
+    if (table.size() == 1 && nodes.size() > SCALING_THRESHOLD) {
+      membership.withoutGossip(() -> nodes.forEach(this::merge));
+    } else {
+      nodes.forEach(this::merge);
+    }
+  }
+
+  private void merge(NodeState entry) {
+    skipIfMalformed("member of a push/pull", () -> apply(entry));
+  }
+
+  /**
+   * Handles an entry like a gossip message. A dead member becomes only suspect, accused by this
+   * member, so that it can still refute. A leave is final: only the member itself announces it.
+   */
+  private void apply(NodeState entry) {
+    switch (MemberState.ofWire(entry.state())) {
+      case ALIVE ->
+          membership.onAlive(
+              new Message.Alive(
+                  entry.incarnation(),
+                  entry.name(),
+                  entry.addr(),
+                  entry.port(),
+                  entry.meta(),
+                  entry.vsn()));
+      case SUSPECT, DEAD ->
+          membership.onSuspect(
+              new Message.Suspect(entry.incarnation(), entry.name(), context.config().name()));
+      case LEFT ->
+          membership.onDead(new Message.Dead(entry.incarnation(), entry.name(), entry.name()));
+    }
+  }
+
+  private void skipIfMalformed(String what, Runnable merging) {
+    try {
+      merging.run();
+    } catch (MalformedMessageException e) {
+      context.errors().malformed(e.causing("Dropped the " + what), "");
+    }
+  }
+
+  /** Merges the reply. {@code done} is always called, even after an internal error. */
+  private final class Reply implements CompletionHandler<Message> {
+    private final CompletionHandler<Void> done;
+    private final long startedNanos;
+
+    Reply(CompletionHandler<Void> done, long startedNanos) {
+      this.done = done;
+      this.startedNanos = startedNanos;
+    }
+
+    @Override
+    public void succeeded(Message reply) {
+      context.sampleSince("memberlist.pushPullNode", startedNanos);
+      if (!(reply instanceof Message.PushPull remote)) {
+        done.failed(new SwimException("the reply is no push/pull"));
+        return;
+      }
+      try {
+        merge(remote);
+      } catch (SwimException incompatible) {
+        done.failed(incompatible);
+        return;
+      } catch (RuntimeException defect) {
+        done.failed(new SwimException("internal error while merging: " + defect, defect));
+        throw defect;
+      }
+      CompletionHandler.succeed(done);
+    }
+
+    @Override
+    public void failed(SwimException cause) {
+      context.sampleSince("memberlist.pushPullNode", startedNanos);
+      done.failed(cause);
+    }
+  }
+
+  /** A push/pull that this member starts without a join. */
+  private final class Sync implements CompletionHandler<Void> {
+    private final Member peer;
+    private final Runnable done;
+
+    Sync(Member peer, Runnable done) {
+      this.peer = peer;
+      this.done = done;
+    }
+
+    @Override
+    public void succeeded(Void nothing) {
+      done.run();
+    }
+
+    @Override
+    public void failed(SwimException cause) {
+      transportFailures.add(peer.name(), TransportFailure.Transport.TCP);
+      context.log(
+          Log.Level.ERR,
+          () ->
+              "memberlist: Push/Pull with %s failed: %s"
+                  .formatted(peer.name(), cause.getMessage()));
+    }
+  }
+}

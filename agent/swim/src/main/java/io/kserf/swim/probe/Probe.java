@@ -1,0 +1,283 @@
+package io.kserf.swim.probe;
+
+import io.kserf.swim.Address;
+import io.kserf.swim.Log;
+import io.kserf.swim.SwimException;
+import io.kserf.swim.gossip.PacketSender;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.ConnectFailedException;
+import io.kserf.swim.runtime.SendFailedException;
+import io.kserf.swim.runtime.StreamTransport;
+import io.kserf.swim.runtime.SwimContext;
+import io.kserf.swim.runtime.Timers;
+import io.kserf.swim.table.Invariant;
+import io.kserf.swim.table.Member;
+import io.kserf.swim.table.MemberState;
+import io.kserf.swim.table.PeerSelector;
+import io.kserf.swim.wire.Message;
+import io.kserf.swim.wire.PortState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One probe of one member (SWIM §3.1). It starts with a direct ping. If no ack arrives in time,
+ * other members send indirect pings, and this member tries a ping over TCP.
+ */
+public final class Probe implements PendingAcks.Waiter {
+  private static final int STREAM_PING_PROTOCOL = 3;
+  private static final int NACK_PROTOCOL = 4;
+
+  /** How much earlier than the probe the ping over TCP ends, as a part of the probe timeout. */
+  private static final int STREAM_MARGIN = 10;
+
+  /** How a probe has ended. */
+  sealed interface Result {
+    /** The ping was answered. */
+    record Ack(long roundTripNanos, byte[] payload) implements Result {}
+
+    /** An indirect ping was answered, or the direct one late. */
+    record LateAck() implements Result {}
+
+    /**
+     * Only the ping over TCP was answered.
+     *
+     * @param udpFailure why the direct one failed, or what to check
+     */
+    record StreamAck(String udpFailure) implements Result {}
+
+    /**
+     * No ping was answered.
+     *
+     * @param missingNacks how many of the members that should have sent indirect pings did not
+     *     respond; 1 if none was asked
+     * @param port what its port did when this member connected to it
+     */
+    record NoAck(int missingNacks, PortState port) implements Result {}
+
+    /** This member could not send. */
+    record NotSent(SwimException cause) implements Result {}
+  }
+
+  /** Is told how a probe goes. */
+  interface Listener {
+    /** The direct ping was not answered within the probe timeout. The probe continues. */
+    default void onOverdue(Member target) {}
+
+    /** Called once. */
+    void onResult(Member target, Result result);
+
+    /** An ack has arrived after the result {@link Result.NoAck}. */
+    void onAckAfterEnd(Member target);
+  }
+
+  private final SwimContext context;
+  private final PendingAcks acks;
+  private final PacketSender packetSender;
+  private final StreamTransport streamTransport;
+  private final PeerSelector peers;
+  private final boolean withPayload;
+
+  /** The target's record when the probe started. */
+  private final Member target;
+
+  private final Listener listener;
+  private final List<Timers.ScheduledTask> timers = new ArrayList<>(2);
+  private String udpFailure;
+  private long seqNo;
+  private long startedNanos;
+  private long pingSentNanos;
+  private long deadlineNanos;
+  private boolean isIndirect;
+  private boolean isAnsweredByStream;
+  private PortState port = PortState.UNKNOWN;
+  private int expectedNacks;
+  private int nacks;
+  private boolean isOver;
+
+  /**
+   * Everything that probes need.
+   *
+   * @param withPayload whether acks carry the target's payload, which is as long as all the rest
+   */
+  public record Services(
+      SwimContext context,
+      PendingAcks acks,
+      PacketSender packetSender,
+      StreamTransport streamTransport,
+      PeerSelector peers,
+      boolean withPayload) {
+    Services withoutPayload() {
+      return new Services(context, acks, packetSender, streamTransport, peers, false);
+    }
+
+    /**
+     * Starts a probe.
+     *
+     * @param intervalNanos limits the whole probe, with all of its pings
+     */
+    void start(Member target, long intervalNanos, Listener listener) {
+      new Probe(this, target, listener).start(intervalNanos);
+    }
+  }
+
+  private Probe(Services services, Member target, Listener listener) {
+    this.context = services.context;
+    this.acks = services.acks;
+    this.packetSender = services.packetSender;
+    this.streamTransport = services.streamTransport;
+    this.peers = services.peers;
+    this.withPayload = services.withPayload;
+    this.target = target;
+    this.listener = listener;
+    this.udpFailure = "is %s/udp open?".formatted(target.address());
+  }
+
+  private void start(long intervalNanos) {
+    startedNanos = context.timers().nowNanos();
+    deadlineNanos = startedNanos + intervalNanos;
+    seqNo = acks.register(this);
+    timers.add(context.timers().after(intervalNanos, this::expire));
+    try {
+      ping();
+      pingSentNanos = packetSender.lastSentNanos();
+    } catch (SendFailedException unreachable) {
+      context.errors().sendFailed(target.address(), unreachable);
+      udpFailure = String.valueOf(unreachable.getMessage());
+      probeIndirectly();
+      return;
+    } catch (SwimException notSent) {
+      end(new Result.NotSent(notSent));
+      return;
+    }
+    long timeout = Math.min(intervalNanos, context.timing().probeTimeout().toNanos());
+    timers.add(context.timers().after(timeout, this::probeIndirectly));
+  }
+
+  /**
+   * If the target is suspect, the packet also carries the suspicion, so that the target can refute
+   * at once (Lifeguard's buddy system).
+   */
+  private void ping() {
+    Message.Ping ping = context.pingMessage(seqNo, target.name());
+    if (!withPayload) {
+      ping = ping.withoutPayload();
+    }
+    if (target.state() == MemberState.ALIVE) {
+      packetSender.send(target.address(), ping);
+      return;
+    }
+    String self = context.config().name();
+    packetSender.sendWithoutBroadcasts(
+        target, ping, new Message.Suspect(target.incarnation(), target.name(), self));
+  }
+
+  private void probeIndirectly() {
+    isIndirect = true;
+    for (Member peer : peers.random(context.timing().indirectChecks(), this::canRelay)) {
+      boolean supportsNacks = peer.maxProtocol() >= NACK_PROTOCOL;
+      if (supportsNacks) {
+        expectedNacks++;
+      }
+      packetSender.attempt(peer.address(), indirectPing(supportsNacks));
+    }
+    if (context.timing().tcpPings() && target.maxProtocol() >= STREAM_PING_PROTOCOL) {
+      pingByStream();
+    }
+    listener.onOverdue(target);
+  }
+
+  private boolean canRelay(Member peer) {
+    return peer.state() == MemberState.ALIVE
+        && !context.isSelf(peer.name())
+        && !peer.name().equals(target.name());
+  }
+
+  private Message indirectPing(boolean withNack) {
+    Address source = context.config().advertise();
+    return new Message.IndirectPing(
+        seqNo,
+        target.address().ip(),
+        target.address().port(),
+        target.name(),
+        withNack,
+        source.ip(),
+        source.port(),
+        context.config().name());
+  }
+
+  /** Ends a little before the probe, so that its outcome is known then. */
+  private void pingByStream() {
+    long margin = context.timing().probeTimeout().toNanos() / STREAM_MARGIN;
+    long remaining = deadlineNanos - context.timers().nowNanos() - margin;
+    if (remaining > 0) {
+      streamTransport.exchange(
+          target.address(),
+          context.pingMessage(seqNo, target.name()),
+          Duration.ofNanos(remaining),
+          new StreamPing());
+    }
+  }
+
+  /** An ack over TCP counts only at the end: until then a UDP ack may still arrive. */
+  private final class StreamPing implements CompletionHandler<Message> {
+    @Override
+    public void succeeded(Message reply) {
+      if (reply instanceof Message.Ack ack && ack.seqNo() == seqNo) {
+        isAnsweredByStream = true;
+      } else {
+        failed(new SwimException("the reply is not the ack of this ping"));
+      }
+    }
+
+    @Override
+    public void failed(SwimException cause) {
+      // Any other error means that something accepted the connection, so the port is open.
+      port = cause instanceof ConnectFailedException e ? e.port() : PortState.OPEN;
+      context.log(
+          Log.Level.DEBUG,
+          () ->
+              "memberlist: Failed fallback TCP ping: %s at %s: %s"
+                  .formatted(target.name(), target.address(), cause.getMessage()));
+    }
+  }
+
+  @Override
+  public void onAck(Message.Ack ack, long arrivedNanos) {
+    if (isOver) {
+      listener.onAckAfterEnd(target);
+    } else if (isIndirect) {
+      end(new Result.LateAck());
+    } else {
+      byte[] payload = ack.payload();
+      end(new Result.Ack(arrivedNanos - pingSentNanos, payload == null ? new byte[0] : payload));
+    }
+  }
+
+  @Override
+  public void onNack() {
+    nacks++;
+  }
+
+  private void expire() {
+    end(
+        isAnsweredByStream
+            ? new Result.StreamAck(udpFailure)
+            : new Result.NoAck(expectedNacks == 0 ? 1 : Math.max(0, expectedNacks - nacks), port));
+  }
+
+  private void end(Result result) {
+    Invariant.check(!isOver, "a probe ends once");
+    isOver = true;
+    if (result instanceof Result.NoAck && context.config().pacing().extendedFailureDetection()) {
+      // A packet may take up to the failure timeout in each direction.
+      long patience = 2 * context.timing().failureTimeout().toNanos();
+      context.timers().after(patience, () -> acks.forget(seqNo));
+    } else {
+      acks.forget(seqNo);
+    }
+    timers.forEach(Timers.ScheduledTask::cancel);
+    context.sampleSince("memberlist.probeNode", startedNanos);
+    listener.onResult(target, result);
+  }
+}

@@ -1,0 +1,21 @@
+package io.kserf.swim.runtime;
+
+import io.kserf.swim.SwimException;
+
+/**
+ * The outcome of an operation that takes time: exactly one of the two methods is called, once, on
+ * the instance's thread.
+ *
+ * @param <T> the result of a success
+ */
+public interface CompletionHandler<T> {
+  void succeeded(T result);
+
+  void failed(SwimException cause);
+
+  /** Reports the success of an operation without a result. */
+  @SuppressWarnings("NullAway") // Void has no value but null.
+  static void succeed(CompletionHandler<Void> handler) {
+    handler.succeeded(null);
+  }
+}

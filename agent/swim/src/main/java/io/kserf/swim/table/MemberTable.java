@@ -1,0 +1,150 @@
+package io.kserf.swim.table;
+
+import io.kserf.swim.Address;
+import io.kserf.swim.wire.Message.NodeState;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All known members: by name, and in the order in which they are probed (SWIM §4.3). A position in
+ * that order is valid until the next {@link #insert} or {@link #reapAndShuffle}.
+ */
+public final class MemberTable {
+  /** As many as one push/pull may carry. */
+  public static final int MAX_MEMBERS = 1 << 20;
+
+  private final Map<String, Member> members = new HashMap<>();
+  private final List<String> probeOrder = new ArrayList<>();
+  private final int[] counts = new int[MemberState.values().length];
+  private final int limit;
+  private final MemberIpIndex memberIps;
+
+  /**
+   * @param limit the most members that it takes
+   * @param memberIps updated with the members' addresses
+   */
+  public MemberTable(int limit, MemberIpIndex memberIps) {
+    this.limit = limit;
+    this.memberIps = memberIps;
+  }
+
+  public int size() {
+    return probeOrder.size();
+  }
+
+  public boolean isFull() {
+    return size() >= limit;
+  }
+
+  public int count(MemberState state) {
+    return counts[state.ordinal()];
+  }
+
+  /** Members that are neither dead nor left. */
+  public int livingCount() {
+    return count(MemberState.ALIVE) + count(MemberState.SUSPECT);
+  }
+
+  public @Nullable Member find(String name) {
+    return members.get(name);
+  }
+
+  /** A member that must be in the table. */
+  public Member get(String name) {
+    Member member = members.get(name);
+    if (member == null) {
+      throw new IllegalStateException("broken invariant: the member is known");
+    }
+    return member;
+  }
+
+  /** The member at a position of the probe order. */
+  public Member at(int position) {
+    return get(probeOrder.get(position));
+  }
+
+  /** A copy of the whole table, in the probe order. */
+  public List<Member> members() {
+    return probeOrder.stream().map(this::get).toList();
+  }
+
+  /** The whole table as the entries of a push/pull. */
+  public List<NodeState> nodeStates() {
+    var entries = new ArrayList<NodeState>(size());
+    for (String name : probeOrder) {
+      Member member = get(name);
+      entries.add(
+          new NodeState(
+              name,
+              member.address().ip(),
+              member.address().port(),
+              member.meta(),
+              member.incarnation(),
+              member.state().ordinal(),
+              member.versions()));
+    }
+    return entries;
+  }
+
+  /** Whether a member has this address. Searches the whole table. */
+  public boolean hasAddress(Address address) {
+    return members.values().stream().anyMatch(member -> member.address().equals(address));
+  }
+
+  /**
+   * Whether an alive claim is old: the member is known at that address, with this incarnation or a
+   * later one.
+   */
+  public boolean isStale(String name, long incarnation, byte @Nullable [] ip, int port) {
+    Member known = members.get(name);
+    return known != null
+        && incarnation <= known.incarnation()
+        && port == known.address().port()
+        && Arrays.equals(ip, known.address().ip());
+  }
+
+  /**
+   * Adds a member that is not known yet at a random place of the probe order, so that on average it
+   * is probed soon.
+   */
+  public void insert(Member member, RandomGenerator random) {
+    Invariant.check(!isFull(), "the table is bounded");
+    Member replaced = members.putIfAbsent(member.name(), member);
+    Invariant.check(replaced == null, "a member is inserted once");
+    probeOrder.add(member.name());
+    Collections.swap(probeOrder, size() - 1, random.nextInt(size()));
+    counts[member.state().ordinal()]++;
+    memberIps.add(member.address());
+  }
+
+  /** Replaces the record of a member that is in the table. */
+  public void update(Member member) {
+    Member replaced = get(member.name());
+    members.put(member.name(), member);
+    counts[replaced.state().ordinal()]--;
+    counts[member.state().ordinal()]++;
+    memberIps.remove(replaced.address());
+    memberIps.add(member.address());
+  }
+
+  /**
+   * Removes members that have expired, and brings the others into a new random order: each round
+   * probes all members once, in an unpredictable order.
+   */
+  public void reapAndShuffle(Predicate<Member> isExpired, RandomGenerator random) {
+    for (Member member : members.values().stream().filter(isExpired).toList()) {
+      members.remove(member.name());
+      counts[member.state().ordinal()]--;
+      memberIps.remove(member.address());
+    }
+    probeOrder.removeIf(name -> !members.containsKey(name));
+    Collections.shuffle(probeOrder, random);
+  }
+}
