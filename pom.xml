@@ -34,6 +34,7 @@
     <module>agent/serf</module>
     <module>agent/rpc</module>
     <module>agent/node</module>
+    <module>agent/spectator</module>
     <module>agent/daemon</module>
     <module>agent/cli</module>
     <module>agent/app</module>
@@ -158,6 +159,11 @@
       <dependency>
         <groupId>io.kserf</groupId>
         <artifactId>kserf-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.kserf</groupId>
+        <artifactId>kserf-spectator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -489,7 +495,7 @@
   <profiles>
     <!--
       Publishes the libraries on Maven Central, signed with the key in MAVEN_GPG_KEY:
-      ./mvnw -Pcentral -pl agent/swim,agent/serf,agent/rpc,agent/node,agent/integrations/discovery,agent/integrations/stork,agent/integrations/spring deploy -DskipTests [-Dcentral.skip=true]
+      ./mvnw -Pcentral -pl agent/swim,agent/serf,agent/rpc,agent/node,agent/spectator,agent/integrations/discovery,agent/integrations/stork,agent/integrations/spring deploy -DskipTests [-Dcentral.skip=true]
       With central.skip, all is made and signed, and nothing uploaded.
     -->
     <profile>

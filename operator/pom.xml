@@ -26,6 +26,10 @@
       <artifactId>kserf-node</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.kserf</groupId>
+      <artifactId>kserf-spectator</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>

@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
+      <artifactId>kserf-spectator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.kserf</groupId>
       <artifactId>kserf-rpc</artifactId>
     </dependency>
     <dependency>

@@ -49,7 +49,7 @@
         <directory>src/test/resources</directory>
       </testResource>
       <testResource>
-        <!-- Gossip that was captured from HashiCorp's serf -->
+        <!-- Gossip captured from HashiCorp's serf. -->
         <directory>../swim/src/test/resources</directory>
         <includes>
           <include>vectors/udp-*.json</include>
@@ -57,5 +57,24 @@
         </includes>
       </testResource>
     </testResources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The spectator's tests reuse the in-memory cluster. -->
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/kserf/serf/**/*.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -18,6 +18,10 @@
       <artifactId>kserf-node</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.kserf</groupId>
+      <artifactId>kserf-spectator</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>

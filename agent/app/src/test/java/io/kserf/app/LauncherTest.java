@@ -46,6 +46,7 @@ class LauncherTest {
     Files.createFile(lib.resolve("io.kserf.kserf-serf-1.jar"));
     Files.createFile(lib.resolve("io.kserf.kserf-swim-1.jar"));
     Files.createFile(lib.resolve("io.kserf.kserf-node-1.jar"));
+    Files.createFile(lib.resolve("io.kserf.kserf-spectator-1.jar"));
     Files.createFile(lib.resolve("io.kserf.kserf-ui-1.jar"));
     Files.createFile(lib.resolve("com.fasterxml.jackson.core.jackson-core-2.jar"));
     Files.createFile(lib.resolve("com.google.re2j.re2j-1.jar"));
@@ -146,6 +147,8 @@ class LauncherTest {
                         + "io.kserf.kserf-serf-1.jar:"
                         + lib
                         + "io.kserf.kserf-node-1.jar:"
+                        + lib
+                        + "io.kserf.kserf-spectator-1.jar:"
                         + lib
                         + "com.fasterxml.jackson.core.jackson-core-2.jar:"
                         + lib

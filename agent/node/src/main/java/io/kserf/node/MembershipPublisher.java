@@ -43,7 +43,7 @@ public final class MembershipPublisher implements Flow.Publisher<MembershipView>
   /**
    * @param members returns the cluster's members as they are now; may block
    */
-  MembershipPublisher(String memberName, Supplier<List<SerfMember>> members, Log log) {
+  public MembershipPublisher(String memberName, Supplier<List<SerfMember>> members, Log log) {
     this.memberName = memberName;
     this.members = members;
     this.log = log;
@@ -80,13 +80,13 @@ public final class MembershipPublisher implements Flow.Publisher<MembershipView>
   }
 
   /** Never blocks. */
-  synchronized void signalChange() {
+  public synchronized void signalChange() {
     subscribers.removeIf(signals -> !signals.hasSubscribers());
     // If a signal is queued already, this one is dropped: the next view contains the change anyway.
     subscribers.forEach(signals -> signals.offer(Signal.CHANGED, null));
   }
 
-  synchronized void close() {
+  public synchronized void close() {
     closed = true;
     subscribers.forEach(SubmissionPublisher::close);
     subscribers.clear();

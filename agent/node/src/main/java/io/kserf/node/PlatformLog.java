@@ -8,9 +8,9 @@ import java.util.function.Supplier;
  * Sends the engine's log to Java's {@code System.Logger}, which an application can redirect to its
  * own.
  */
-record PlatformLog(Logger logger) implements Log {
+public record PlatformLog(Logger logger) implements Log {
 
-  static PlatformLog kserf() {
+  public static PlatformLog kserf() {
     return new PlatformLog(System.getLogger("io.kserf"));
   }
 

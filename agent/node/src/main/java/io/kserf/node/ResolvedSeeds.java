@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
  * @param targets every address of every host, in the order given
  * @param failures why the other hosts could not be resolved, in Serf's words
  */
-record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
+public record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
 
   /** The same time as an address has to answer a join. */
   private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(10);
@@ -32,7 +32,7 @@ record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
    *
    * @throws SerfException if the thread is interrupted
    */
-  static ResolvedSeeds resolve(Collection<String> texts, int defaultPort) {
+  public static ResolvedSeeds resolve(Collection<String> texts, int defaultPort) {
     var targets = new ArrayList<JoinTarget>();
     var failures = new ArrayList<String>();
     for (ResolvedSeeds addresses : resolveEach(texts, defaultPort)) {
@@ -43,7 +43,7 @@ record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
   }
 
   /** As {@link #resolve}, but with one result for each text, in the same order. */
-  static List<ResolvedSeeds> resolveEach(Collection<String> texts, int defaultPort) {
+  public static List<ResolvedSeeds> resolveEach(Collection<String> texts, int defaultPort) {
     List<LookUp> lookUps = texts.stream().map(text -> LookUp.start(text, defaultPort)).toList();
     try {
       long deadline = System.nanoTime() + RESOLVE_TIMEOUT.toNanos();

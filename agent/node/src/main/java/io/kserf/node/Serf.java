@@ -3,7 +3,6 @@ package io.kserf.node;
 import io.kserf.serf.Coordinate;
 import io.kserf.serf.KeyResult;
 import io.kserf.serf.KeyText;
-import io.kserf.serf.MemberStatus;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.QueueDepths;
 import io.kserf.serf.SerfException;
@@ -12,7 +11,6 @@ import io.kserf.serf.SerfMember;
 import io.kserf.swim.TransportFailure;
 import io.kserf.swim.runtime.CompletionHandler;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -376,16 +374,9 @@ public final class Serf implements AutoCloseable {
     return call(instance -> instance.coordinate(name));
   }
 
-  /** For {@link ViewCollector}: looks at this cluster from outside, with its label and keys. */
-  public SpectatorConfig spectatorConfig() {
-    // With their names, so that those that are gone may be silent. Of two with the same address,
-    // the alive one has it now.
-    List<String> seeds =
-        members().stream()
-            .sorted(Comparator.comparing(member -> member.status() != MemberStatus.ALIVE))
-            .map(member -> member.name() + "/" + member.address())
-            .toList();
-    return SpectatorConfig.of(seeds).with(shell.credentials());
+  /** Returns the label and a copy of the keyring that this member currently uses. */
+  public GossipCredentials credentials() {
+    return shell.credentials();
   }
 
   private <T extends @Nullable Object> T call(Function<SerfInstance, T> operation) {

@@ -50,7 +50,7 @@ public final class SerfEvents implements Flow.Publisher<ClusterEvent> {
    * @param later runs a task after all packets that have just arrived are handled: waking a
    *     subscriber for each event of a burst takes longer than delivering the events
    */
-  SerfEvents(String memberName, Executor later, Log log) {
+  public SerfEvents(String memberName, Executor later, Log log) {
     this.memberName = memberName;
     this.later = later;
     this.log = log;
@@ -93,7 +93,7 @@ public final class SerfEvents implements Flow.Publisher<ClusterEvent> {
   }
 
   /** Never blocks. */
-  synchronized void publish(ClusterEvent event) {
+  public synchronized void publish(ClusterEvent event) {
     if (keepsEarlyEvents) {
       earlyEvents.add(event);
       if (earlyEvents.size() > MAX_EARLY_EVENTS) {
@@ -127,7 +127,7 @@ public final class SerfEvents implements Flow.Publisher<ClusterEvent> {
     return false;
   }
 
-  synchronized void close() {
+  public synchronized void close() {
     deliverBatch();
     closed = true;
     subscribers.forEach(SubmissionPublisher::close);

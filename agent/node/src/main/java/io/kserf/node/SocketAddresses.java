@@ -7,7 +7,7 @@ import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the engine's addresses, which are raw bytes, and the JDK's. */
-final class SocketAddresses {
+public final class SocketAddresses {
   private SocketAddresses() {}
 
   /**
@@ -29,7 +29,7 @@ final class SocketAddresses {
   /**
    * @param address must be dialable
    */
-  static InetSocketAddress toSocket(Address address) {
+  public static InetSocketAddress toSocket(Address address) {
     try {
       return new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port());
     } catch (UnknownHostException e) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The user events of the last Lamport times. They are not delivered again, and push/pull replays
  * them.
  */
-final class EventRing {
+public final class EventRing {
   /** The most events of one Lamport time. A large cluster never sends that many at once. */
   static final int MAX_EVENTS_PER_TIME = 16_384;
 
@@ -25,12 +25,12 @@ final class EventRing {
   private int bytes;
 
   /** Whether the events of this time are forgotten, so that any may have been delivered already. */
-  boolean isForgotten(long lamportTime) {
+  public boolean isForgotten(long lamportTime) {
     return window.isForgotten(lamportTime);
   }
 
   /** Returns false if the event is known already, or if there are too many events of its time. */
-  boolean remember(long lamportTime, String name, byte @Nullable [] payload) {
+  public boolean remember(long lamportTime, String name, byte @Nullable [] payload) {
     var event = new PastEvent(name, payload);
     if (!window.at(lamportTime, () -> new Slot(lamportTime)).add(event)) {
       return false;

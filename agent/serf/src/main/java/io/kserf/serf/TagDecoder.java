@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Decodes the tags in identities. The members of a cluster have similar tags, so equal texts that
  * were decoded shortly before are reused.
  */
-final class TagDecoder {
+public final class TagDecoder {
   private static final int RECENT_TEXTS = 256;
 
   /** Indexed by hash. A newer text replaces an older one. */
@@ -21,7 +21,7 @@ final class TagDecoder {
   private byte[] recentVersionBytes = {};
   private Versions recentVersions = new Versions(0, 0, 0, 0, 0, 0);
 
-  DecodedTags decode(Identity identity) {
+  public DecodedTags decode(Identity identity) {
     return identity.view(DecodedTags.class, this::decodeUncached);
   }
 
@@ -63,7 +63,7 @@ final class TagDecoder {
    * @param tags immutable; empty if they are malformed
    * @param problem what is wrong with the tags
    */
-  record DecodedTags(
+  public record DecodedTags(
       Map<String, String> tags, Versions versions, @Nullable MalformedMessageException problem) {
 
     static DecodedTags of(Identity identity) {

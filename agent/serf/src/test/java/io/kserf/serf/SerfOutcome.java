@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Records the outcome of an operation: {@code done} or {@code failed: …}, or nothing yet. */
-final class SerfOutcome<T> implements CompletionHandler<T> {
+public final class SerfOutcome<T> implements CompletionHandler<T> {
   private final List<String> reported = new ArrayList<>();
   private @Nullable T result;
 

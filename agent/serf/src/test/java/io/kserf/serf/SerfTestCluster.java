@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Instances of Serf that are connected in memory. Each packet takes a millisecond. */
-final class SerfTestCluster {
+public final class SerfTestCluster {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
   final VirtualTimers timers = new VirtualTimers();
@@ -40,11 +40,11 @@ final class SerfTestCluster {
   }
 
   /** One instance, and everything that it reported. */
-  final class Node implements Network, Peer {
-    final Address address;
+  public final class Node implements Network, Peer {
+    public final Address address;
     final Observations seen = new Observations();
     final Keyring keyring;
-    final SerfInstance serf;
+    public final SerfInstance serf;
     private final List<Address> lost = new ArrayList<>();
     private final List<Address> silent = new ArrayList<>();
     private final Map<Address, Duration> slow = new HashMap<>();
@@ -120,13 +120,13 @@ final class SerfTestCluster {
     }
 
     /** The process is killed: it neither sends nor receives any more. */
-    void crash() {
+    public void crash() {
       reachable.remove(address);
       serf.shutdown();
     }
 
     /** Disconnects the instance from the network. */
-    void cutOff() {
+    public void cutOff() {
       reachable.remove(address);
     }
 
@@ -154,7 +154,7 @@ final class SerfTestCluster {
       lost.remove(address);
     }
 
-    SerfOutcome<Integer> join(Node... others) {
+    public SerfOutcome<Integer> join(Node... others) {
       var outcome = new SerfOutcome<Integer>();
       serf.join(targets(others), false, outcome);
       return outcome;
@@ -169,7 +169,7 @@ final class SerfTestCluster {
     }
 
     /** Members as {@code name=status}, by name. */
-    Map<String, String> view() {
+    public Map<String, String> view() {
       var view = new TreeMap<String, String>();
       serf.members().forEach(member -> view.put(member.name(), member.status().text()));
       return view;
@@ -183,15 +183,15 @@ final class SerfTestCluster {
     }
   }
 
-  Node start(String name) {
+  public Node start(String name) {
     return start(name, UnaryOperator.identity());
   }
 
-  Node start(String name, UnaryOperator<TestSettings> change) {
+  public Node start(String name, UnaryOperator<TestSettings> change) {
     return startAt(Address.ipv4(10, 0, 0, started + 1, 7946), name, change);
   }
 
-  Node startAt(Address address, String name, UnaryOperator<TestSettings> change) {
+  public Node startAt(Address address, String name, UnaryOperator<TestSettings> change) {
     TestSettings settings = change.apply(new TestSettings());
     var node =
         new Node(
@@ -210,11 +210,11 @@ final class SerfTestCluster {
   }
 
   /** Starts members that have all joined each other. */
-  List<Node> startJoined(String... names) {
+  public List<Node> startJoined(String... names) {
     return startJoined(UnaryOperator.identity(), names);
   }
 
-  List<Node> startJoined(UnaryOperator<TestSettings> change, String... names) {
+  public List<Node> startJoined(UnaryOperator<TestSettings> change, String... names) {
     var nodes = new ArrayList<Node>();
     for (String name : names) {
       Node node = start(name, change);
@@ -232,7 +232,7 @@ final class SerfTestCluster {
     return timers.epochMicros();
   }
 
-  void advance(Duration duration) {
+  public void advance(Duration duration) {
     timers.advance(duration);
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Settings of the library (nothing is coalesced), with the changes that a test needs. */
-final class TestSettings {
+public final class TestSettings {
   private SerfEngineConfig settings = SerfEngineConfig.library(Map.of());
   private List<byte[]> keys = List.of();
   private int protocol = 5;
@@ -19,73 +19,73 @@ final class TestSettings {
   private Pacing pacing = Pacing.EAGER;
   private Snapshot snapshot = Snapshot.none();
 
-  TestSettings tags(Map<String, String> value) {
+  public TestSettings tags(Map<String, String> value) {
     settings = settings.withTags(value);
     return this;
   }
 
-  TestSettings coalesce() {
+  public TestSettings coalesce() {
     settings = settings.withCoalesce(true);
     return this;
   }
 
-  TestSettings userEventSizeLimit(int value) {
+  public TestSettings userEventSizeLimit(int value) {
     settings = settings.withUserEventSizeLimit(value);
     return this;
   }
 
-  TestSettings queryResponseSizeLimit(int value) {
+  public TestSettings queryResponseSizeLimit(int value) {
     settings = settings.withQueryResponseSizeLimit(value);
     return this;
   }
 
-  TestSettings withoutCoordinates() {
+  public TestSettings withoutCoordinates() {
     settings = settings.withCoordinates(false);
     return this;
   }
 
-  TestSettings withoutNameConflictResolution() {
+  public TestSettings withoutNameConflictResolution() {
     settings = settings.withNameConflictResolution(false);
     return this;
   }
 
-  TestSettings keys(byte[]... value) {
+  public TestSettings keys(byte[]... value) {
     keys = List.of(value);
     return this;
   }
 
-  TestSettings reconnectTimeout(Duration value) {
+  public TestSettings reconnectTimeout(Duration value) {
     settings = settings.withReconnectTimeout(value);
     return this;
   }
 
-  TestSettings reconnectInterval(Duration value) {
+  public TestSettings reconnectInterval(Duration value) {
     settings = settings.withReconnectInterval(value);
     return this;
   }
 
-  TestSettings tombstoneTimeout(Duration value) {
+  public TestSettings tombstoneTimeout(Duration value) {
     settings = settings.withTombstoneTimeout(value);
     return this;
   }
 
-  TestSettings withoutRejoinForever() {
+  public TestSettings withoutRejoinForever() {
     settings = settings.withRejoinForever(false);
     return this;
   }
 
-  TestSettings protocol(int value) {
+  public TestSettings protocol(int value) {
     protocol = value;
     return this;
   }
 
-  TestSettings pacing(Pacing value) {
+  public TestSettings pacing(Pacing value) {
     pacing = value;
     return this;
   }
 
   /** Turns off gossip, probes and periodic push/pulls: no broadcast is ever sent. */
-  TestSettings silent() {
+  public TestSettings silent() {
     silent = true;
     return this;
   }
@@ -124,7 +124,7 @@ final class TestSettings {
         lan.failureTimeout());
   }
 
-  TestSettings snapshot(Snapshot value) {
+  public TestSettings snapshot(Snapshot value) {
     snapshot = value;
     return this;
   }

@@ -13,7 +13,7 @@ import io.kserf.operator.encryption.UserKeyring;
 import io.kserf.operator.external.ClusterSpectator;
 import io.kserf.operator.external.SpectatorEventSource;
 import io.kserf.operator.membership.ClusterView;
-import io.kserf.serf.ViewComparison;
+import io.kserf.spectator.ViewComparison;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,9 +5,8 @@ import static io.kserf.cli.doctor.Finding.ok;
 import static io.kserf.cli.doctor.Finding.warn;
 
 import io.kserf.node.GossipCredentials;
-import io.kserf.node.StreamAnswer;
-import io.kserf.node.StreamRequest;
-import io.kserf.serf.GossipSystem;
+import io.kserf.spectator.StreamAnswer;
+import io.kserf.spectator.StreamRequest;
 import io.kserf.swim.Address;
 import io.kserf.swim.wire.Message;
 import java.net.Inet6Address;
@@ -61,7 +60,7 @@ final class PeerCheck implements Check {
     this.peer = peer;
     this.credentials = credentials;
     this.tcpTimeout = tcpTimeout;
-    this.tcp = new StreamRequest(GossipSystem.SERF, credentials, tcpTimeout, random);
+    this.tcp = new StreamRequest(credentials, tcpTimeout, random);
     this.random = random;
     this.udp = new UdpPing(credentials, udpTimeout, random);
     this.address = Address.of(peer.getAddress().getAddress(), peer.getPort()).toString();

@@ -5,7 +5,7 @@ import static io.kserf.cli.doctor.Finding.ok;
 import static io.kserf.cli.doctor.Finding.warn;
 
 import io.kserf.node.GossipCredentials;
-import io.kserf.node.StreamAnswer;
+import io.kserf.spectator.StreamAnswer;
 
 /** Compares a peer's keys with ours, by its answer over TCP: its error shows what differs. */
 final class PeerKey {

@@ -1,9 +1,9 @@
 package io.kserf.cli.doctor;
 
-import io.kserf.node.SpectatorConfig;
-import io.kserf.node.ViewCollector;
 import io.kserf.serf.SerfException;
-import io.kserf.serf.ViewComparison;
+import io.kserf.spectator.SpectatorConfig;
+import io.kserf.spectator.ViewCollector;
+import io.kserf.spectator.ViewComparison;
 import io.kserf.swim.Address;
 import java.util.ArrayList;
 import java.util.List;

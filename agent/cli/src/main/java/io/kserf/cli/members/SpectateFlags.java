@@ -16,15 +16,14 @@ final class SpectateFlags {
                                 agent; may be repeated. Default port: 7946; Consul's is 8301 or
                                 8302, Nomad's 4648.
       -as=SYSTEM                What it runs: serf (default; also Consul and Nomad), alertmanager,
-                                dskit (Loki, Mimir and Tempo), or memberlist for others, such as
-                                MetalLB.
+                                or memberlist for others, such as MetalLB, Loki, Mimir and Tempo.
       -encrypt=KEY              Key of that cluster, base64.
       -keyring-file=FILE        Keys of that cluster.
       -label=NAME               Label of that cluster, if it has one.
       """;
 
   private static final CompletionCandidates SYSTEMS =
-      CompletionCandidates.words("serf", "alertmanager", "dskit", "memberlist");
+      CompletionCandidates.words("serf", "alertmanager", "memberlist");
 
   private final List<String> seeds = new ArrayList<>();
   private String system = "serf";

@@ -5,16 +5,16 @@ import io.kserf.daemon.agent.SpectatorSetup;
 import io.kserf.daemon.rpc.ConnectionRejectedException;
 import io.kserf.daemon.rpc.RpcEvents;
 import io.kserf.daemon.rpc.RpcMembers;
-import io.kserf.node.Spectator;
-import io.kserf.node.SpectatorConfig;
-import io.kserf.node.ViewCollector;
 import io.kserf.rpc.RpcComparison;
 import io.kserf.rpc.RpcEvent;
 import io.kserf.rpc.RpcMember;
 import io.kserf.rpc.RpcRequest.MembersFiltered;
 import io.kserf.serf.ClusterEvent;
-import io.kserf.serf.GossipSystem;
 import io.kserf.serf.SerfException;
+import io.kserf.spectator.GossipSystem;
+import io.kserf.spectator.Spectator;
+import io.kserf.spectator.SpectatorConfig;
+import io.kserf.spectator.ViewCollector;
 import io.kserf.swim.Log;
 import io.kserf.swim.SwimException;
 import java.util.List;
@@ -71,9 +71,7 @@ final class SpectatorClient implements AutoCloseable {
         .filter(system -> system.text().equals(text))
         .findFirst()
         .orElseThrow(
-            () ->
-                new CommandException(
-                    "-as takes serf, alertmanager, dskit or memberlist, not " + text));
+            () -> new CommandException("-as takes serf, alertmanager or memberlist, not " + text));
   }
 
   private static SpectatorConfig config(SpectateFlags flags, Log log) {

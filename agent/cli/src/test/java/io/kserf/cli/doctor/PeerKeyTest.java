@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.cli.doctor.Finding.Verdict;
 import io.kserf.node.GossipCredentials;
-import io.kserf.node.StreamAnswer;
+import io.kserf.spectator.StreamAnswer;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.wire.Message;
 import java.util.List;

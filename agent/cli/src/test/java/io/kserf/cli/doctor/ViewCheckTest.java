@@ -2,8 +2,8 @@ package io.kserf.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.serf.PeerView;
-import io.kserf.serf.ViewComparison;
+import io.kserf.spectator.PeerView;
+import io.kserf.spectator.ViewComparison;
 import io.kserf.swim.Address;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +16,7 @@ class ViewCheckTest {
 
   @Test
   void anAliveMemberThatDoesNotAnswerIsAWarning() {
-    var view =
-        new PeerView(new TreeMap<>(Map.of("a", A, "b", B)), new TreeMap<>(), Map.of(), Map.of());
+    var view = new PeerView(new TreeMap<>(Map.of("a", A, "b", B)), new TreeMap<>(), Map.of());
     var comparison = ViewComparison.of(Map.of(A, view), Map.of(B, "no answer in 5 s"), Map.of());
 
     assertThat(ViewCheck.findings(comparison, List.of()))

@@ -1,7 +1,7 @@
 package io.kserf.daemon.agent;
 
-import io.kserf.node.SpectatorConfig;
 import io.kserf.serf.SerfException;
+import io.kserf.spectator.SpectatorConfig;
 import io.kserf.swim.Log;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.kserf.rpc.RpcRequest.MembersFiltered;
 import io.kserf.serf.BoundedRegex;
 import io.kserf.serf.Coordinate;
 import io.kserf.serf.SerfMember;
-import io.kserf.serf.ViewComparison;
+import io.kserf.spectator.ViewComparison;
 import io.kserf.swim.Address;
 import java.util.HashMap;
 import java.util.List;

@@ -7,7 +7,6 @@ import io.kserf.daemon.config.AgentConfig;
 import io.kserf.daemon.config.ConfigException;
 import io.kserf.daemon.log.LogWriter;
 import io.kserf.node.Query;
-import io.kserf.node.ViewCollector;
 import io.kserf.rpc.RpcCall;
 import io.kserf.rpc.RpcEncoder;
 import io.kserf.rpc.RpcRequest;
@@ -17,6 +16,8 @@ import io.kserf.serf.HandlerFilter;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
+import io.kserf.spectator.SpectatorConfig;
+import io.kserf.spectator.ViewCollector;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.SwimException;
 import java.time.Duration;
@@ -357,7 +358,7 @@ final class RpcSession implements AutoCloseable {
 
   private void compareViews(long seq) throws InterruptedException {
     try {
-      var result = new ViewCollector(agent.serf().spectatorConfig()).compare();
+      var result = new ViewCollector(SpectatorConfig.of(agent.serf())).compare();
       answer(seq, "", new RpcResponse.ViewsCompared(RpcMembers.comparison(result)));
     } catch (SerfException e) {
       answer(seq, String.valueOf(e.getMessage()));

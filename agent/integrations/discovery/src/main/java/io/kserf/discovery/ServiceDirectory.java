@@ -2,10 +2,10 @@ package io.kserf.discovery;
 
 import io.kserf.node.MembershipPublisher;
 import io.kserf.node.Serf;
-import io.kserf.node.Spectator;
-import io.kserf.node.SpectatorConfig;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
+import io.kserf.spectator.Spectator;
+import io.kserf.spectator.SpectatorConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

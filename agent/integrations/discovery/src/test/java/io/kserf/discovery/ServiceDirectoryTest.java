@@ -8,7 +8,7 @@ import io.kserf.discovery.testing.ServerFault;
 import io.kserf.discovery.testing.WebServer;
 import io.kserf.discovery.testing.WebServers;
 import io.kserf.node.Serf;
-import io.kserf.node.SpectatorConfig;
+import io.kserf.spectator.SpectatorConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -2,7 +2,7 @@ package io.kserf.spring;
 
 import io.kserf.discovery.ServiceDirectory;
 import io.kserf.node.Serf;
-import io.kserf.node.SpectatorConfig;
+import io.kserf.spectator.SpectatorConfig;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -3,7 +3,7 @@ package io.kserf.stork;
 import io.kserf.discovery.ServiceDirectory;
 import io.kserf.discovery.ServiceSelector;
 import io.kserf.node.Serf;
-import io.kserf.node.SpectatorConfig;
+import io.kserf.spectator.SpectatorConfig;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.stork.api.ServiceDiscovery;
 import io.smallrye.stork.api.config.ServiceConfig;

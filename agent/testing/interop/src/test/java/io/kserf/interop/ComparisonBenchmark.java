@@ -2,9 +2,9 @@ package io.kserf.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.node.SpectatorConfig;
-import io.kserf.node.ViewCollector;
 import io.kserf.serf.wire.PushPullState;
+import io.kserf.spectator.SpectatorConfig;
+import io.kserf.spectator.ViewCollector;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.wire.Message;

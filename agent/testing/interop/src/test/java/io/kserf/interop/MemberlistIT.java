@@ -35,10 +35,10 @@ class MemberlistIT {
     return start(name, program, "memberlist", name, ip(address), ip(other), state);
   }
 
-  /** A member as those of Loki, Mimir and Tempo, with an instance in their ring. */
-  private void dskitMember(String name, int address, int other, int instance) {
+  /** Starts a member that uses the same transport as Loki, Mimir and Tempo. */
+  private void dskitMember(String name, int address, int other) {
     String program = GoProgram.buildOrSkip("agent/testing/interop", "dskit").toString();
-    start(name, program, name, ip(address), ip(other), ip(instance));
+    start(name, program, name, ip(address), ip(other), ip(address));
   }
 
   private BackgroundProcess start(String name, String... command) {
@@ -55,15 +55,12 @@ class MemberlistIT {
 
   /** Waits until this member lists these, as {@code NAME STATUS}. */
   private void awaitList(int seed, String... expected) {
-    awaitList("-as=memberlist", seed, expected);
-  }
 
-  private void awaitList(String system, int seed, String... expected) {
     await("the members that %s lists".formatted(ip(seed)))
         .atMost(SOON)
         .untilAsserted(
             () ->
-                assertThat(spectate(seed, system).out().lines())
+                assertThat(spectate(seed, "-as=memberlist").out().lines())
                     .map(line -> line.strip().replaceFirst(" .* ", " "))
                     .containsExactly(expected));
   }
@@ -114,26 +111,16 @@ class MemberlistIT {
   }
 
   @Test
-  void aSplitOfDskitAndAnInstanceWithoutAMemberAreNamed() {
-    String dskit = "-as=dskit";
-    dskitMember("a", 1, 1, 1);
-    awaitList(dskit, 1, "a alive");
-    dskitMember("b", 2, 1, 9);
-    dskitMember("c", 3, 3, 3);
-    awaitList(dskit, 2, "a alive", "b alive");
-    awaitList(dskit, 3, "c alive");
+  void membersOnGrafanasTransportAreListedAndCompared() {
+    dskitMember("a", 1, 1);
+    awaitList(1, "a alive");
+    dskitMember("b", 2, 1);
+    dskitMember("c", 3, 3);
+    awaitList(2, "a alive", "b alive");
+    awaitList(3, "c alive");
 
-    CommandRun.Result comparison = spectate(1, "-spectate=" + ip(3), dskit, "-compare");
-    assertThat(comparison.out())
-        .isEqualTo(
-            """
-            a, b see 2 members alive
-            c sees only itself
-            b in ring is active at %s:9095, where no member is
-            """
-                .formatted(ip(9)));
+    CommandRun.Result comparison = spectate(1, "-spectate=" + ip(3), "-as=memberlist", "-compare");
+    assertThat(comparison.out()).isEqualTo("a, b see 2 members alive\nc sees only itself\n");
     assertThat(comparison.exitCode()).isEqualTo(1);
-    assertThat(spectate(1, "-as=memberlist").output())
-        .contains("are port, label and system right?");
   }
 }

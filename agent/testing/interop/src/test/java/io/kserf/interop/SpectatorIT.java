@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.node.Spectator;
-import io.kserf.node.SpectatorConfig;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfException;
+import io.kserf.spectator.Spectator;
+import io.kserf.spectator.SpectatorConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kserf.node.Serf;
 import io.kserf.node.SerfConfig;
-import io.kserf.node.Spectator;
-import io.kserf.node.SpectatorConfig;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcOptions;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfMember;
+import io.kserf.spectator.Spectator;
+import io.kserf.spectator.SpectatorConfig;
 import io.netty.channel.nio.NioEventLoopGroup;
 import java.time.Duration;
 import java.util.ArrayList;

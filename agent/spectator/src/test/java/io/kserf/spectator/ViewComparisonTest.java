@@ -1,7 +1,8 @@
-package io.kserf.serf;
+package io.kserf.spectator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.serf.MemberStatus;
 import io.kserf.swim.Address;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +57,7 @@ class ViewComparisonTest {
     see("c", "abc");
     var moved = new TreeMap<>(views.get(address('c')).alive());
     moved.put("b", address('z'));
-    views.put(address('c'), new PeerView(moved, new TreeMap<>(), Map.of(), Map.of()));
+    views.put(address('c'), new PeerView(moved, new TreeMap<>(), Map.of()));
     assertThat(lines())
         .containsExactly(
             "a, b at 10.0.0.98:7946 see 3 members alive",
@@ -68,8 +69,7 @@ class ViewComparisonTest {
     see("abc", "abc");
     views.put(
         address('z'),
-        new PeerView(
-            new TreeMap<>(Map.of("a", address('z'))), new TreeMap<>(), Map.of(), Map.of()));
+        new PeerView(new TreeMap<>(Map.of("a", address('z'))), new TreeMap<>(), Map.of()));
     assertThat(lines())
         .containsExactly(
             "a at 10.0.0.97:7946, b, c see 3 members alive",
@@ -134,8 +134,6 @@ class ViewComparisonTest {
     observers
         .chars()
         .forEach(
-            c ->
-                views.put(
-                    address(c), new PeerView(addresses, new TreeMap<>(gone), Map.of(), Map.of())));
+            c -> views.put(address(c), new PeerView(addresses, new TreeMap<>(gone), Map.of())));
   }
 }

@@ -1,16 +1,15 @@
-package io.kserf.node;
+package io.kserf.spectator;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.node.Serf;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,9 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class SpectatorTest {
-  private static final String ADDRESS = "127.84.30.1:" + Members.PORT;
+  private static final String ADDRESS = "127.84.30.1:" + LoopbackMembers.PORT;
 
-  @RegisterExtension final Members cluster = new Members("127.84.30");
+  @RegisterExtension final LoopbackMembers cluster = new LoopbackMembers();
 
   private static Spectator spectator() {
     return Spectator.start(
@@ -81,7 +80,7 @@ class SpectatorTest {
   void aClusterIsFollowedOfWhichOnlyTheSeedCanBeReached() {
     Serf member =
         cluster.start(
-            "a", config -> config.bind(ADDRESS).advertise("127.84.30.99:" + Members.PORT));
+            "a", config -> config.bind(ADDRESS).advertise("127.84.30.99:" + LoopbackMembers.PORT));
     var events = new CopyOnWriteArrayList<String>();
     try (var spectator = spectator()) {
       spectator
@@ -102,24 +101,12 @@ class SpectatorTest {
     "'\u0006\u0083\u00a5Nodes\u0005', an answer that breaks off",
   })
   void anAnswerThatIsNoStateIsOneLine(String answer, String reason) throws IOException {
-    try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Thread.startVirtualThread(() -> answerOnce(server, answer.getBytes(ISO_8859_1)));
-      var seeds = List.of("127.0.0.1:" + server.getLocalPort());
+    var seeds = List.of(cluster.fakePeer("127.84.30.2", _ -> answer.getBytes(ISO_8859_1)));
 
-      assertThatThrownBy(() -> Spectator.of(seeds))
-          .isInstanceOf(SerfException.class)
-          .hasMessageContaining(reason)
-          .message()
-          .hasLineCount(1);
-    }
-  }
-
-  private static void answerOnce(ServerSocket server, byte[] answer) {
-    try (var client = server.accept()) {
-      client.getInputStream().read(new byte[1024]);
-      client.getOutputStream().write(answer);
-    } catch (IOException e) {
-      // The spectator has closed first.
-    }
+    assertThatThrownBy(() -> Spectator.of(seeds))
+        .isInstanceOf(SerfException.class)
+        .hasMessageContaining(reason)
+        .message()
+        .hasLineCount(1);
   }
 }

@@ -1,6 +1,12 @@
-package io.kserf.serf;
+package io.kserf.spectator;
 
+import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.ClusterEvent.Members.Kind;
+import io.kserf.serf.EventRing;
+import io.kserf.serf.FailureCause;
+import io.kserf.serf.MemberStatus;
+import io.kserf.serf.SerfMember;
+import io.kserf.serf.TagDecoder;
 import io.kserf.serf.TagDecoder.DecodedTags;
 import io.kserf.serf.wire.PastEvents;
 import io.kserf.serf.wire.PushPullState;

@@ -1,9 +1,13 @@
-package io.kserf.serf;
+package io.kserf.spectator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.serf.ClusterEvent;
+import io.kserf.serf.SerfOutcome;
+import io.kserf.serf.SerfTestCluster;
 import io.kserf.serf.SerfTestCluster.Node;
 import io.kserf.serf.wire.PastEvents;
 import io.kserf.serf.wire.PastEvents.PastEvent;
@@ -169,12 +173,12 @@ class SpectatedClusterTest {
   @Test
   void userEventsAfterTheFirstAnswerAreReportedOnceInTheirOrder() {
     List<Node> nodes = cluster.startJoined("a", "b");
-    nodes.getFirst().serf.userEvent("old", UserEventsTest.bytes("1"), false);
+    nodes.getFirst().serf.userEvent("old", "1".getBytes(UTF_8), false);
     cluster.advance(Duration.ofSeconds(5));
     ask(nodes.getFirst());
     events.clear();
-    nodes.getFirst().serf.userEvent("deploy", UserEventsTest.bytes("2"), false);
-    nodes.getFirst().serf.userEvent("deploy", UserEventsTest.bytes("3"), false);
+    nodes.getFirst().serf.userEvent("deploy", "2".getBytes(UTF_8), false);
+    nodes.getFirst().serf.userEvent("deploy", "3".getBytes(UTF_8), false);
     cluster.advance(Duration.ofSeconds(5));
     ask(nodes.get(0), nodes.get(1), nodes.get(0));
 

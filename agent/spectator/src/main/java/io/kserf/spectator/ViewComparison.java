@@ -1,8 +1,9 @@
-package io.kserf.serf;
+package io.kserf.spectator;
 
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
+import io.kserf.serf.MemberStatus;
 import io.kserf.swim.Address;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -52,9 +53,7 @@ public record ViewComparison(
       Map<Address, PeerView> views, Map<Address, String> failures, Map<Address, String> peers) {
     Map<Address, String> names = names(views);
     List<Group> groups = group(byName(views, names), PeerView::alive);
-    SortedMap<String, String> notes = movedAddresses(groups, peers);
-    notes.putAll(missingInstances(groups, views.values()));
-    return new ViewComparison(groups, byName(failures, names), notes);
+    return new ViewComparison(groups, byName(failures, names), movedAddresses(groups, peers));
   }
 
   /**
@@ -69,26 +68,6 @@ public record ViewComparison(
           .map(address -> peers.getOrDefault(address, ""))
           .filter(former -> !former.isEmpty() && !former.equals(name))
           .forEach(former -> notes.put(name, "has the address of " + former));
-    }
-    return notes;
-  }
-
-  private static Map<String, String> missingInstances(
-      List<Group> groups, Collection<PeerView> views) {
-    Set<String> ips =
-        groups.stream()
-            .flatMap(group -> group.alive.values().stream())
-            .map(Address::ipText)
-            .collect(toSet());
-    var notes = new HashMap<String, String>();
-    for (PeerView view : views) {
-      view.instances()
-          .forEach(
-              (name, address) -> {
-                if (!ips.contains(address.ipText())) {
-                  notes.put(name, "is active at %s, where no member is".formatted(address));
-                }
-              });
     }
     return notes;
   }

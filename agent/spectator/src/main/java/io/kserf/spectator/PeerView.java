@@ -1,5 +1,6 @@
-package io.kserf.serf;
+package io.kserf.spectator;
 
+import io.kserf.serf.MemberStatus;
 import io.kserf.serf.wire.PushPullState;
 import io.kserf.swim.Address;
 import io.kserf.swim.MalformedMessageException;
@@ -19,18 +20,15 @@ import java.util.TreeMap;
  * @param gone the others that it remembers: failed or left. Serf remembers them for a day
  * @param names by address: those of all members, except of those that have been gone for half a
  *     minute. An alive member has precedence
- * @param instances what the application has in use: addresses by name. Empty unless it has a list
- *     of its own
  */
 public record PeerView(
     SortedMap<String, Address> alive,
     SortedMap<String, MemberStatus> gone,
-    Map<Address, String> names,
-    Map<String, Address> instances) {
+    Map<Address, String> names) {
 
   public PeerView {
     names = Map.copyOf(names);
-    instances = Map.copyOf(instances);
+
     alive = Collections.unmodifiableSortedMap(alive);
     gone = Collections.unmodifiableSortedMap(gone);
   }
@@ -61,6 +59,6 @@ public record PeerView(
         gone.remove(node.name());
       }
     }
-    return new PeerView(alive, gone, names, system.instancesIn(answer));
+    return new PeerView(alive, gone, names);
   }
 }

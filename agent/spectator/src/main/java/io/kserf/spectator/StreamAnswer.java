@@ -1,4 +1,4 @@
-package io.kserf.node;
+package io.kserf.spectator;
 
 import io.kserf.swim.wire.Message;
 

@@ -1,6 +1,6 @@
-package io.kserf.node;
+package io.kserf.spectator;
 
-import io.kserf.serf.GossipSystem;
+import io.kserf.node.GossipCredentials;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
@@ -26,7 +26,6 @@ public final class StreamRequest {
   private static final int CHUNK_BYTES = 64 << 10;
   private static final int ENCRYPTED = 10;
 
-  private final GossipSystem system;
   private final GossipCredentials credentials;
   private final Duration timeout;
   private final RandomGenerator random;
@@ -35,12 +34,8 @@ public final class StreamRequest {
    * @param timeout for the connection, and as long for each part of the answer
    * @param random cryptographically strong
    */
-  public StreamRequest(
-      GossipSystem system,
-      GossipCredentials credentials,
-      Duration timeout,
-      RandomGenerator random) {
-    this.system = system;
+  public StreamRequest(GossipCredentials credentials, Duration timeout, RandomGenerator random) {
+
     this.credentials = credentials;
     this.timeout = timeout;
     this.random = random;
@@ -50,8 +45,12 @@ public final class StreamRequest {
    * @param request with a type that members answer
    */
   public StreamAnswer send(Message request, InetSocketAddress peer) {
+    return send(new byte[0], request, peer);
+  }
+
+  StreamAnswer send(byte[] prefix, Message request, InetSocketAddress peer) {
     // Before the connection: a member waits for the request as little as a second.
-    byte[] prefix = system.streamPrefix();
+
     byte[] message = codec(credentials.keyring()).encode(request, StreamRole.CLIENT);
     byte[] bytes = Arrays.copyOf(prefix, prefix.length + message.length);
     System.arraycopy(message, 0, bytes, prefix.length, message.length);

@@ -1,9 +1,11 @@
-package io.kserf.node;
+package io.kserf.spectator;
 
+import io.kserf.node.GossipCredentials;
+import io.kserf.node.SocketAddresses;
 import io.kserf.serf.SerfException;
-import io.kserf.serf.SpectatedCluster;
 import io.kserf.swim.Address;
 import io.kserf.swim.wire.Message;
+import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 
@@ -15,12 +17,21 @@ final class StateReader {
   /** Members give each other 10 s, but there are others to ask. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  /**
+   * Grafana's products (Loki, Mimir, Tempo) run memberlist over their own transport, which closes
+   * any stream that does not start with this byte.
+   */
+  private static final byte[] GRAFANA_PREFIX = {2};
+
+  private final GossipSystem system;
   private final GossipCredentials credentials;
   private final StreamRequest request;
+  private volatile byte[] prefix = {};
 
   StateReader(SpectatorConfig config) {
+    system = config.system();
     credentials = config.credentials();
-    request = new StreamRequest(config.system(), credentials, TIMEOUT, new SecureRandom());
+    request = new StreamRequest(credentials, TIMEOUT, new SecureRandom());
   }
 
   /**
@@ -32,7 +43,17 @@ final class StateReader {
     if (!peer.isDialable()) {
       throw new SerfException("members list an invalid address for it");
     }
-    StreamAnswer answer = request.send(SpectatedCluster.REQUEST, SocketAddresses.toSocket(peer));
+    InetSocketAddress socket = SocketAddresses.toSocket(peer);
+    byte[] tried = prefix;
+    StreamAnswer answer = request.send(tried, SpectatedCluster.REQUEST, socket);
+    if (answer instanceof StreamAnswer.Closed
+        && system == GossipSystem.MEMBERLIST
+        && tried.length == 0
+        && request.send(GRAFANA_PREFIX, SpectatedCluster.REQUEST, socket)
+            instanceof StreamAnswer.Answered retry) {
+      prefix = GRAFANA_PREFIX;
+      answer = retry;
+    }
     if (answer instanceof StreamAnswer.Answered(Message.PushPull state)) {
       return state;
     }

@@ -1,10 +1,9 @@
-package io.kserf.node;
+package io.kserf.spectator;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kserf.serf.PeerView;
+import io.kserf.node.ResolvedSeeds;
 import io.kserf.serf.SerfException;
-import io.kserf.serf.ViewComparison;
 import io.kserf.swim.Address;
 import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.membership.JoinTarget;

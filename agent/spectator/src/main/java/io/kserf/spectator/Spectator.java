@@ -1,8 +1,10 @@
-package io.kserf.node;
+package io.kserf.spectator;
 
+import io.kserf.node.MembershipPublisher;
+import io.kserf.node.ResolvedSeeds;
+import io.kserf.node.SerfEvents;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
-import io.kserf.serf.SpectatedCluster;
 import io.kserf.swim.Address;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.MalformedMessageException;

@@ -1,11 +1,15 @@
-package io.kserf.node;
+package io.kserf.spectator;
 
-import io.kserf.serf.GossipSystem;
+import io.kserf.node.GossipCredentials;
+import io.kserf.node.PlatformLog;
+import io.kserf.node.Serf;
 import io.kserf.serf.KeyText;
+import io.kserf.serf.MemberStatus;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.Log;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -39,6 +43,20 @@ public record SpectatorConfig(
         new GossipCredentials("", Keyring.disabled()),
         DEFAULT_INTERVAL,
         PlatformLog.kserf());
+  }
+
+  /**
+   * Returns a config that reads the cluster of {@code member}, with that member's label and keys.
+   */
+  public static SpectatorConfig of(Serf member) {
+    // Each seed carries its name, so that a member that is gone is not reported as silent. If two
+    // members have the same address, the one that is alive comes first.
+    List<String> seeds =
+        member.members().stream()
+            .sorted(Comparator.comparing(other -> other.status() != MemberStatus.ALIVE))
+            .map(other -> other.name() + "/" + other.address())
+            .toList();
+    return of(seeds).with(member.credentials());
   }
 
   /**

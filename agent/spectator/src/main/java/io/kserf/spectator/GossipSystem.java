@@ -1,8 +1,6 @@
-package io.kserf.serf;
+package io.kserf.spectator;
 
-import io.kserf.serf.wire.DskitRings;
 import io.kserf.serf.wire.PushPullState;
-import io.kserf.swim.Address;
 import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import java.util.List;
@@ -14,8 +12,6 @@ public enum GossipSystem {
   SERF("serf", 7946),
   /** Prometheus's Alertmanager. Its silences and notifications are not read. */
   ALERTMANAGER("alertmanager", 9094),
-  /** Grafana's dskit: Loki, Mimir, Tempo and others with its rings. */
-  DSKIT("dskit", 7946),
   /** Any other system with plain memberlist, such as MetalLB. */
   MEMBERLIST("memberlist", 7946);
 
@@ -36,16 +32,6 @@ public enum GossipSystem {
 
   public int defaultPort() {
     return defaultPort;
-  }
-
-  /** What a member expects in front of a stream. */
-  public byte[] streamPrefix() {
-    return this == DSKIT ? new byte[] {2} : new byte[0];
-  }
-
-  /** What the application has in use besides members: addresses by name. */
-  Map<String, Address> instancesIn(Message.PushPull answer) {
-    return this == DSKIT ? DskitRings.activeInstances(answer.userState()) : Map.of();
   }
 
   /**
