@@ -1,6 +1,7 @@
 package io.kserf.node;
 
 import io.kserf.serf.SerfException;
+import io.kserf.swim.SocketError;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
@@ -102,11 +103,6 @@ record BoundSockets(ServerSocketChannel tcp, DatagramChannel udp, InetSocketAddr
 
   /** Serf's message, which ends with the operating system's error, and advice. */
   private static SerfException bindFailure(String kind, InetAddress ip, int port, Exception why) {
-    // The JDK cannot open IPv6 sockets if the kernel has no IPv6.
-    String reason =
-        why instanceof IOException
-            ? String.valueOf(why.getMessage()).toLowerCase(Locale.ROOT)
-            : "cannot assign requested address";
     return new SerfException(
         "Failed to create memberlist: could not set up network transport: failed to obtain an"
             + " address: failed to start %s listener on \"%s\" port %d: listen %s %s: bind: %s%s"
@@ -116,22 +112,18 @@ record BoundSockets(ServerSocketChannel tcp, DatagramChannel udp, InetSocketAddr
                     port,
                     kind.toLowerCase(Locale.ROOT),
                     SocketAddresses.toAddress(ip, port),
-                    reason,
-                    advice(reason)),
+                    SocketError.text(why),
+                    advice(SocketError.of(why))),
         why);
   }
 
-  private static String advice(String reason) {
-    if (reason.contains("in use")) {
-      return " (another process has it: stop that one, or bind to another port)";
-    }
-    if (reason.contains("cannot assign")) {
-      return " (it is not an address of this machine)";
-    }
-    if (reason.contains("invalid argument")) {
-      return " (members cannot reach link-local addresses: bind to another one)";
-    }
-    return "";
+  private static String advice(SocketError error) {
+    return switch (error) {
+      case ADDRESS_IN_USE -> " (another process has it: stop that one, or bind to another port)";
+      case ADDRESS_NOT_AVAILABLE -> " (it is not an address of this machine)";
+      case INVALID_ARGUMENT -> " (members cannot reach link-local addresses: bind to another one)";
+      default -> "";
+    };
   }
 
   void close() {

@@ -114,7 +114,7 @@ public record HostInterface(
   private static @Nullable NetworkInterface defaultInterface() {
     try (var probe = new DatagramSocket()) {
       // TEST-NET-3: an address that only the default route leads to.
-      probe.connect(new InetSocketAddress("203.0.113.1", SerfConfig.DEFAULT_PORT));
+      probe.connect(new InetSocketAddress("203.0.113.1", HostPort.DEFAULT_PORT));
       return NetworkInterface.getByInetAddress(probe.getLocalAddress());
     } catch (IOException | RuntimeException e) {
       return null;

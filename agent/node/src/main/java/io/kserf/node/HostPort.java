@@ -10,6 +10,9 @@ import io.kserf.serf.SerfException;
  * @param port 0 to 65535
  */
 record HostPort(String host, int port) {
+  /** The default gossip port of Serf. */
+  public static final int DEFAULT_PORT = 7946;
+
   private static final int MAX_PORT = 65_535;
 
   /**

@@ -104,7 +104,7 @@ public record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
    * @throws SerfException with the text and what is wrong with it
    */
   static void requireWellFormed(String text) {
-    hostPort(text, SerfConfig.DEFAULT_PORT);
+    hostPort(text, HostPort.DEFAULT_PORT);
   }
 
   private static List<JoinTarget> resolve(String text, int defaultPort) {

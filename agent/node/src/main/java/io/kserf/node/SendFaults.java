@@ -3,10 +3,12 @@ package io.kserf.node;
 import io.kserf.swim.Address;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
+import io.kserf.swim.SocketError;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs that this host itself cannot send, which would otherwise look like a failure of all others.
@@ -36,12 +38,30 @@ final class SendFaults {
     this.nanoTime = nanoTime;
   }
 
-  /**
-   * The system refused to send or to connect.
-   *
-   * @param reason as {@link ErrnoText#text} returns it
-   * @param advice what to do
-   */
+  /** Returns advice if the cause of this error is the local host, and null otherwise. */
+  static @Nullable String localAdvice(SocketError error) {
+    return switch (error) {
+      case NETWORK_UNREACHABLE ->
+          "this host has no route there: is its interface up, and does it have a default route?";
+      case NOT_PERMITTED ->
+          "a firewall on this host forbids it: allow serf's port, UDP and TCP, in its output rules";
+      case PERMISSION_DENIED ->
+          "a route of this host prohibits it: see `ip route`, and the firewall's output rules";
+      case INVALID_ARGUMENT ->
+          "the address that this agent is bound to cannot reach others, as 127.0.0.1, or is no"
+              + " longer this host's: see -bind and `ip route`";
+      case ADDRESS_NOT_AVAILABLE ->
+          "this host has no address of that family, or no free port left: see -bind and `ip addr`";
+      case FAMILY_NOT_SUPPORTED ->
+          "this agent and the remote one have addresses of different IP versions: see -bind";
+      case MESSAGE_TOO_LONG -> "UDP carries 65,507 bytes: lower the size limits of queries";
+      case NO_BUFFER_SPACE -> "this host's network interface cannot keep up";
+      case TOO_MANY_OPEN_FILES -> "raise this process's limit of open files, `ulimit -n`";
+      default -> null;
+    };
+  }
+
+  /** Records that the kernel refused to send a packet or to open a connection. */
   void failed(Address to, String reason, String advice) {
     Fault lastFault = faults.get(reason);
     long now = nanoTime.getAsLong();

@@ -8,8 +8,8 @@ import io.kserf.swim.AllowedSources;
 import io.kserf.swim.Cidr;
 import io.kserf.swim.Log;
 import io.kserf.swim.Pacing;
-import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimConfig.Profile;
+import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Telemetry;
 import io.kserf.swim.WireOptions;
 import io.kserf.swim.table.Identities;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SerfConfig implements Cloneable {
   /** Serf's port for gossip, UDP and TCP. */
-  public static final int DEFAULT_PORT = 7946;
+  public static final int DEFAULT_PORT = HostPort.DEFAULT_PORT;
 
   private static final int MIN_PROTOCOL = 2;
   private static final int MAX_PROTOCOL = 5;

@@ -2,6 +2,7 @@ package io.kserf.node;
 
 import io.kserf.swim.Address;
 import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.SocketError;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.runtime.CompletionHandler;
 import io.kserf.swim.runtime.ConnectFailedException;
@@ -92,7 +93,7 @@ final class TcpClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    fail("read tcp %s: %s".formatted(to, ErrnoText.text(cause)), cause);
+    fail("read tcp %s: %s".formatted(to, SocketError.text(cause)), cause);
   }
 
   private void onDeadline() {
@@ -103,46 +104,38 @@ final class TcpClientHandler extends SimpleChannelInboundHandler<ByteBuf> {
               .formatted(to, limit),
           null);
     } else {
-      failToConnect(dialFailure("i/o timeout"), null, PortState.SILENT);
+      failToConnect("i/o timeout", null, null, PortState.SILENT);
     }
   }
 
   private void onConnectFailed(Throwable cause) {
-    String reason = ErrnoText.text(cause);
-    String message = dialFailure(reason);
-    String advice = ErrnoText.localFaultAdvice(reason);
-    if (!advice.isEmpty()) {
-      faults.failed(to, reason, advice);
+    SocketError error = SocketError.of(cause);
+    String reason = SocketError.text(cause);
+    String localAdvice = SendFaults.localAdvice(error);
+    if (localAdvice != null) {
+      faults.failed(to, reason, localAdvice);
     }
-    failToConnect(message, cause, portAfter(reason));
+    String advice =
+        error == SocketError.NO_ROUTE_TO_HOST
+            ? "is that machine up, and does no firewall on the way reject port %d/tcp?"
+                .formatted(to.port())
+            : localAdvice;
+    PortState port =
+        switch (error) {
+          case REFUSED -> PortState.CLOSED;
+          case NO_ROUTE_TO_HOST -> PortState.SILENT;
+          default -> PortState.UNKNOWN;
+        };
+    failToConnect("connect: " + reason, advice, cause, port);
   }
 
-  private static PortState portAfter(String reason) {
-    if (reason.startsWith("connection refused")) {
-      return PortState.CLOSED;
-    }
-    return reason.equals("no route to host") ? PortState.SILENT : PortState.UNKNOWN;
-  }
-
-  private void failToConnect(String message, @Nullable Throwable cause, PortState port) {
+  private void failToConnect(
+      String reason, @Nullable String advice, @Nullable Throwable cause, PortState port) {
+    String usualAdvice =
+        "does an agent run there, and is port %d/tcp open on both hosts?".formatted(to.port());
+    String message =
+        "dial tcp %s: %s (%s)".formatted(to, reason, advice == null ? usualAdvice : advice);
     complete(outcome -> outcome.failed(new ConnectFailedException(message, cause, port)));
-  }
-
-  private String dialFailure(String reason) {
-    String what = reason.equals("i/o timeout") ? reason : "connect: " + reason;
-    return "dial tcp %s: %s (%s)".formatted(to, what, advice(reason));
-  }
-
-  private String advice(String reason) {
-    String localAdvice = ErrnoText.localFaultAdvice(reason);
-    if (!localAdvice.isEmpty()) {
-      return localAdvice;
-    }
-    if (reason.equals("no route to host")) {
-      return "is that machine up, and does no firewall on the way reject port %d/tcp?"
-          .formatted(to.port());
-    }
-    return "does an agent run there, and is port %d/tcp open on both hosts?".formatted(to.port());
   }
 
   private void fail(String message, @Nullable Throwable cause) {

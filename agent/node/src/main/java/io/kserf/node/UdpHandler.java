@@ -1,8 +1,9 @@
 package io.kserf.node;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
+import io.kserf.swim.Log;
+import io.kserf.swim.SocketError;
 import io.kserf.swim.runtime.RateLimitedLog;
 import io.kserf.swim.runtime.SendFailedException;
 import io.netty.channel.EventLoop;
@@ -65,7 +66,7 @@ final class UdpHandler implements NioTask<DatagramChannel> {
     try {
       socket.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
     } catch (IOException e) {
-      log.log(Level.DEBUG, () -> "memberlist: receive buffer: " + ErrnoText.text(e));
+      log.log(Level.DEBUG, () -> "memberlist: receive buffer: " + SocketError.text(e));
     }
     loop.register(socket, SelectionKey.OP_READ, this);
   }
@@ -79,7 +80,7 @@ final class UdpHandler implements NioTask<DatagramChannel> {
     try {
       for (int i = 0; i < MAX_PACKETS_PER_ROUND && receive(); i++) {}
     } catch (IOException e) {
-      log.log(Level.DEBUG, () -> "memberlist: read udp: " + ErrnoText.text(e));
+      log.log(Level.DEBUG, () -> "memberlist: read udp: " + SocketError.text(e));
     } catch (RuntimeException | Error e) {
       errorLog.log(Level.ERR, () -> "kserf: a packet was dropped: " + e);
     }
@@ -109,11 +110,11 @@ final class UdpHandler implements NioTask<DatagramChannel> {
       socket.send(ByteBuffer.wrap(datagram), SocketAddresses.toSocket(to));
       faults.sent(to);
     } catch (IOException | IllegalArgumentException e) {
-      String reason = ErrnoText.text(e);
-      String advice = ErrnoText.localFaultAdvice(reason);
+      String reason = SocketError.text(e);
+      String advice = SendFaults.localAdvice(SocketError.of(e));
       // Sending a datagram does not involve the remote host, so the cause of every error is this
       // host.
-      faults.failed(to, reason, advice.isEmpty() ? "see this host's routes and firewall" : advice);
+      faults.failed(to, reason, advice == null ? "see this host's routes and firewall" : advice);
       throw new SendFailedException("write udp " + to + ": " + reason, e);
     }
   }

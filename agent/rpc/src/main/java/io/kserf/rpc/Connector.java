@@ -1,5 +1,6 @@
 package io.kserf.rpc;
 
+import io.kserf.swim.SocketError;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -8,7 +9,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the connection to an agent; failures have the texts that {@code serf} users know. */
@@ -111,19 +111,11 @@ final class Connector {
   }
 
   private static RpcException connectFailure(String target, IOException e) {
-    if (String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT).contains("reset")) {
+    if (SocketError.of(e) == SocketError.RESET) {
       // The connection was accepted, and closed before the JDK noticed that it was open.
       return RpcConnection.connectionClosed(e);
     }
-    String cause =
-        e instanceof SocketTimeoutException
-            ? "i/o timeout"
-            : "connect: " + String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
-    // "connection refused", and not the JDK's "(connection refused)" or "no route to host (host
-    // …)".
-    cause = cause.replaceFirst(" \\(.*\\)$", "");
-    // If IPv6 is disabled, the JDK reports its own error instead of the kernel's.
-    cause = cause.replace("ipv6 protocol family unavailable", "cannot assign requested address");
+    String cause = (e instanceof SocketTimeoutException ? "" : "connect: ") + SocketError.text(e);
     return RpcException.connection(
         "dial tcp %s: %s".formatted(target, cause),
         "is an agent running with -rpc-addr=%s, and may this host reach it?".formatted(target),

@@ -1,5 +1,6 @@
 package io.kserf.rpc;
 
+import io.kserf.swim.SocketError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -8,7 +9,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.InvalidPathException;
-import java.util.Locale;
 
 /** A Unix domain socket. The file's permissions decide which users may connect. */
 record UnixTransport(SocketChannel channel) implements Transport {
@@ -52,11 +52,11 @@ record UnixTransport(SocketChannel channel) implements Transport {
   }
 
   private static RpcException connectFailure(UnixDomainSocketAddress path, IOException e) {
-    String cause = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+    String cause = SocketError.text(e);
     String advice =
-        switch (cause) {
-          case "permission denied" -> "the socket's permissions say who may use it";
-          case "resource temporarily unavailable" ->
+        switch (SocketError.of(e)) {
+          case PERMISSION_DENIED -> "the socket's permissions say who may use it";
+          case TRY_AGAIN ->
               "too many wait to be accepted already: the agent hangs or is overloaded";
           default -> "is an agent running with -rpc-socket=%s?".formatted(path);
         };

@@ -2,10 +2,10 @@ package io.kserf.daemon.agent;
 
 import io.kserf.daemon.config.Endpoint;
 import io.kserf.daemon.config.Setting;
+import io.kserf.swim.SocketError;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.util.Locale;
 
 /** The agent cannot start. The message says at which step and why, in Serf's words. */
 public final class AgentException extends RuntimeException {
@@ -67,27 +67,23 @@ public final class AgentException extends RuntimeException {
   }
 
   private static String reasonOf(IOException cause, Setting<String> setting) {
-    String message = String.valueOf(cause.getMessage());
-    String lower = message.toLowerCase(Locale.ROOT);
-    if (lower.contains("address already in use")) {
-      return "bind: address already in use (another process has it: stop that one, or give "
-          + setting
-          + " another port)";
+    if (cause instanceof UnknownHostException) {
+      return "no such host (is the name in " + setting + " right?)";
     }
-    // The JDK's message for IPv6 addresses if IPv6 is disabled.
-    boolean withoutIpv6 = lower.contains("protocol family unavailable");
-    if (withoutIpv6 || lower.contains("cannot assign requested address")) {
-      return "bind: cannot assign requested address (it is not an address of this machine: give "
-          + setting
-          + " one that is)";
-    }
-    if (lower.contains("permission denied")) {
-      return "bind: permission denied (ports below 1024 are for root: give "
-          + setting
-          + " a higher one)";
-    }
-    return cause instanceof UnknownHostException
-        ? "no such host (is the name in " + setting + " right?)"
-        : message;
+    return switch (SocketError.of(cause)) {
+      case ADDRESS_IN_USE ->
+          "bind: address already in use (another process has it: stop that one, or give "
+              + setting
+              + " another port)";
+      case ADDRESS_NOT_AVAILABLE ->
+          "bind: cannot assign requested address (it is not an address of this machine: give "
+              + setting
+              + " one that is)";
+      case PERMISSION_DENIED ->
+          "bind: permission denied (ports below 1024 are for root: give "
+              + setting
+              + " a higher one)";
+      default -> String.valueOf(cause.getMessage());
+    };
   }
 }

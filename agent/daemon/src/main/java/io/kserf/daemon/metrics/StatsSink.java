@@ -2,11 +2,11 @@ package io.kserf.daemon.metrics;
 
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
+import io.kserf.swim.SocketError;
 import io.kserf.swim.Telemetry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SocketChannel;
@@ -190,15 +190,8 @@ final class StatsSink implements Telemetry, AutoCloseable {
           Level.ERR,
           () ->
               "agent: Error sending metrics to %s, which are dropped until it can be reached: %s"
-                  .formatted(server, reasonOf(e)));
+                  .formatted(server, SocketError.text(e)));
     }
-  }
-
-  /** Gives a rejected datagram the same text as a refused TCP connection. */
-  private static String reasonOf(IOException e) {
-    return e instanceof PortUnreachableException
-        ? "connection refused"
-        : String.valueOf(e.getMessage());
   }
 
   private void dropFor(Duration time) throws InterruptedException {

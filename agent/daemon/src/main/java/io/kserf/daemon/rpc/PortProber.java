@@ -2,10 +2,10 @@ package io.kserf.daemon.rpc;
 
 import io.kserf.rpc.RpcPortProbe;
 import io.kserf.serf.SerfMember;
+import io.kserf.swim.SocketError;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
@@ -188,10 +188,11 @@ final class PortProber {
           return;
         }
         onAnswer.run();
-      } catch (ConnectException refused) {
-        onAnswer.run();
-      } catch (IOException unreachable) {
-        // A router or this kernel has answered instead of the machine.
+      } catch (IOException e) {
+        // Any other error comes from a router or the local kernel, not from the member's machine.
+        if (SocketError.of(e) == SocketError.REFUSED) {
+          onAnswer.run();
+        }
       }
       pending.remove(channel);
       close(channel);
