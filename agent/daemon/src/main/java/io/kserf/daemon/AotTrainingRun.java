@@ -2,9 +2,9 @@ package io.kserf.daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kserf.node.HostInterface;
 import io.kserf.node.Serf;
 import io.kserf.node.SerfConfig;
+import io.kserf.node.address.HostInterface;
 import io.kserf.rpc.RpcCall;
 import io.kserf.rpc.RpcEncoder;
 import io.kserf.rpc.RpcRequest;

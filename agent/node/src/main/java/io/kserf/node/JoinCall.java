@@ -1,5 +1,6 @@
 package io.kserf.node;
 
+import io.kserf.node.address.ResolvedSeeds;
 import io.kserf.serf.SerfException;
 import io.kserf.swim.JoinFailedException;
 import io.kserf.swim.SwimException;

@@ -1,5 +1,6 @@
 package io.kserf.node;
 
+import io.kserf.node.loop.EngineEventLoop;
 import io.kserf.serf.SerfMember;
 import java.lang.ref.SoftReference;
 import java.util.List;

@@ -1,5 +1,15 @@
 package io.kserf.node;
 
+import io.kserf.node.address.AdvertisedAddress;
+import io.kserf.node.address.DnsSeedResolver;
+import io.kserf.node.address.HostName;
+import io.kserf.node.loop.EngineEventLoop;
+import io.kserf.node.loop.LoopTimers;
+import io.kserf.node.storage.KeyringFile;
+import io.kserf.node.storage.SnapshotFile;
+import io.kserf.node.transport.BoundSockets;
+import io.kserf.node.transport.InboundHandler;
+import io.kserf.node.transport.NettyTransport;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfInstance;

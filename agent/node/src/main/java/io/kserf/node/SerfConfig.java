@@ -1,5 +1,7 @@
 package io.kserf.node;
 
+import io.kserf.node.address.HostPort;
+import io.kserf.node.address.ResolvedSeeds;
 import io.kserf.serf.KeyText;
 import io.kserf.serf.SerfEngineConfig;
 import io.kserf.serf.SerfException;
@@ -8,8 +10,8 @@ import io.kserf.swim.AllowedSources;
 import io.kserf.swim.Cidr;
 import io.kserf.swim.Log;
 import io.kserf.swim.Pacing;
-import io.kserf.swim.SwimConfig.Profile;
 import io.kserf.swim.SwimConfig;
+import io.kserf.swim.SwimConfig.Profile;
 import io.kserf.swim.Telemetry;
 import io.kserf.swim.WireOptions;
 import io.kserf.swim.table.Identities;

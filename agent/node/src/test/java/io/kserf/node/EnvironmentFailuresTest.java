@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.node.address.HostPort;
+import io.kserf.node.address.SocketAddresses;
+import io.kserf.node.transport.BareSockets;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Log;

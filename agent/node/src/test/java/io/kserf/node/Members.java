@@ -3,6 +3,8 @@ package io.kserf.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.node.address.HostPort;
+import io.kserf.node.transport.BoundSockets;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfException;
@@ -19,14 +21,14 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The members of one test, on addresses of a network of its own; all are closed after it. */
-final class Members implements AfterEachCallback {
-  static final Duration SOON = Duration.ofSeconds(60);
+public final class Members implements AfterEachCallback {
+  public static final Duration SOON = Duration.ofSeconds(60);
 
   /**
    * For members whose port is known before they start: below those that are free for any use, and
    * another one in a build that runs beside this one.
    */
-  static final int PORT = 10_000 + (int) (ProcessHandle.current().pid() % 20_000);
+  public static final int PORT = 10_000 + (int) (ProcessHandle.current().pid() % 20_000);
 
   private final String network;
   private final List<Serf> members = new ArrayList<>();
@@ -36,12 +38,12 @@ final class Members implements AfterEachCallback {
   /**
    * @param network the first three numbers of its members' addresses
    */
-  Members(String network) {
+  public Members(String network) {
     this.network = network;
   }
 
   /** A config that binds the next address. */
-  SerfConfig config(String name) {
+  public SerfConfig config(String name) {
     return SerfConfig.local()
         .name(name)
         .bind("%s.%d:0".formatted(network, members.size() + 1))
@@ -50,15 +52,15 @@ final class Members implements AfterEachCallback {
         .log(log);
   }
 
-  Serf start(String name) {
+  public Serf start(String name) {
     return start(name, config -> config);
   }
 
-  Serf start(String name, UnaryOperator<SerfConfig> changes) {
+  public Serf start(String name, UnaryOperator<SerfConfig> changes) {
     return start(changes.apply(config(name)));
   }
 
-  Serf start(SerfConfig config) {
+  public Serf start(SerfConfig config) {
     Serf serf = create(config);
     members.add(serf);
     List<ClusterEvent> received = new CopyOnWriteArrayList<>();
@@ -85,7 +87,7 @@ final class Members implements AfterEachCallback {
   }
 
   /** Waits until a member could bind this address again, see {@link #create}. */
-  static void awaitFree(HostPort address) {
+  public static void awaitFree(HostPort address) {
     await(address + " is free")
         .atMost(SOON)
         .pollDelay(Duration.ZERO)
@@ -98,7 +100,7 @@ final class Members implements AfterEachCallback {
   }
 
   /** Members that have joined each other. */
-  List<Serf> cluster(String... names) {
+  public List<Serf> cluster(String... names) {
     List<Serf> cluster = new ArrayList<>();
     for (String name : names) {
       Serf serf = start(name);
@@ -116,16 +118,16 @@ final class Members implements AfterEachCallback {
   }
 
   /** In the order of their start. */
-  List<Serf> all() {
+  public List<Serf> all() {
     return List.copyOf(members);
   }
 
-  static void join(Serf serf, Serf seed) {
+  public static void join(Serf serf, Serf seed) {
     join(serf, List.of(seed));
   }
 
   /** The profile "local" waits for a seed for one second only: a busy machine takes longer. */
-  static void join(Serf serf, List<Serf> seeds) {
+  public static void join(Serf serf, List<Serf> seeds) {
     List<String> addresses = seeds.stream().map(Members::addressOf).toList();
     await("a join")
         .atMost(SOON)
@@ -134,15 +136,15 @@ final class Members implements AfterEachCallback {
         .until(() -> serf.join(addresses) == seeds.size());
   }
 
-  static String addressOf(Serf serf) {
+  public static String addressOf(Serf serf) {
     return serf.localMember().address().toString();
   }
 
-  static SerfMember member(Serf serf, String name) {
+  public static SerfMember member(Serf serf, String name) {
     return serf.member(name).orElseThrow();
   }
 
-  static void awaitStatus(Serf observer, String name, MemberStatus status) {
+  public static void awaitStatus(Serf observer, String name, MemberStatus status) {
     await(name + " is " + status)
         .atMost(SOON)
         .ignoreExceptions()
@@ -150,7 +152,7 @@ final class Members implements AfterEachCallback {
   }
 
   /** The events received so far, in order: {@code member-join a}, {@code user deploy}. */
-  List<String> received(Serf serf) {
+  public List<String> received(Serf serf) {
     return events.get(serf).stream().map(Members::textOf).toList();
   }
 
@@ -165,7 +167,7 @@ final class Members implements AfterEachCallback {
     };
   }
 
-  List<String> log() {
+  public List<String> log() {
     return log.lines();
   }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** Keeps what was logged, as {@code LEVEL text}. */
-final class RecordedLog implements Log {
+public final class RecordedLog implements Log {
   private final List<String> lines = new CopyOnWriteArrayList<>();
 
   @Override
@@ -14,7 +14,7 @@ final class RecordedLog implements Log {
     lines.add(level + " " + message.get());
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     return lines;
   }
 }

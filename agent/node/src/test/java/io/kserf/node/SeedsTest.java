@@ -7,6 +7,8 @@ import static io.kserf.node.Members.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.node.address.DnsSeedResolver;
+import io.kserf.node.loop.EngineEventLoop;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Log;

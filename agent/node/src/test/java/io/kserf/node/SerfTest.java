@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.node.address.HostPort;
+import io.kserf.node.address.SocketAddresses;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.ClusterEvent.Members.Kind;
 import io.kserf.serf.MemberStatus;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.node.storage.SmallDisk;
 import io.kserf.serf.MemberStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.kserf.spectator;
 
 import io.kserf.node.MembershipPublisher;
-import io.kserf.node.ResolvedSeeds;
 import io.kserf.node.SerfEvents;
+import io.kserf.node.address.ResolvedSeeds;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
 import io.kserf.swim.Address;

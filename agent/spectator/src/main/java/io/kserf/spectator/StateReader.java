@@ -1,7 +1,7 @@
 package io.kserf.spectator;
 
 import io.kserf.node.GossipCredentials;
-import io.kserf.node.SocketAddresses;
+import io.kserf.node.address.SocketAddresses;
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Address;
 import io.kserf.swim.wire.Message;

@@ -2,7 +2,7 @@ package io.kserf.spectator;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kserf.node.ResolvedSeeds;
+import io.kserf.node.address.ResolvedSeeds;
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Address;
 import io.kserf.swim.MalformedMessageException;

@@ -3,7 +3,7 @@ package io.kserf.daemon.agent;
 import io.kserf.daemon.config.AgentConfig;
 import io.kserf.daemon.config.Setting;
 import io.kserf.daemon.handler.EventHandlers;
-import io.kserf.node.HostName;
+import io.kserf.node.address.HostName;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.FailureCause;
 import io.kserf.serf.MemberStatus;

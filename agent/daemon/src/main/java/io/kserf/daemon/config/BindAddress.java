@@ -1,6 +1,6 @@
 package io.kserf.daemon.config;
 
-import io.kserf.node.HostInterface;
+import io.kserf.node.address.HostInterface;
 import io.kserf.swim.Address;
 import io.kserf.swim.Cidr;
 import io.kserf.swim.Log.Level;

@@ -1,6 +1,6 @@
 package io.kserf.daemon.log;
 
-import io.kserf.node.HostName;
+import io.kserf.node.address.HostName;
 import io.kserf.swim.Log;
 import java.util.logging.Handler;
 import java.util.logging.Level;

@@ -4,7 +4,7 @@ import io.kserf.daemon.agent.Agent;
 import io.kserf.daemon.agent.AgentException;
 import io.kserf.daemon.config.AgentConfig;
 import io.kserf.daemon.config.Setting;
-import io.kserf.node.HostName;
+import io.kserf.node.address.HostName;
 import io.kserf.swim.Address;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;

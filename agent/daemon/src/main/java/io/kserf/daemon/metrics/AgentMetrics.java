@@ -3,7 +3,7 @@ package io.kserf.daemon.metrics;
 import io.kserf.daemon.config.AgentConfig;
 import io.kserf.daemon.config.Endpoint;
 import io.kserf.daemon.config.Setting;
-import io.kserf.node.HostName;
+import io.kserf.node.address.HostName;
 import io.kserf.swim.Log;
 import io.kserf.swim.Telemetry;
 import java.time.Clock;

@@ -1,0 +1,82 @@
+package io.kserf.node.address;
+
+import io.kserf.node.loop.EngineEventLoop;
+import io.kserf.serf.SeedResolver;
+import io.kserf.swim.Log;
+import io.kserf.swim.Log.Level;
+import io.kserf.swim.membership.JoinTarget;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Resolves the configured seeds. Each look-up queries the system's resolver again, on its own
+ * thread because that may take long. If a seed cannot be resolved, its last known addresses are
+ * used.
+ */
+public final class DnsSeedResolver implements SeedResolver {
+  private final List<String> seeds;
+  private final int defaultPort;
+  private final EngineEventLoop loop;
+  private final Log log;
+
+  // Used by one look-up at a time: the engine waits for each.
+  private final Map<String, List<JoinTarget>> lastTargets = new HashMap<>();
+  private final Set<String> unresolved = new HashSet<>();
+
+  public DnsSeedResolver(List<String> seeds, int defaultPort, EngineEventLoop loop, Log log) {
+    this.seeds = List.copyOf(seeds);
+    this.defaultPort = defaultPort;
+    this.loop = loop;
+    this.log = log;
+  }
+
+  @Override
+  public void lookUp(Consumer<List<JoinTarget>> found) {
+    Thread.ofVirtual()
+        .name("kserf-seeds")
+        .start(
+            () -> {
+              List<JoinTarget> targets = resolveOrNone();
+              loop.post(() -> found.accept(targets));
+            });
+  }
+
+  /**
+   * Catches everything: the engine waits for the result, and would never try its seeds again
+   * without one.
+   */
+  private List<JoinTarget> resolveOrNone() {
+    try {
+      return resolve();
+    } catch (RuntimeException | Error e) {
+      log.log(
+          Level.ERR,
+          () -> "kserf: internal error, seeds were not looked up: " + e + " (please report it)");
+      return List.of();
+    }
+  }
+
+  private List<JoinTarget> resolve() {
+    var targets = new ArrayList<JoinTarget>();
+    List<ResolvedSeeds> resolved = ResolvedSeeds.resolveEach(seeds, defaultPort);
+    for (int i = 0; i < seeds.size(); i++) {
+      String seed = seeds.get(i);
+      ResolvedSeeds addresses = resolved.get(i);
+      if (addresses.failures().isEmpty()) {
+        lastTargets.put(seed, addresses.targets());
+        unresolved.remove(seed);
+      } else {
+        // Repeated failures are logged at DEBUG.
+        Level level = unresolved.add(seed) ? Level.WARN : Level.DEBUG;
+        log.log(level, () -> "kserf: seed: " + addresses.failures().getFirst());
+      }
+      targets.addAll(lastTargets.getOrDefault(seed, List.of()));
+    }
+    return targets;
+  }
+}

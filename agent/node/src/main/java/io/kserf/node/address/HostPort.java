@@ -1,0 +1,63 @@
+package io.kserf.node.address;
+
+import io.kserf.serf.SerfException;
+
+/**
+ * A parsed {@code host[:port]}, not yet resolved. An IPv6 address needs brackets if a port follows;
+ * otherwise they are optional.
+ *
+ * @param host a name or an IP literal without brackets
+ * @param port 0 to 65535
+ */
+public record HostPort(String host, int port) {
+  /** The default gossip port of Serf. */
+  public static final int DEFAULT_PORT = 7946;
+
+  private static final int MAX_PORT = 65_535;
+
+  /**
+   * @param key the name of the setting; error messages begin with it
+   */
+  public static HostPort parse(String key, String text, int defaultPort) {
+    int bracket = text.indexOf(']');
+    if (text.startsWith("[") && bracket > 1) {
+      String colonAndPort = text.substring(bracket + 1);
+      return of(key, text, text.substring(1, bracket), colonAndPort, defaultPort);
+    }
+    int colon = text.indexOf(':');
+    if (colon < 0 || colon != text.lastIndexOf(':')) {
+      return of(key, text, text, "", defaultPort);
+    }
+    return of(key, text, text.substring(0, colon), text.substring(colon), defaultPort);
+  }
+
+  private static HostPort of(
+      String key, String text, String host, String colonAndPort, int defaultPort) {
+    if (host.isEmpty() || host.chars().anyMatch(c -> c <= ' ' || c == '[' || c == ']')) {
+      throw malformed(key, text, "the host is missing or invalid");
+    }
+    if (colonAndPort.isEmpty()) {
+      return new HostPort(host, defaultPort);
+    }
+    try {
+      int port = colonAndPort.startsWith(":") ? Integer.parseInt(colonAndPort.substring(1)) : -1;
+      if (port >= 0 && port <= MAX_PORT) {
+        return new HostPort(host, port);
+      }
+    } catch (NumberFormatException e) {
+      // Reported below, with the text that the user gave.
+    }
+    throw malformed(key, text, "the port is a number from 0 to " + MAX_PORT);
+  }
+
+  private static SerfException malformed(String key, String text, String why) {
+    return new SerfException(
+        "%s '%s' is not host:port (%s; IPv6 as [fd00::1]:7946)".formatted(key, text, why));
+  }
+
+  /** The form that {@link #parse} reads. */
+  @Override
+  public String toString() {
+    return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;
+  }
+}

@@ -1,0 +1,143 @@
+package io.kserf.node.address;
+
+import io.kserf.serf.SerfException;
+import io.kserf.swim.membership.JoinTarget;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The result of resolving the addresses of a join.
+ *
+ * @param targets every address of every host, in the order given
+ * @param failures why the other hosts could not be resolved, in Serf's words
+ */
+public record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
+
+  /** The same time as an address has to answer a join. */
+  private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(10);
+
+  /**
+   * Parses {@code [name/]host[:port]} texts and resolves them with the system's resolver, all at
+   * the same time. Blocks until it has answered. If a name server does not answer, that may take
+   * half a minute, but at most ten seconds if some of the names are resolved by then.
+   *
+   * @throws SerfException if the thread is interrupted
+   */
+  public static ResolvedSeeds resolve(Collection<String> texts, int defaultPort) {
+    var targets = new ArrayList<JoinTarget>();
+    var failures = new ArrayList<String>();
+    for (ResolvedSeeds addresses : resolveEach(texts, defaultPort)) {
+      targets.addAll(addresses.targets);
+      failures.addAll(addresses.failures);
+    }
+    return new ResolvedSeeds(targets, failures);
+  }
+
+  /** As {@link #resolve}, but with one result for each text, in the same order. */
+  public static List<ResolvedSeeds> resolveEach(Collection<String> texts, int defaultPort) {
+    List<LookUp> lookUps = texts.stream().map(text -> LookUp.start(text, defaultPort)).toList();
+    try {
+      long deadline = System.nanoTime() + RESOLVE_TIMEOUT.toNanos();
+      boolean isAnyResolved = false;
+      for (LookUp lookUp : lookUps) {
+        isAnyResolved |= lookUp.awaitUntil(deadline) && !lookUp.result.get().targets.isEmpty();
+      }
+      var resolved = new ArrayList<ResolvedSeeds>();
+      for (LookUp lookUp : lookUps) {
+        boolean isLate = isAnyResolved && !lookUp.result.isDone();
+        resolved.add(
+            isLate
+                ? failed(lookUp.text, "the name server has not answered yet")
+                : lookUp.result.get());
+      }
+      return resolved;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new SerfException("interrupted while names were looked up", e);
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("broken invariant: a look-up does not fail", e);
+    }
+  }
+
+  private record LookUp(String text, Future<ResolvedSeeds> result) {
+    static LookUp start(String text, int defaultPort) {
+      var task = new FutureTask<>(() -> resolveOne(text, defaultPort));
+      Thread.ofVirtual().name("kserf-lookup").start(task);
+      return new LookUp(text, task);
+    }
+
+    boolean awaitUntil(long deadline) throws InterruptedException, ExecutionException {
+      try {
+        result.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        return true;
+      } catch (TimeoutException e) {
+        return false;
+      }
+    }
+  }
+
+  private static ResolvedSeeds resolveOne(String text, int defaultPort) {
+    try {
+      return new ResolvedSeeds(resolve(text, defaultPort), List.of());
+    } catch (SerfException e) {
+      return failed(text, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static ResolvedSeeds failed(String text, String reason) {
+    return new ResolvedSeeds(
+        List.of(), List.of("failed to resolve %s: %s".formatted(text, reason)));
+  }
+
+  /**
+   * Rejects a text that is malformed, so that no resolver could make an address of it.
+   *
+   * @throws SerfException with the text and what is wrong with it
+   */
+  public static void requireWellFormed(String text) {
+    hostPort(text, HostPort.DEFAULT_PORT);
+  }
+
+  private static List<JoinTarget> resolve(String text, int defaultPort) {
+    var hostPort = hostPort(text, defaultPort);
+    String name = text.substring(0, Math.max(0, text.indexOf('/')));
+    return lookUp(hostPort.host()).stream()
+        .map(ip -> new JoinTarget(name, SocketAddresses.toAddress(ip, hostPort.port())))
+        .toList();
+  }
+
+  private static HostPort hostPort(String text, int defaultPort) {
+    int slash = text.indexOf('/');
+    if (slash == 0) {
+      throw new SerfException("empty node name provided");
+    }
+    return HostPort.parse("join address", text.substring(slash + 1), defaultPort);
+  }
+
+  private static List<InetAddress> lookUp(String host) {
+    try {
+      return List.of(InetAddress.getAllByName(host));
+    } catch (UnknownHostException e) {
+      throw new SerfException("lookup %s: %s".formatted(host, reason(e)), e);
+    }
+  }
+
+  /**
+   * The system's resolver distinguishes a name that does not exist from a name server that does not
+   * answer.
+   */
+  private static String reason(UnknownHostException e) {
+    return String.valueOf(e.getMessage()).contains("Temporary failure")
+        ? "temporary failure in name resolution (can this host reach its name server?)"
+        : "no such host (is the name right, and does DNS work here?)";
+  }
+}

@@ -1,0 +1,39 @@
+package io.kserf.node.address;
+
+import io.kserf.swim.Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between the engine's addresses, which are raw bytes, and the JDK's. */
+public final class SocketAddresses {
+  private SocketAddresses() {}
+
+  /**
+   * Returns an IPv4 address in its 4-byte form, even if a dual-stack socket reports it as mapped.
+   */
+  public static Address toAddress(InetSocketAddress socket) {
+    return toAddress(socket.getAddress(), socket.getPort());
+  }
+
+  /** The sender, in the format of Serf's log. It is unknown if the connection is closed already. */
+  public static String senderForLog(@Nullable InetSocketAddress peer) {
+    return " from=" + (peer == null ? "<unknown address>" : toAddress(peer));
+  }
+
+  public static Address toAddress(InetAddress ip, int port) {
+    return Address.of(ip.getAddress(), port);
+  }
+
+  /**
+   * @param address must be dialable
+   */
+  public static InetSocketAddress toSocket(Address address) {
+    try {
+      return new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port());
+    } catch (UnknownHostException e) {
+      throw new IllegalArgumentException(address + " is no address to send to", e);
+    }
+  }
+}

@@ -1,0 +1,195 @@
+package io.kserf.node.loop;
+
+import io.kserf.serf.SerfException;
+import io.kserf.swim.SwimException;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoop;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The single thread that a member's engine runs on. Other threads use this class to run tasks
+ * there.
+ */
+public final class EngineEventLoop {
+  private static final long TERMINATION_SECONDS = 2;
+
+  private final EventLoop loop;
+  private final @Nullable EventLoopGroup own;
+  private final Set<CompletableFuture<?>> pendingCalls = ConcurrentHashMap.newKeySet();
+  private volatile boolean closed;
+
+  private EngineEventLoop(EventLoop loop, @Nullable EventLoopGroup own) {
+    this.loop = loop;
+    this.own = own;
+  }
+
+  /**
+   * @param shared the group whose loop is used; if null, the member gets its own daemon thread
+   */
+  public static EngineEventLoop of(String memberName, @Nullable EventLoopGroup shared) {
+    if (shared == null) {
+      var ownGroup =
+          new NioEventLoopGroup(1, new DefaultThreadFactory("kserf-" + memberName, true));
+      return new EngineEventLoop(ownGroup.next(), ownGroup);
+    }
+    if (shared.next() instanceof NioEventLoop loop) {
+      return new EngineEventLoop(loop, null);
+    }
+    throw new SerfException(
+        "eventLoopGroup %s has none of Java's event loops (pass a NioEventLoopGroup)"
+            .formatted(shared));
+  }
+
+  public EventLoop netty() {
+    return loop;
+  }
+
+  /** Runs {@code task} on the loop and returns its result. May be called on the loop itself. */
+  public <T extends @Nullable Object> T call(Supplier<T> task) {
+    if (loop.inEventLoop()) {
+      return task.get();
+    }
+    return await(done -> done.succeeded(task.get()));
+  }
+
+  /** Runs {@code task} on the loop and waits until it is done. May be called on the loop. */
+  public void run(Runnable task) {
+    call(
+        () -> {
+          task.run();
+          return true;
+        });
+  }
+
+  /** Runs {@code task} on the loop later, without waiting. Does nothing if the loop has ended. */
+  public void post(Runnable task) {
+    try {
+      loop.execute(task);
+    } catch (RejectedExecutionException e) {
+      // The loop has ended: no caller is left.
+    }
+  }
+
+  /** Starts {@code operation} on the loop and waits until it completes. */
+  public <T extends @Nullable Object> T await(Consumer<CompletionHandler<T>> operation) {
+    requireOtherThread();
+    CompletableFuture<T> answer = start(operation);
+    try {
+      return answer.get();
+    } catch (ExecutionException e) {
+      // A new exception: the stack trace of the cause shows the event loop and not the caller.
+      Throwable cause = answer.exceptionNow();
+      throw new SerfException(String.valueOf(cause.getMessage()), cause);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new SerfException("interrupted while waiting for the member", e);
+    }
+  }
+
+  /**
+   * Starts {@code operation} on the loop, without waiting. The future completes there, and fails
+   * when the loop ends first.
+   */
+  public <T extends @Nullable Object> CompletableFuture<T> start(
+      Consumer<CompletionHandler<T>> operation) {
+    var answer = new CompletableFuture<T>();
+    pendingCalls.add(answer);
+    answer.whenComplete((result, e) -> pendingCalls.remove(answer));
+    try {
+      if (closed) {
+        throw new RejectedExecutionException();
+      }
+      loop.execute(() -> begin(operation, answer));
+    } catch (RejectedExecutionException e) {
+      answer.completeExceptionally(closedException());
+    }
+    return answer;
+  }
+
+  /**
+   * @throws IllegalStateException on the loop, which must not wait for itself
+   */
+  public void requireOtherThread() {
+    if (loop.inEventLoop()) {
+      throw new IllegalStateException(
+          "this call waits, so it would stop the member for ever on the member's event loop:"
+              + " make it from another thread");
+    }
+  }
+
+  /** Whether a caller waits for an outcome. */
+  boolean hasPendingCalls() {
+    return !pendingCalls.isEmpty();
+  }
+
+  private static <T extends @Nullable Object> void begin(
+      Consumer<CompletionHandler<T>> operation, CompletableFuture<T> answer) {
+    try {
+      operation.accept(
+          new CompletionHandler<>() {
+            @Override
+            public void succeeded(T result) {
+              answer.complete(result);
+            }
+
+            @Override
+            public void failed(SwimException cause) {
+              answer.completeExceptionally(cause);
+            }
+          });
+    } catch (Throwable e) { // Errors, too: the caller would wait for ever.
+      answer.completeExceptionally(orInternalError(e));
+    }
+  }
+
+  private static RuntimeException orInternalError(Throwable cause) {
+    return cause instanceof SerfException || cause instanceof SwimException
+        ? (RuntimeException) cause
+        : new SerfException("internal error: " + cause + " (please report it)", cause);
+  }
+
+  private static SerfException closedException() {
+    return new SerfException("this member is closed");
+  }
+
+  /**
+   * Fails all waiting calls, and ends the thread if it is the member's own. The future completes
+   * when the thread has ended or, on a shared loop, when the descriptors of channels that were
+   * closed on it are free again.
+   */
+  public CompletableFuture<Void> close() {
+    closed = true;
+    pendingCalls.forEach(answer -> answer.completeExceptionally(closedException()));
+    var ended = new CompletableFuture<Void>();
+    if (own == null) {
+      awaitNextRound(ended);
+    } else {
+      own.shutdownGracefully(0, TERMINATION_SECONDS, TimeUnit.SECONDS)
+          .addListener(future -> ended.complete(null));
+    }
+    return ended;
+  }
+
+  /** The JDK frees a closed channel's descriptor when its selector is used the next time. */
+  private void awaitNextRound(CompletableFuture<Void> ended) {
+    try {
+      // The listener is also called if the group is shut down meanwhile.
+      loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).addListener(round -> ended.complete(null));
+    } catch (RejectedExecutionException e) {
+      // The group has been shut down already, and its selectors with it.
+      ended.complete(null);
+    }
+  }
+}

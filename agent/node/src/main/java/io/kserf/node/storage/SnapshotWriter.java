@@ -1,0 +1,96 @@
+package io.kserf.node.storage;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a snapshot's file. Every method blocks; one thread at a time. */
+final class SnapshotWriter implements AutoCloseable {
+  private static final Set<PosixFilePermission> MODE_0644 =
+      PosixFilePermissions.fromString("rw-r--r--");
+
+  private final Path file;
+  private final Path temporary;
+  private @Nullable FileChannel channel;
+
+  SnapshotWriter(Path file) {
+    this.file = file;
+    this.temporary = file.resolveSibling(file.getFileName() + ".compact");
+  }
+
+  /**
+   * Creates the file, or continues it after its first {@code size} bytes: an incomplete last line
+   * must not become the start of the next one.
+   */
+  void open(long size) throws IOException {
+    FileChannel opened =
+        FileChannel.open(file, Set.of(CREATE, APPEND), AtomicFile.attributes(file, MODE_0644));
+    channel = opened;
+    if (opened.size() > size) {
+      opened.truncate(size);
+    }
+  }
+
+  /** The permissions of the existing file, so that a replacement keeps them. */
+  private Set<PosixFilePermission> mode() throws IOException {
+    return Files.exists(file)
+            && file.getFileSystem().supportedFileAttributeViews().contains("posix")
+        ? Files.getPosixFilePermissions(file)
+        : MODE_0644;
+  }
+
+  /** Appends all of the lines or, if that fails, none of them. */
+  void append(byte[] lines) throws IOException {
+    if (channel == null) {
+      throw new IllegalStateException(
+          "broken invariant: the file is opened before lines are appended");
+    }
+    long oldSize = channel.size();
+    try {
+      AtomicFile.write(channel, lines);
+    } catch (IOException e) {
+      truncate(oldSize, channel, e);
+      throw e;
+    }
+  }
+
+  private static void truncate(long size, FileChannel channel, IOException failure) {
+    try {
+      channel.truncate(size);
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
+  /** Puts a new file in place of the old one, which stays as it was if that fails. */
+  void replace(byte[] all) throws IOException {
+    FileChannel replacement = AtomicFile.replace(file, temporary, all, mode());
+    FileChannel old = channel;
+    channel = replacement;
+    if (old != null) {
+      old.close();
+    }
+  }
+
+  /** Returns when all written lines are safe from a power failure. */
+  void sync() throws IOException {
+    if (channel != null) {
+      channel.force(true);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (channel != null) {
+      channel.close();
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.kserf.node.transport;
+
+import io.kserf.swim.Address;
+import io.kserf.swim.Log;
+import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.swim.runtime.ErrorBoundary;
+import io.kserf.swim.runtime.Network;
+import io.netty.channel.EventLoop;
+import java.time.Duration;
+
+/** A member's UDP and TCP sockets on its event loop. Used on the loop only. */
+public final class NettyTransport implements Network {
+  private final UdpHandler udpHandler;
+  private final TcpServer tcpServer;
+  private final TcpClient tcpClient;
+
+  /**
+   * @param boundSockets this object closes them
+   * @param tcpTimeout how long an accepted stream may take for its request, and again for the
+   *     answer
+   */
+  public NettyTransport(
+      EventLoop loop,
+      BoundSockets boundSockets,
+      Duration tcpTimeout,
+      InboundHandler inboundHandler,
+      ErrorBoundary errorBoundary,
+      Log log) {
+    var faults = new SendFaults(log, System::nanoTime);
+    udpHandler = new UdpHandler(loop, boundSockets.udp(), inboundHandler, faults, log);
+    tcpServer = new TcpServer(loop, boundSockets.tcp(), tcpTimeout, inboundHandler, log);
+    tcpClient = new TcpClient(loop, errorBoundary, faults);
+  }
+
+  /** Starts to receive packets and connections. */
+  public void open() {
+    udpHandler.open();
+    tcpServer.open();
+  }
+
+  @Override
+  public void send(Address to, byte[] datagram) {
+    udpHandler.send(to, datagram);
+  }
+
+  @Override
+  public void exchange(
+      Address to, byte[] request, Duration timeout, CompletionHandler<byte[]> reply) {
+    tcpClient.exchange(to, request, timeout, reply);
+  }
+
+  /** Closes every socket, also those of streams under way. */
+  public void close() {
+    udpHandler.close();
+    tcpServer.close();
+    tcpClient.close();
+  }
+}

@@ -1,0 +1,135 @@
+package io.kserf.node.transport;
+
+import io.kserf.node.address.SocketAddresses;
+import io.kserf.swim.Address;
+import io.kserf.swim.Log;
+import io.kserf.swim.Log.Level;
+import io.kserf.swim.SocketError;
+import io.kserf.swim.runtime.RateLimitedLog;
+import io.kserf.swim.runtime.SendFailedException;
+import io.netty.channel.EventLoop;
+import io.netty.channel.nio.NioEventLoop;
+import io.netty.channel.nio.NioTask;
+import io.netty.util.concurrent.FastThreadLocal;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gossip socket: every packet is sent from it, so that its source is the bound address. Netty
+ * only reports when it can be read. Netty's pipeline would only add time, which counts twice in
+ * each round trip that this member measures.
+ */
+final class UdpHandler implements NioTask<DatagramChannel> {
+  private static final int MAX_DATAGRAM_BYTES = 65_536;
+
+  // The requested size; the kernel grants at most net.core.rmem_max.
+  private static final int RECEIVE_BUFFER_BYTES = 2 << 20;
+
+  /** After this many packets the loop serves streams and timers. */
+  private static final int MAX_PACKETS_PER_ROUND = 16;
+
+  /** Shared by all members of a loop: each packet is copied before the next one is read. */
+  private static final FastThreadLocal<ByteBuffer> BUFFER =
+      new FastThreadLocal<>() {
+        @Override
+        protected ByteBuffer initialValue() {
+          return ByteBuffer.allocateDirect(MAX_DATAGRAM_BYTES);
+        }
+      };
+
+  private final NioEventLoop loop;
+  private final DatagramChannel socket;
+  private final InboundHandler inboundHandler;
+  private final SendFaults faults;
+  private final Log log;
+  private final RateLimitedLog errorLog;
+
+  UdpHandler(
+      EventLoop loop,
+      DatagramChannel socket,
+      InboundHandler inboundHandler,
+      SendFaults faults,
+      Log log) {
+    this.loop = (NioEventLoop) loop;
+    this.socket = socket;
+    this.inboundHandler = inboundHandler;
+    this.faults = faults;
+    this.log = log;
+    this.errorLog = new RateLimitedLog(log, Level.ERR, System::nanoTime);
+  }
+
+  void open() {
+    try {
+      socket.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
+    } catch (IOException e) {
+      log.log(Level.DEBUG, () -> "memberlist: receive buffer: " + SocketError.text(e));
+    }
+    loop.register(socket, SelectionKey.OP_READ, this);
+  }
+
+  /**
+   * Catches everything: after an exception Netty would never again report that the socket can be
+   * read. After an {@link OutOfMemoryError} only the packet that needed the memory is lost.
+   */
+  @Override
+  public void channelReady(DatagramChannel channel, SelectionKey key) {
+    try {
+      for (int i = 0; i < MAX_PACKETS_PER_ROUND && receive(); i++) {}
+    } catch (IOException e) {
+      log.log(Level.DEBUG, () -> "memberlist: read udp: " + SocketError.text(e));
+    } catch (RuntimeException | Error e) {
+      errorLog.log(Level.ERR, () -> "kserf: a packet was dropped: " + e);
+    }
+  }
+
+  /** Returns false if no packet was there. */
+  private boolean receive() throws IOException {
+    ByteBuffer received = BUFFER.get().clear();
+    if (!(socket.receive(received) instanceof InetSocketAddress sender)) {
+      return false;
+    }
+    received.flip();
+    if (received.hasRemaining()) {
+      byte[] datagram = new byte[received.remaining()];
+      received.get(datagram);
+      inboundHandler.onDatagram(SocketAddresses.toAddress(sender), datagram);
+    }
+    return socket.isOpen();
+  }
+
+  /**
+   * See {@link io.kserf.swim.runtime.Network#send}. If the kernel's buffer is full, the packet is
+   * dropped: a queue would only delay gossip.
+   */
+  void send(Address to, byte[] datagram) {
+    try {
+      socket.send(ByteBuffer.wrap(datagram), SocketAddresses.toSocket(to));
+      faults.sent(to);
+    } catch (IOException | IllegalArgumentException e) {
+      String reason = SocketError.text(e);
+      String advice = SendFaults.localAdvice(SocketError.of(e));
+      // Sending a datagram does not involve the remote host, so the cause of every error is this
+      // host.
+      faults.failed(to, reason, advice == null ? "see this host's routes and firewall" : advice);
+      throw new SendFailedException("write udp " + to + ": " + reason, e);
+    }
+  }
+
+  @Override
+  public void channelUnregistered(DatagramChannel channel, @Nullable Throwable cause) {
+    // It is closed, or its loop has ended.
+  }
+
+  void close() {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      // The descriptor is gone either way.
+    }
+  }
+}
