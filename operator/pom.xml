@@ -129,7 +129,7 @@
             </goals>
             <configuration>
               <includes>
-                <include>io/kserf/operator/agentclient/Fake*.class</include>
+                <include>io/kserf/operator/agents/Fake*.class</include>
                 <include>io/kserf/operator/healing/Healings*.class</include>
                 <include>io/kserf/operator/certificates/OperatorTestAuthority*.class</include>
                 <include>io/kserf/operator/healing/steps/WebhookReceiver*.class</include>

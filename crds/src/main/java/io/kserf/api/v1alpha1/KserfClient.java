@@ -5,6 +5,14 @@ import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.handler.SerfHandler;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.members.SerfMemberSlice;
+import io.kserf.api.v1alpha1.messages.SerfEvent;
+import io.kserf.api.v1alpha1.messages.SerfQuery;
+import io.kserf.api.v1alpha1.service.SerfService;
 
 /**
  * The custom resources of one namespace, and the SerfHealingPolicies, typed. Thread-safe. Every

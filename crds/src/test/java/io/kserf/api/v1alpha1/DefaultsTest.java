@@ -8,6 +8,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.kserf.api.v1alpha1.cluster.Encryption;
+import io.kserf.api.v1alpha1.cluster.NodePlacement;
+import io.kserf.api.v1alpha1.cluster.Ports;
+import io.kserf.api.v1alpha1.cluster.Seeds;
+import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
+import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import org.junit.jupiter.api.Test;
 
 class DefaultsTest {

@@ -22,7 +22,7 @@ final class ReferencePage {
   private static final Set<String> NOT_EXPANDED = Set.of("conditions");
 
   private static final Path EXAMPLE =
-      Path.of("../operator/integration/src/test/java/io/kserf/operator/JavaClientIT.java");
+      Path.of("../operator/integration/src/test/java/io/kserf/operator/api/JavaClientIT.java");
 
   private static final Path SAMPLES = Path.of("../deploy/samples");
 

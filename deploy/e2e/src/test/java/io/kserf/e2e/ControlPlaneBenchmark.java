@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.binaries.Repository;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.readiness.Readiness;
-import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.api.v1alpha1.SerfHealingStatus;
+import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;

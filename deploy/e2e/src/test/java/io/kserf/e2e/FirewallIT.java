@@ -2,7 +2,7 @@ package io.kserf.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.Condition;
+import io.kserf.api.v1alpha1.common.Condition;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

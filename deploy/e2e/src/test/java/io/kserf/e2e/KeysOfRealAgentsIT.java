@@ -2,9 +2,9 @@ package io.kserf.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.KeyRotation;
-import io.kserf.api.v1alpha1.KeyUsage;
-import io.kserf.api.v1alpha1.Keys;
+import io.kserf.api.v1alpha1.cluster.KeyRotation;
+import io.kserf.api.v1alpha1.cluster.KeyUsage;
+import io.kserf.api.v1alpha1.cluster.Keys;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.kserf.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.SerfQueryStatus;
+import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.kserf.playground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.Repository;
-import io.kserf.operator.DocumentedCommands;
+import io.kserf.operator.fixtures.DocumentedCommands;
 import java.util.List;
 
 /** Runs the commands of docs/send-an-event.md, and expects the output that the page shows. */

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.Repository;
-import io.kserf.operator.Secrets;
+import io.kserf.operator.kubernetes.Secrets;
 import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.tls.ClientTls;
 import java.io.IOException;

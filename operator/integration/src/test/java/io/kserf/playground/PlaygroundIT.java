@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.binaries.Browser;
 import io.kserf.binaries.Repository;
-import io.kserf.operator.DocumentedCommands;
+import io.kserf.operator.fixtures.DocumentedCommands;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcEvent;
 import io.kserf.rpc.RpcMember;

@@ -1,7 +1,6 @@
 package io.kserf.operator.apiserver;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kserf.operator.ApiServerErrors;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;

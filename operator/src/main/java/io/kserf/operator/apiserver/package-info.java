@@ -1,4 +1,4 @@
-/** Keeps the operator connected to a living API server. */
+/** The connections to the API server: failover, timeouts, and the classification of errors. */
 @NullMarked
 package io.kserf.operator.apiserver;
 

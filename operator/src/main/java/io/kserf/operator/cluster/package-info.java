@@ -1,7 +1,7 @@
 /**
- * SerfClusters: {@code SerfClusterReconciler} observes ({@code ObservedState}), decides ({@code
- * DesiredState}, {@code Rollout}, {@code AgentPlan}), applies ({@code OwnedResources}) and reports
- * ({@code ClusterStatusFactory}, {@code StatusWriter}).
+ * The SerfCluster reconciler. It applies the workload of the agents ({@code workload}), observes
+ * the cluster and decides what the agents do next ({@code plan}), and reports the result ({@code
+ * members}, {@code status}).
  */
 @NullMarked
 package io.kserf.operator.cluster;

@@ -1,8 +1,8 @@
 package io.kserf.operator.encryption;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kserf.api.v1alpha1.EncryptionStatus.Step;
-import io.kserf.operator.Json;
+import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
+import io.kserf.operator.kubernetes.Json;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.kserf.operator.encryption;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kserf.operator.Digest;
-import io.kserf.operator.Json;
+import io.kserf.operator.kubernetes.Digest;
+import io.kserf.operator.kubernetes.Json;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.kserf.operator.encryption;
 
-import io.kserf.api.v1alpha1.EncryptionStatus.Step;
+import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 
 /** A change of a cluster's keys, for users. Shows only fingerprints. */
 public record KeyRotationEvent(Kind kind, String text) {

@@ -1,11 +1,11 @@
 package io.kserf.operator.encryption;
 
-import io.kserf.api.v1alpha1.Condition;
-import io.kserf.api.v1alpha1.KeyRotation.Phase;
-import io.kserf.operator.agentclient.KeyOperation;
-import io.kserf.operator.agentclient.KeyOperationResult;
-import io.kserf.operator.agentclient.KeyringObservation;
-import io.kserf.operator.agentclient.NoReachableAgentException;
+import io.kserf.api.v1alpha1.cluster.KeyRotation.Phase;
+import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.operator.agents.KeyOperation;
+import io.kserf.operator.agents.KeyOperationResult;
+import io.kserf.operator.agents.KeyringObservation;
+import io.kserf.operator.agents.NoReachableAgentException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

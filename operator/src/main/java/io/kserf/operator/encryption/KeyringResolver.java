@@ -1,15 +1,15 @@
 package io.kserf.operator.encryption;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.Encryption;
-import io.kserf.api.v1alpha1.EncryptionStatus;
-import io.kserf.api.v1alpha1.EncryptionStatus.Step;
-import io.kserf.api.v1alpha1.RotationSchedule;
-import io.kserf.api.v1alpha1.SerfCluster;
-import io.kserf.operator.Durations;
-import io.kserf.operator.Problem;
-import io.kserf.operator.ResourceNames;
-import io.kserf.operator.agentclient.KeyringObservation;
+import io.kserf.api.v1alpha1.cluster.Encryption;
+import io.kserf.api.v1alpha1.cluster.EncryptionStatus;
+import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
+import io.kserf.api.v1alpha1.cluster.RotationSchedule;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.agents.KeyringObservation;
+import io.kserf.operator.conditions.Durations;
+import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.kubernetes.ResourceNames;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;

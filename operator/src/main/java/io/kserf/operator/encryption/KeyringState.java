@@ -1,7 +1,7 @@
 package io.kserf.operator.encryption;
 
-import io.kserf.api.v1alpha1.EncryptionStatus.Step;
-import io.kserf.operator.Problem;
+import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
+import io.kserf.operator.conditions.Problem;
 import java.util.Optional;
 
 /**

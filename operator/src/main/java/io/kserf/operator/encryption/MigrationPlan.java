@@ -1,7 +1,7 @@
 package io.kserf.operator.encryption;
 
-import io.kserf.api.v1alpha1.EncryptionStatus.Step;
-import io.kserf.operator.Listing;
+import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
+import io.kserf.operator.conditions.Listing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

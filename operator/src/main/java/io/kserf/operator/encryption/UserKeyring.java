@@ -1,10 +1,10 @@
 package io.kserf.operator.encryption;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.SecretRef;
-import io.kserf.api.v1alpha1.SerfCluster;
-import io.kserf.operator.Problem;
-import io.kserf.operator.Secrets;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.common.SecretRef;
+import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.kubernetes.Secrets;
 import org.jspecify.annotations.Nullable;
 
 /** The keys in a Secret that a user wrote. */

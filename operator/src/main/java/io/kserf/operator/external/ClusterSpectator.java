@@ -1,7 +1,7 @@
 package io.kserf.operator.external;
 
-import io.kserf.api.v1alpha1.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.ProtocolVersions;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.api.v1alpha1.members.ProtocolVersions;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;

@@ -2,10 +2,10 @@ package io.kserf.operator.external;
 
 import io.javaoperatorsdk.operator.processing.event.Event;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.api.v1alpha1.ExternalCluster;
-import io.kserf.api.v1alpha1.SerfCluster;
-import io.kserf.operator.PerClusterEventSource;
+import io.kserf.api.v1alpha1.cluster.ExternalCluster;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.encryption.GossipKeyring;
+import io.kserf.operator.kubernetes.PerClusterEventSource;
 import io.kserf.spectator.SpectatorConfig;
 import java.util.Objects;
 import java.util.Optional;

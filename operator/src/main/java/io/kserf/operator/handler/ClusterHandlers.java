@@ -1,7 +1,7 @@
 package io.kserf.operator.handler;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.operator.agentclient.AgentReport;
+import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.rpc.HandlerSync;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcRequest;

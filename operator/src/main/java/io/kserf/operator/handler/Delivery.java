@@ -1,7 +1,7 @@
 package io.kserf.operator.handler;
 
-import io.kserf.api.v1alpha1.HandlerResults;
-import io.kserf.api.v1alpha1.SerfQueryStatus;
+import io.kserf.api.v1alpha1.messages.HandlerResults;
+import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
 import io.kserf.rpc.HandlerSync;
 import java.time.Duration;
 import java.time.Instant;

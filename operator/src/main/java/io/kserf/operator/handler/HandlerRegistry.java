@@ -1,10 +1,10 @@
 package io.kserf.operator.handler;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.api.v1alpha1.NamespacedClusterRef;
-import io.kserf.api.v1alpha1.SerfHandler;
-import io.kserf.operator.agentclient.AgentEventSource;
-import io.kserf.operator.agentclient.AgentReport;
+import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
+import io.kserf.api.v1alpha1.handler.SerfHandler;
+import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.leadership.Leadership;
 import io.kserf.rpc.RpcCalls;
 import java.time.Clock;

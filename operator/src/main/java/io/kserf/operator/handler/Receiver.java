@@ -1,10 +1,10 @@
 package io.kserf.operator.handler;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.api.v1alpha1.SerfHandler;
-import io.kserf.api.v1alpha1.SerfHandlerSpec;
-import io.kserf.operator.Digest;
-import io.kserf.operator.Durations;
+import io.kserf.api.v1alpha1.handler.SerfHandler;
+import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
+import io.kserf.operator.conditions.Durations;
+import io.kserf.operator.kubernetes.Digest;
 import io.kserf.rpc.HandlerSync;
 import io.kserf.serf.HandlerFilter;
 import io.netty.util.NetUtil;

@@ -1,14 +1,14 @@
 package io.kserf.operator.healing;
 
-import io.kserf.api.v1alpha1.BlockedBy;
-import io.kserf.api.v1alpha1.HealingLimits;
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.api.v1alpha1.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
-import io.kserf.operator.Durations;
-import io.kserf.operator.ResourceNames;
+import io.kserf.api.v1alpha1.healing.BlockedBy;
+import io.kserf.api.v1alpha1.healing.HealingLimits;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.kubernetes.ResourceNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

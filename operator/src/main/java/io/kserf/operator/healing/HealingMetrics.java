@@ -1,12 +1,12 @@
 package io.kserf.operator.healing;
 
-import io.kserf.api.v1alpha1.BlockedBy;
-import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.api.v1alpha1.HealingStep;
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.api.v1alpha1.SerfHealingStatus;
-import io.kserf.api.v1alpha1.StepState;
-import io.kserf.operator.Json;
+import io.kserf.api.v1alpha1.healing.BlockedBy;
+import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
+import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.kubernetes.Json;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;

@@ -1,18 +1,18 @@
 package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.SerfCluster;
-import io.kserf.api.v1alpha1.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
-import io.kserf.api.v1alpha1.SerfHealingSpec;
-import io.kserf.operator.Problem;
-import io.kserf.operator.RequestTimeout;
-import io.kserf.operator.ResourceNames;
-import io.kserf.operator.cluster.SerfClusterLookup;
-import io.kserf.operator.cluster.TolerationMatcher;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
+import io.kserf.operator.apiserver.RequestTimeout;
+import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.steps.NodeMarkExecutor;
 import io.kserf.operator.healing.steps.PreflightCheck;
+import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.kubernetes.TolerationMatcher;
 import io.kserf.operator.permissions.PermissionCheck;
+import io.kserf.operator.watches.SerfClusterLookup;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.kserf.operator.healing;
 
-import io.kserf.api.v1alpha1.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.SerfHealingPolicyStatus;
-import io.kserf.api.v1alpha1.SerfHealingPolicyStatus.NodeCounts;
-import io.kserf.api.v1alpha1.SerfHealingPolicyStatus.PendingNode;
-import io.kserf.api.v1alpha1.SerfHealingPolicyStatusBuilder;
-import io.kserf.operator.Conditions;
-import io.kserf.operator.Problem;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus.NodeCounts;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus.PendingNode;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatusBuilder;
+import io.kserf.operator.conditions.Conditions;
+import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.HealingBudget.Blocker;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;

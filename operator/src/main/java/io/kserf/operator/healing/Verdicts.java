@@ -1,9 +1,9 @@
 package io.kserf.operator.healing;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.healing.HealingPlanner.Diagnosed;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import java.time.Clock;

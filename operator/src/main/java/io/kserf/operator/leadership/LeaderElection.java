@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.apiserver.ApiServerErrors;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-/** Decides which of several operators acts. */
+/** Leader election among the replicas of the operator. */
 @NullMarked
 package io.kserf.operator.leadership;
 

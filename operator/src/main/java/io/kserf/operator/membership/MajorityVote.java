@@ -1,6 +1,6 @@
 package io.kserf.operator.membership;
 
-import io.kserf.api.v1alpha1.ObservedMemberStatus;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.kserf.operator.membership;
 
-import io.kserf.api.v1alpha1.ObservedFailureCause;
-import io.kserf.api.v1alpha1.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.ProtocolVersions;
+import io.kserf.api.v1alpha1.members.ObservedFailureCause;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.api.v1alpha1.members.ProtocolVersions;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

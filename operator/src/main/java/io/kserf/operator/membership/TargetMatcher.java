@@ -2,8 +2,8 @@ package io.kserf.operator.membership;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.kserf.api.v1alpha1.MemberSelector;
-import io.kserf.api.v1alpha1.ObservedMember;
+import io.kserf.api.v1alpha1.common.MemberSelector;
+import io.kserf.api.v1alpha1.members.ObservedMember;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

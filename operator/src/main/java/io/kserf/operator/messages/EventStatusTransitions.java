@@ -1,11 +1,11 @@
 package io.kserf.operator.messages;
 
-import io.kserf.api.v1alpha1.SerfEvent;
-import io.kserf.api.v1alpha1.SerfEventStatus;
-import io.kserf.api.v1alpha1.SerfEventStatus.Phase;
-import io.kserf.api.v1alpha1.SerfEventStatusBuilder;
-import io.kserf.operator.Problem;
-import io.kserf.operator.agentclient.QueryProgress;
+import io.kserf.api.v1alpha1.messages.SerfEvent;
+import io.kserf.api.v1alpha1.messages.SerfEventStatus;
+import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
+import io.kserf.api.v1alpha1.messages.SerfEventStatusBuilder;
+import io.kserf.operator.agents.QueryProgress;
+import io.kserf.operator.conditions.Problem;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;

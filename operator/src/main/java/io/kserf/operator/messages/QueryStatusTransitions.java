@@ -1,15 +1,15 @@
 package io.kserf.operator.messages;
 
-import io.kserf.api.v1alpha1.HandlerResults;
-import io.kserf.api.v1alpha1.SerfQuery;
-import io.kserf.api.v1alpha1.SerfQueryStatus;
-import io.kserf.api.v1alpha1.SerfQueryStatus.Phase;
-import io.kserf.api.v1alpha1.SerfQueryStatus.Response;
-import io.kserf.api.v1alpha1.SerfQueryStatusBuilder;
-import io.kserf.operator.Listing;
-import io.kserf.operator.Problem;
-import io.kserf.operator.agentclient.AgentSession;
-import io.kserf.operator.agentclient.QueryProgress;
+import io.kserf.api.v1alpha1.messages.HandlerResults;
+import io.kserf.api.v1alpha1.messages.SerfQuery;
+import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
+import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Phase;
+import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Response;
+import io.kserf.api.v1alpha1.messages.SerfQueryStatusBuilder;
+import io.kserf.operator.agents.AgentSession;
+import io.kserf.operator.agents.QueryProgress;
+import io.kserf.operator.conditions.Listing;
+import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.handler.Delivery;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -1,11 +1,11 @@
 package io.kserf.operator.messages;
 
-import io.kserf.api.v1alpha1.Condition;
-import io.kserf.api.v1alpha1.HandlerResults;
-import io.kserf.api.v1alpha1.HasConditions;
-import io.kserf.operator.Conditions;
-import io.kserf.operator.Durations;
-import io.kserf.operator.Problem;
+import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.common.HasConditions;
+import io.kserf.api.v1alpha1.messages.HandlerResults;
+import io.kserf.operator.conditions.Conditions;
+import io.kserf.operator.conditions.Durations;
+import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.handler.Delivery;
 import java.time.Instant;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.kserf.operator.permissions;
 
-import io.kserf.api.v1alpha1.HealingJob;
-import io.kserf.api.v1alpha1.HealingStep;
-import io.kserf.api.v1alpha1.HealingWebhook;
-import io.kserf.operator.ResourceNames;
-import io.kserf.operator.cluster.PodMonitor;
+import io.kserf.api.v1alpha1.healing.HealingJob;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.HealingWebhook;
+import io.kserf.operator.cluster.workload.PodMonitor;
+import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * The rights of the operator at the API server, as the manifests grant them, and the check whether
- * it has them.
+ * The RBAC permissions that the operator needs, from which the manifests are generated, and a check
+ * that they have been granted.
  */
 @NullMarked
 package io.kserf.operator.permissions;

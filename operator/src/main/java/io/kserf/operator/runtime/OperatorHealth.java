@@ -2,7 +2,7 @@ package io.kserf.operator.runtime;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.leadership.Leadership;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;

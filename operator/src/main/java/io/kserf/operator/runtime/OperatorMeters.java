@@ -1,7 +1,7 @@
 package io.kserf.operator.runtime;
 
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
-import io.kserf.operator.agentclient.AgentEventSource;
+import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.leadership.Leadership;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,5 +1,5 @@
 /**
- * The operator as a process: its configuration, start and end, leader election, health and metrics.
+ * The operator as a process: startup and shutdown, dependency wiring, health checks and metrics.
  */
 @NullMarked
 package io.kserf.operator.runtime;

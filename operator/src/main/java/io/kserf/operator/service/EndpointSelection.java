@@ -1,9 +1,9 @@
 package io.kserf.operator.service;
 
-import io.kserf.api.v1alpha1.EndpointPort;
-import io.kserf.api.v1alpha1.ObservedMember;
-import io.kserf.api.v1alpha1.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.SerfServiceSpec;
+import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.api.v1alpha1.service.EndpointPort;
+import io.kserf.api.v1alpha1.service.SerfServiceSpec;
 import io.kserf.operator.membership.TargetMatcher;
 import io.kserf.operator.service.EndpointSlices.EndpointSliceKey;
 import io.netty.util.NetUtil;

@@ -1,10 +1,10 @@
 package io.kserf.operator.service;
 
-import io.kserf.api.v1alpha1.SerfService;
-import io.kserf.api.v1alpha1.SerfServiceStatus;
-import io.kserf.operator.Conditions;
-import io.kserf.operator.Listing;
-import io.kserf.operator.Problem;
+import io.kserf.api.v1alpha1.service.SerfService;
+import io.kserf.api.v1alpha1.service.SerfServiceStatus;
+import io.kserf.operator.conditions.Conditions;
+import io.kserf.operator.conditions.Listing;
+import io.kserf.operator.conditions.Problem;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.kserf.operator.encryption;
 
-import io.kserf.operator.agentclient.FakeKeys;
-import io.kserf.operator.agentclient.KeyOperation;
-import io.kserf.operator.agentclient.KeyOperationResult;
-import io.kserf.operator.agentclient.KeyringObservation;
+import io.kserf.operator.agents.FakeKeys;
+import io.kserf.operator.agents.KeyOperation;
+import io.kserf.operator.agents.KeyOperationResult;
+import io.kserf.operator.agents.KeyringObservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

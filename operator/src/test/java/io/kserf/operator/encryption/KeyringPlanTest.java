@@ -2,11 +2,11 @@ package io.kserf.operator.encryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.Condition;
-import io.kserf.api.v1alpha1.KeyRotation.Phase;
-import io.kserf.operator.agentclient.KeyOperation;
-import io.kserf.operator.agentclient.KeyOperationResult;
-import io.kserf.operator.agentclient.KeyringObservation;
+import io.kserf.api.v1alpha1.cluster.KeyRotation.Phase;
+import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.operator.agents.KeyOperation;
+import io.kserf.operator.agents.KeyOperationResult;
+import io.kserf.operator.agents.KeyringObservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

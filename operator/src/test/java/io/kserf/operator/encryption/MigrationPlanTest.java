@@ -2,7 +2,7 @@ package io.kserf.operator.encryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.EncryptionStatus.Step;
+import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.kserf.operator.encryption;
 
-import io.kserf.api.v1alpha1.EncryptionStatus.Step;
+import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.kserf.operator.handler;
 
-import static io.kserf.operator.cluster.SampleMembers.NOON;
+import static io.kserf.operator.cluster.members.SampleMembers.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.api.v1alpha1.ClusterRef;
-import io.kserf.api.v1alpha1.LabelSelector;
-import io.kserf.api.v1alpha1.SerfHandlerSpec;
-import io.kserf.operator.agentclient.AgentReport;
+import io.kserf.api.v1alpha1.common.ClusterRef;
+import io.kserf.api.v1alpha1.common.LabelSelector;
+import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
+import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.rpc.HandlerSync;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.kserf.operator.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.BlockedBy;
-import io.kserf.api.v1alpha1.Diagnosis;
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.api.v1alpha1.SerfHealingSpecBuilder;
+import io.kserf.api.v1alpha1.healing.BlockedBy;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import java.time.Instant;
 import java.util.ArrayList;

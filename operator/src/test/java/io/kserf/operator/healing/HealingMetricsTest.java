@@ -2,11 +2,11 @@ package io.kserf.operator.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.api.v1alpha1.SerfHealingSpecBuilder;
-import io.kserf.api.v1alpha1.SerfHealingStatus.StepStatus;
-import io.kserf.api.v1alpha1.SerfHealingStatusBuilder;
-import io.kserf.api.v1alpha1.StepState;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
+import io.kserf.api.v1alpha1.healing.StepState;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;

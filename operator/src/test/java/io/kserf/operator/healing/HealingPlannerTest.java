@@ -2,13 +2,13 @@ package io.kserf.operator.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.BlockedBy;
-import io.kserf.api.v1alpha1.Diagnosis;
-import io.kserf.api.v1alpha1.HealingOutcome;
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.api.v1alpha1.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.SerfHealingStatus.StepStatus;
-import io.kserf.api.v1alpha1.StepState;
+import io.kserf.api.v1alpha1.healing.BlockedBy;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
+import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.healing.HealingPlanner.Diagnosed;
 import io.kserf.operator.healing.HealingPlanner.Verdict;
 import io.kserf.operator.healing.diagnosis.NodeHealth;

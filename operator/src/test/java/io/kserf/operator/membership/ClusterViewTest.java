@@ -6,7 +6,7 @@ import static io.kserf.operator.membership.Views.seen;
 import static io.kserf.operator.membership.Views.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.ObservedMemberStatus;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.kserf.operator.membership;
 
-import static io.kserf.api.v1alpha1.ObservedFailureCause.CRASHED;
-import static io.kserf.api.v1alpha1.ObservedMemberStatus.ALIVE;
-import static io.kserf.api.v1alpha1.ObservedMemberStatus.FAILED;
-import static io.kserf.api.v1alpha1.ObservedMemberStatus.LEAVING;
-import static io.kserf.api.v1alpha1.ObservedMemberStatus.LEFT;
+import static io.kserf.api.v1alpha1.members.ObservedFailureCause.CRASHED;
+import static io.kserf.api.v1alpha1.members.ObservedMemberStatus.ALIVE;
+import static io.kserf.api.v1alpha1.members.ObservedMemberStatus.FAILED;
+import static io.kserf.api.v1alpha1.members.ObservedMemberStatus.LEAVING;
+import static io.kserf.api.v1alpha1.members.ObservedMemberStatus.LEFT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.ObservedMemberStatus;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

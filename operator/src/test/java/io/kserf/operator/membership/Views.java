@@ -1,7 +1,7 @@
 package io.kserf.operator.membership;
 
-import io.kserf.api.v1alpha1.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.ProtocolVersions;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.api.v1alpha1.members.ProtocolVersions;
 import java.util.Arrays;
 import java.util.Map;
 

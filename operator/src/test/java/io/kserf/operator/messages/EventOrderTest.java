@@ -1,15 +1,15 @@
 package io.kserf.operator.messages;
 
-import static io.kserf.operator.cluster.SampleMembers.NOON;
+import static io.kserf.operator.cluster.members.SampleMembers.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.javaoperatorsdk.operator.api.reconciler.IndexedResourceCache;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.api.v1alpha1.ClusterRef;
-import io.kserf.api.v1alpha1.MemberSelector;
-import io.kserf.api.v1alpha1.SerfEvent;
-import io.kserf.api.v1alpha1.SerfEventSpecBuilder;
-import io.kserf.operator.Problem;
+import io.kserf.api.v1alpha1.common.ClusterRef;
+import io.kserf.api.v1alpha1.common.MemberSelector;
+import io.kserf.api.v1alpha1.messages.SerfEvent;
+import io.kserf.api.v1alpha1.messages.SerfEventSpecBuilder;
+import io.kserf.operator.conditions.Problem;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,16 +1,16 @@
 package io.kserf.operator.messages;
 
-import static io.kserf.operator.cluster.SampleMembers.NOON;
+import static io.kserf.operator.cluster.members.SampleMembers.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.ClusterRef;
-import io.kserf.api.v1alpha1.HandlerResults;
-import io.kserf.api.v1alpha1.SerfEvent;
-import io.kserf.api.v1alpha1.SerfEventSpecBuilder;
-import io.kserf.api.v1alpha1.SerfEventStatus;
-import io.kserf.api.v1alpha1.SerfEventStatus.Phase;
-import io.kserf.operator.Problem;
-import io.kserf.operator.agentclient.AgentSession;
+import io.kserf.api.v1alpha1.common.ClusterRef;
+import io.kserf.api.v1alpha1.messages.HandlerResults;
+import io.kserf.api.v1alpha1.messages.SerfEvent;
+import io.kserf.api.v1alpha1.messages.SerfEventSpecBuilder;
+import io.kserf.api.v1alpha1.messages.SerfEventStatus;
+import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
+import io.kserf.operator.agents.AgentSession;
+import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.handler.Delivery;
 import java.util.List;
 import java.util.Optional;

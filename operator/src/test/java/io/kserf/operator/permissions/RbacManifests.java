@@ -1,6 +1,6 @@
 package io.kserf.operator.permissions;
 
-import io.kserf.operator.ResourceNames;
+import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

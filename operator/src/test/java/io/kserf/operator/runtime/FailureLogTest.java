@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.api.v1alpha1.SerfCluster;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,8 @@
 package io.kserf.operator.cluster;
 
-import io.kserf.api.v1alpha1.ObservedMember;
+import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.kserf.operator.cluster.members.MemberList;
+import io.kserf.operator.cluster.members.NodeMetadata;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.RttEstimates;

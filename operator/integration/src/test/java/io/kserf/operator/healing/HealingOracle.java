@@ -1,10 +1,10 @@
 package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.api.v1alpha1.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
-import io.kserf.operator.Durations;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.simulation.VirtualHost;

@@ -2,7 +2,7 @@ package io.kserf.operator.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.swim.SwimConfig.Profile;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.kserf.operator.healing;
 
-import io.kserf.api.v1alpha1.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.ProtocolVersions;
-import io.kserf.operator.agentclient.AgentEndpoint;
-import io.kserf.operator.agentclient.AgentReport;
-import io.kserf.operator.agentclient.AgentTimeouts;
-import io.kserf.operator.agentclient.ObserverSelection;
-import io.kserf.operator.agentclient.PortProbeResult;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.api.v1alpha1.members.ProtocolVersions;
+import io.kserf.operator.agents.ObserverSelection;
+import io.kserf.operator.agents.PortProbeResult;
+import io.kserf.operator.agents.connection.AgentEndpoint;
+import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.agents.connection.AgentTimeouts;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.MemberObservation;

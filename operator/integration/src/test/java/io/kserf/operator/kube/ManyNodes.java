@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.operator.agentclient.FakeAgent;
+import io.kserf.operator.agents.FakeAgent;
 import io.kserf.rpc.tls.TlsServer;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.kserf.operator.healing.diagnosis;
 
-import io.kserf.api.v1alpha1.HealingEvidence;
-import io.kserf.operator.agentclient.AgentConnections;
-import io.kserf.operator.agentclient.AgentReport;
-import io.kserf.operator.agentclient.PortProbeResult;
-import io.kserf.operator.agentclient.PortProbeTarget;
+import io.kserf.api.v1alpha1.healing.HealingEvidence;
+import io.kserf.operator.agents.AgentConnections;
+import io.kserf.operator.agents.PortProbeResult;
+import io.kserf.operator.agents.PortProbeTarget;
+import io.kserf.operator.agents.connection.AgentReport;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

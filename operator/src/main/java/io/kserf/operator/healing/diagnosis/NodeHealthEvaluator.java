@@ -1,8 +1,8 @@
 package io.kserf.operator.healing.diagnosis;
 
-import io.kserf.api.v1alpha1.Diagnosis;
-import io.kserf.api.v1alpha1.HealingEvidence;
-import io.kserf.operator.Durations;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.HealingEvidence;
+import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
 import java.time.Duration;

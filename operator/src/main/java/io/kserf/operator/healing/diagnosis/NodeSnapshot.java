@@ -1,6 +1,6 @@
 package io.kserf.operator.healing.diagnosis;
 
-import io.kserf.operator.agentclient.PortProbeResult;
+import io.kserf.operator.agents.PortProbeResult;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;

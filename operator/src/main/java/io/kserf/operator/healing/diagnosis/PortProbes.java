@@ -1,6 +1,6 @@
 package io.kserf.operator.healing.diagnosis;
 
-import io.kserf.operator.agentclient.PortProbeResult;
+import io.kserf.operator.agents.PortProbeResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.kserf.api.v1alpha1.HealingStep;
-import io.kserf.api.v1alpha1.SerfHealing;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

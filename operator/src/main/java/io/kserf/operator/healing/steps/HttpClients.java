@@ -1,6 +1,6 @@
 package io.kserf.operator.healing.steps;
 
-import io.kserf.operator.Digest;
+import io.kserf.operator.kubernetes.Digest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;

@@ -2,12 +2,12 @@ package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kserf.api.v1alpha1.HealingJob;
-import io.kserf.api.v1alpha1.HealingStep;
-import io.kserf.api.v1alpha1.HealingWebhook;
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.operator.ApiServerErrors;
-import io.kserf.operator.WebhookSecret;
+import io.kserf.api.v1alpha1.healing.HealingJob;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.HealingWebhook;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.WebhookSecret;
 import io.kserf.operator.leadership.Leadership;
 import java.net.HttpURLConnection;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kserf.api.v1alpha1.HealingJob;
-import io.kserf.api.v1alpha1.HealingStep;
-import io.kserf.api.v1alpha1.HealingWebhook;
-import io.kserf.api.v1alpha1.StepState;
-import io.kserf.operator.ApiServerErrors;
+import io.kserf.api.v1alpha1.healing.HealingJob;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.HealingWebhook;
+import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.apiserver.ApiServerErrors;
 import java.util.function.Supplier;
 
 /**

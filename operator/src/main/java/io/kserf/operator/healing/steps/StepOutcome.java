@@ -1,6 +1,6 @@
 package io.kserf.operator.healing.steps;
 
-import io.kserf.api.v1alpha1.StepState;
+import io.kserf.api.v1alpha1.healing.StepState;
 
 /** The outcome of one attempt to execute a step, or to undo it. */
 public sealed interface StepOutcome {

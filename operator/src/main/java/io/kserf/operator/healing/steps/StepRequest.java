@@ -2,10 +2,10 @@ package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.HealingStep;
-import io.kserf.api.v1alpha1.SerfHealing;
-import io.kserf.operator.Digest;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.leadership.Leadership;
 import java.time.Duration;
 import java.time.Instant;

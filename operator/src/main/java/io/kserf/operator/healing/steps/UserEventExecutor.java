@@ -1,13 +1,13 @@
 package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.Condition;
-import io.kserf.api.v1alpha1.HealingStep;
-import io.kserf.api.v1alpha1.SerfEvent;
-import io.kserf.api.v1alpha1.SerfEventStatus;
-import io.kserf.api.v1alpha1.SerfEventStatus.Phase;
-import io.kserf.api.v1alpha1.StepState;
-import io.kserf.operator.Conditions;
+import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.messages.SerfEvent;
+import io.kserf.api.v1alpha1.messages.SerfEventStatus;
+import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
+import io.kserf.operator.conditions.Conditions;
 import java.util.Objects;
 
 /** Sends a user event to the cluster; another one, if the step has one, undoes it. */

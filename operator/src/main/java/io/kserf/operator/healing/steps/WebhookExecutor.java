@@ -1,11 +1,11 @@
 package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.HealingWebhook;
-import io.kserf.api.v1alpha1.StepState;
-import io.kserf.operator.Json;
-import io.kserf.operator.WebhookSecret;
+import io.kserf.api.v1alpha1.healing.HealingWebhook;
+import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.kubernetes.Json;
+import io.kserf.operator.kubernetes.WebhookSecret;
 import io.kserf.rpc.http.WebhookSignature;
 import java.io.IOException;
 import java.net.HttpURLConnection;

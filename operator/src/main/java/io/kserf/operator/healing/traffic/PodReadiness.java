@@ -1,10 +1,10 @@
 package io.kserf.operator.healing.traffic;
 
-import io.kserf.api.v1alpha1.Diagnosis;
-import io.kserf.api.v1alpha1.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.SerfHealingPolicySpec;
-import io.kserf.operator.Durations;
-import io.kserf.operator.cluster.ClusterNode;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.operator.cluster.workload.ClusterNode;
+import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import java.time.Duration;

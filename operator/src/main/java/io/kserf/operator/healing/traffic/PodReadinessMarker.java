@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodReadinessGate;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.operator.ApiServerErrors;
+import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.steps.PodRequests;
 import java.time.Clock;

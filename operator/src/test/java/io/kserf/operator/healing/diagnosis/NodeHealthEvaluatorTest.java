@@ -2,9 +2,9 @@ package io.kserf.operator.healing.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.Diagnosis;
-import io.kserf.api.v1alpha1.HealingEvidence;
-import io.kserf.operator.agentclient.PortProbeResult;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.HealingEvidence;
+import io.kserf.operator.agents.PortProbeResult;
 import io.kserf.operator.healing.Healings;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;

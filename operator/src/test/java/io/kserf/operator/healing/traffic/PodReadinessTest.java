@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.kserf.api.v1alpha1.Diagnosis;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.operator.healing.Healings;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;

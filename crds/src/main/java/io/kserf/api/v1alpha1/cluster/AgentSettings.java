@@ -1,0 +1,81 @@
+package io.kserf.api.v1alpha1.cluster;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import io.kserf.api.v1alpha1.common.SecretRef;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** How the agents run. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
+public record AgentSettings(
+    @JsonPropertyDescription(
+            "Container image of the agent. The image of the operator's own release if not set.")
+        @Size(min = 1, max = 512)
+        @ValidationRule(
+            value = "!self.matches('[[:space:]]')",
+            message =
+                "agent.image has blanks: an image is like registry.example.com/kserf-agent:1.0")
+        @Nullable String image,
+    @JsonPropertyDescription("Secrets for pulling that image. None if not set.") @Size(max = 8)
+        List<SecretRef> imagePullSecrets,
+    @JsonPropertyDescription(
+            "Compute resources of the agent's container. Default: requests of 50m CPU and"
+                + " 128Mi memory, and a limit of 256Mi memory.")
+        @Default(
+            """
+            {"requests": {"cpu": "50m", "memory": "128Mi"}, "limits": {"memory": "256Mi"}}""")
+        Resources resources,
+    @JsonPropertyDescription(
+            "Priority class of the agent's pods. Use a high one: if an agent is evicted"
+                + " or cannot be scheduled, its node looks failed. Default:"
+                + " system-node-critical.")
+        @Default("system-node-critical")
+        @Size(max = 253)
+        String priorityClassName,
+    @JsonPropertyDescription("How much the agents log. Default: INFO.") @Default("INFO")
+        LogLevel logLevel,
+    @JsonPropertyDescription(
+            "Scripts that every agent runs on events, as for serf agent's flag"
+                + " -event-handler: SCRIPT or FILTER=SCRIPT, such as user:deploy=/opt/deploy.sh."
+                + " They run in the agent's container and need /bin/sh, which the stock image does not have: set agent.image to an image of your own, or use a SerfHandler. None if not set.")
+        @Size(max = 32)
+        List<@Size(min = 1, max = 1024) String> handlers,
+    @JsonPropertyDescription("How agents are replaced when their image or settings change.")
+        @Default("{}")
+        AgentUpdate update,
+    @JsonPropertyDescription(
+            "The issuer of the operator's and the agents' certificates. If not set, the"
+                + " operator issues them itself, with a certificate authority for this"
+                + " SerfCluster only.")
+        @Nullable AgentTls tls) {
+
+  public static final AgentSettings DEFAULT =
+      new AgentSettings(
+          null,
+          List.of(),
+          Resources.DEFAULT,
+          "system-node-critical",
+          LogLevel.INFO,
+          List.of(),
+          AgentUpdate.DEFAULT,
+          null);
+
+  public AgentSettings {
+    imagePullSecrets = ImmutableCopies.of(imagePullSecrets);
+    resources = Objects.requireNonNullElse(resources, Resources.DEFAULT);
+    priorityClassName = Objects.requireNonNullElse(priorityClassName, "system-node-critical");
+    logLevel = Objects.requireNonNullElse(logLevel, LogLevel.INFO);
+    handlers = ImmutableCopies.of(handlers);
+    update = Objects.requireNonNullElse(update, AgentUpdate.DEFAULT);
+  }
+}

@@ -1,0 +1,45 @@
+package io.kserf.api.v1alpha1.cluster;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** How far a change of keys is. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record KeyRotation(
+    @JsonPropertyDescription(
+            "Idle: no rotation is in progress. Installing: all members get the new key."
+                + " Using: they begin to encrypt with it. Removing: they remove the old key."
+                + " RollingBack: a member could not take the new key, so all return to the old"
+                + " one.")
+        Phase phase,
+    @JsonPropertyDescription("When this phase began. Missing in phase Idle.")
+        @Nullable Instant since,
+    @JsonPropertyDescription("When all members last began to encrypt with another key.")
+        @Nullable Instant lastRotated,
+    @JsonPropertyDescription(
+            "The value of annotation kserf.io/rotate-keys whose rotation was completed last."
+                + " Missing while keys change, and after a rollback.")
+        @Nullable String completedRequest,
+    @JsonPropertyDescription(
+            "What the operator waits for, or why the last rotation was rolled back.")
+        @Nullable String message) {
+
+  /** The steps in their order. */
+  public enum Phase {
+    @JsonProperty("Idle")
+    IDLE,
+    @JsonProperty("Installing")
+    INSTALLING,
+    @JsonProperty("Using")
+    USING,
+    @JsonProperty("Removing")
+    REMOVING,
+    @JsonProperty("RollingBack")
+    ROLLING_BACK
+  }
+}

@@ -1,0 +1,11 @@
+package io.kserf.api.v1alpha1.cluster;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+
+/** How many members hold a key. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record KeyUsage(
+    @JsonPropertyDescription("The start of the key's SHA-256.") @Required String fingerprint,
+    @JsonPropertyDescription("How many alive members have the key.") int members) {}

@@ -1,0 +1,137 @@
+package io.kserf.api.v1alpha1.cluster;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.kserf.api.v1alpha1.common.CelRules;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The desired cluster. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@ValidationRule(
+    value = "has(self.external) == has(oldSelf.external)",
+    message =
+        "spec.external can be neither added nor removed: create another SerfCluster, and delete this"
+            + " one")
+@ValidationRule(
+    value =
+        "!has(self.external) || !has(self.failureTimeout) && !has(self.tags) && !has(self.nodeLabelsAsTags)"
+            + " && !has(self.agent.image) && !has(self.agent.handlers) && !has(self.agent.tls)",
+    message =
+        "a SerfCluster with spec.external has no agents: leave out spec.agent, failureTimeout, tags and"
+            + " nodeLabelsAsTags")
+@ValidationRule(
+    value = "!has(self.external) || !has(self.seeds.external)",
+    message =
+        "the members of a cluster with spec.external stand in external.seeds: leave out spec.seeds")
+@ValidationRule(
+    value =
+        "!has(self.external) || self.encryption.mode == 'Managed' && !has(self.encryption.rotation)",
+    message =
+        "the keys of a cluster with spec.external come from external.secretRef: leave out"
+            + " spec.encryption")
+@RecordBuilder
+public record SerfClusterSpec(
+    @JsonPropertyDescription(
+            "Timing of gossip and failure detection. Serf's presets: LAN for one data"
+                + " centre, WAN across data centres, Local for one machine. Fast is for up to"
+                + " about 50 nodes in one good network: it detects a crash within 1 s, but"
+                + " gives more false alarms. Default: LAN.")
+        @Default("LAN")
+        Profile profile,
+    @JsonPropertyDescription(
+            "How long a member must show no sign of life before it is Failed, such as 5s or 1m. Set"
+                + " it above the longest time for which your nodes can pause or disconnect. A member"
+                + " whose agent has exited fails sooner. A change restarts the agents. Default: 5s"
+                + " for profile LAN, 25s for WAN, 4s for Local, 800ms for Fast.")
+        @Size(max = 16)
+        @ValidationRule(
+            value =
+                CelRules.IS_DURATION
+                    + " && duration(self) > duration('0s') && duration(self) <= duration('1h')",
+            message =
+                "failureTimeout takes a duration such as 5s, 90s or 2m, more than 0s, at most 1h")
+        @Nullable String failureTimeout,
+    @JsonPropertyDescription(
+            "The ports that each agent opens on its node. Two SerfClusters that share a node need"
+                + " different ports.")
+        @Default("{}")
+        Ports ports,
+    @JsonPropertyDescription("Which nodes run an agent.") @Default("{}") NodePlacement nodes,
+    @JsonPropertyDescription(
+            "Tags of every agent; changes need no restart. The operator removes tags that"
+                + " come neither from here nor from nodeLabelsAsTags. Serf's limit for all tags"
+                + " of a member is 512 bytes.")
+        @Size(max = 32)
+        @ValidationRule(
+            value = "self.all(key, size(key) > 0 && size(key) <= 128)",
+            message = "the name of a tag has 1 to 128 characters")
+        @ValidationRule(
+            value = "self.map(key, bytes(key).size() + bytes(self[key]).size() + 2).sum() <= 500",
+            message =
+                "tags are too large: Serf's limit for all tags of a member is 512 bytes with their"
+                    + " encoding, so keep names and values under 500 bytes together")
+        Map<String, @Size(max = 500) String> tags,
+    @JsonPropertyDescription(
+            "Node labels, such as topology.kubernetes.io/zone, that each agent gets as"
+                + " tags of the same name. If a node lacks a label, its agent lacks the tag.")
+        @Size(max = 16)
+        List<@Size(min = 1, max = 317) String> nodeLabelsAsTags,
+    @JsonPropertyDescription("Encryption of the gossip.") @Default("{}") Encryption encryption,
+    @JsonPropertyDescription("The members that agents join when they start.") @Default("{}")
+        Seeds seeds,
+    @JsonPropertyDescription("How the agents run.") @Default("{}") AgentSettings agent,
+    @JsonPropertyDescription(
+            "The namespaces whose SerfHandlers, SerfEvents, SerfQueries and SerfServices may refer to this SerfCluster. Pods in these namespaces can learn all members and receive all gossiped events. The namespace of the SerfCluster is always allowed.")
+        @Default("{}")
+        AllowedNamespaces allowedNamespaces,
+    @JsonPropertyDescription(
+            "If true, the operator changes neither the objects of this SerfCluster nor"
+                + " the keys and tags of its members, and makes no agent join. Agents continue"
+                + " to run, and status is still updated. Default: false.")
+        @Default("false")
+        boolean suspend,
+    @JsonPropertyDescription(
+            "Makes this the SerfCluster of members that run elsewhere: of Serf, Consul or Nomad. The"
+                + " operator runs no agents. It follows the cluster without joining it, for status"
+                + " and SerfServices.")
+        @Nullable ExternalCluster external) {
+
+  public SerfClusterSpec {
+    profile = Objects.requireNonNullElse(profile, Profile.LAN);
+    ports = Objects.requireNonNullElse(ports, Ports.DEFAULT);
+    nodes = Objects.requireNonNullElse(nodes, NodePlacement.DEFAULT);
+    tags = ImmutableCopies.of(tags);
+    nodeLabelsAsTags = ImmutableCopies.of(nodeLabelsAsTags);
+    encryption = Objects.requireNonNullElse(encryption, Encryption.MANAGED);
+    seeds = Objects.requireNonNullElse(seeds, Seeds.DEFAULT);
+    agent = Objects.requireNonNullElse(agent, AgentSettings.DEFAULT);
+    allowedNamespaces = Objects.requireNonNullElse(allowedNamespaces, AllowedNamespaces.SAME);
+  }
+
+  /** The values of an empty spec. */
+  public static SerfClusterSpec defaults() {
+    return new SerfClusterSpec(
+        Profile.LAN,
+        null,
+        Ports.DEFAULT,
+        NodePlacement.DEFAULT,
+        Map.of(),
+        List.of(),
+        Encryption.MANAGED,
+        Seeds.DEFAULT,
+        AgentSettings.DEFAULT,
+        AllowedNamespaces.SAME,
+        false,
+        null);
+  }
+}

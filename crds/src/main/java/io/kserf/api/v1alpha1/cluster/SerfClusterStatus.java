@@ -1,0 +1,72 @@
+package io.kserf.api.v1alpha1.cluster;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.common.HasConditions;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster as the agents see it. Bounded: the whole list of members is in SerfMemberSlices. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
+public record SerfClusterStatus(
+    @JsonPropertyDescription("The generation of the spec that this status is about.")
+        @Nullable Long observedGeneration,
+    @JsonPropertyDescription("Number of members by status, as most of the asked agents see them.")
+        @Nullable MemberCounts members,
+    @JsonPropertyDescription("Number of agents.") @Nullable AgentCounts agents,
+    @JsonPropertyDescription("Progress of the agents' update. Missing if none is in progress.")
+        @Nullable UpdateStatus update,
+    @JsonPropertyDescription(
+            "All members of a cluster of up to 50. In a larger cluster, the members that are"
+                + " not alive or are external. Failed members come first. SerfMemberSlices"
+                + " always list all members.")
+        @Size(max = MAX_LISTED)
+        List<ObservedMember> memberList,
+    @JsonPropertyDescription("True if memberList does not have all members.")
+        @Nullable Boolean truncated,
+    @JsonPropertyDescription("Addresses that agents join when they start.") @Size(max = 82)
+        List<String> seeds,
+    @JsonPropertyDescription(
+            "What is wrong: the reason of Degraded, or else the reason why the cluster is not"
+                + " Ready or not Converged. Missing if nothing is wrong.")
+        @Nullable String reason,
+    @JsonPropertyDescription("The keys of the gossip, identified by fingerprints.")
+        @Nullable Keys keys,
+    @JsonPropertyDescription(
+            "Whether gossip is encrypted, and the progress of a change from or to mode"
+                + " Disabled.")
+        @Nullable EncryptionStatus encryption,
+    @JsonPropertyDescription("Estimated round trip times between members.")
+        @Nullable RoundTrips rtt,
+    @JsonPropertyDescription(
+            "Ready: most agents are alive in the cluster, or with spec.external a member"
+                + " answers. Converged: all asked agents, or with spec.external all members, see"
+                + " the same cluster. KeyringSynced: all members have the keys and encrypt with"
+                + " the primary one. Degraded: there is a problem, see its message."
+                + HasConditions.PROGRESS)
+        @Size(max = 16)
+        List<Condition> conditions)
+    implements HasConditions {
+
+  /** How many members a status lists. */
+  public static final int MAX_LISTED = 50;
+
+  public SerfClusterStatus {
+    memberList = ImmutableCopies.of(memberList);
+    seeds = ImmutableCopies.of(seeds);
+    conditions = ImmutableCopies.of(conditions);
+  }
+
+  public static SerfClusterStatus empty() {
+    return new SerfClusterStatus(
+        null, null, null, null, List.of(), null, List.of(), null, null, null, null, List.of());
+  }
+}

@@ -1,0 +1,88 @@
+package io.kserf.api.v1alpha1.handler;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.kserf.api.v1alpha1.common.CelRules;
+import io.kserf.api.v1alpha1.common.ClusterRef;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import io.kserf.api.v1alpha1.common.LabelSelector;
+import io.kserf.api.v1alpha1.common.SecretRef;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The events to deliver, and the pods that receive them. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
+public record SerfHandlerSpec(
+    @JsonPropertyDescription("The cluster whose events are delivered.") @Required
+        ClusterRef clusterRef,
+    @JsonPropertyDescription(
+            "The events to deliver, in Serf's filter syntax: user, user:NAME, query, query:NAME, member-join, member-leave, member-failed, member-update, member-reap, or * for all.")
+        @Required
+        @Size(min = 1, max = 16)
+        @ValidationRule(
+            value =
+                "self.all(filter, filter.matches('^([*]|(user|query)(:[^,]+)?|member-(join|leave|failed|update|reap))$'))",
+            message =
+                "each element of events is one of user, user:NAME, query, query:NAME, member-join, member-leave, member-failed, member-update, member-reap and *")
+        List<@Size(max = 128) String> events,
+    @JsonPropertyDescription(
+            "Selects the pods in this namespace that receive the events while they are ready. An empty selector selects all pods.")
+        @Required
+        LabelSelector podSelector,
+    @JsonPropertyDescription("The request that each pod receives.") @Required Http http) {
+
+  public SerfHandlerSpec {
+    events = ImmutableCopies.of(events);
+  }
+
+  /** An HTTP POST to a pod. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Http(
+      @JsonPropertyDescription("The port of the pods: the name of a container port, or a number.")
+          @Required
+          @ValidationRule(
+              value =
+                  "type(self) == int ? self >= 1 && self <= 65535 : size(self) <= 15 && self.matches('[a-z]')",
+              message =
+                  "http.port takes a number from 1 to 65535, or the name of a container port: write a number without quotes")
+          IntOrString port,
+      @JsonPropertyDescription(
+              "The path of the request, with an optional query. Default: a single slash.")
+          @Default("/")
+          @Size(max = 256)
+          @ValidationRule(
+              value = "self.matches('^/([-A-Za-z0-9._~!$&()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$')",
+              message =
+                  "http.path starts with a slash, such as /-/reload, and other characters than those of a URL must be percent-encoded")
+          String path,
+      @JsonPropertyDescription(
+              "How long a pod may take for one event, including retries, at most 5m. Later events for the same pod wait meanwhile. Default: 10s.")
+          @Default("10s")
+          @Size(max = 16)
+          @ValidationRule(
+              value =
+                  CelRules.IS_DURATION
+                      + " && duration(self) > duration('0s') && duration(self) <= duration('5m')",
+              message = "http.timeout takes a duration such as 10s or 2m, more than 0s, at most 5m")
+          String timeout,
+      @JsonPropertyDescription(
+              "A Secret in this namespace whose key hmac, of at least 32 bytes, signs every request as the Standard Webhooks specification defines. Requests are not signed if it is not set.")
+          @Nullable SecretRef signingSecretRef) {
+
+    public Http {
+      path = Objects.requireNonNullElse(path, "/");
+      timeout = Objects.requireNonNullElse(timeout, "10s");
+    }
+  }
+}

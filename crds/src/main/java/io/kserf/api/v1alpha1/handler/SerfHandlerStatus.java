@@ -1,0 +1,45 @@
+package io.kserf.api.v1alpha1.handler;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.common.HasConditions;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Whether events reach the pods. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record SerfHandlerStatus(
+    @JsonPropertyDescription("The generation of the spec that this status is about.")
+        @Nullable Long observedGeneration,
+    @JsonPropertyDescription("The number of pods.") @Nullable Pods pods,
+    @JsonPropertyDescription(
+            "Ready: the agents can deliver to all selected pods that are ready, and no pod has failed its latest request."
+                + HasConditions.PROGRESS)
+        @Size(max = 16)
+        List<Condition> conditions)
+    implements HasConditions {
+
+  public SerfHandlerStatus {
+    conditions = ImmutableCopies.of(conditions);
+  }
+
+  public static SerfHandlerStatus empty() {
+    return new SerfHandlerStatus(null, null, List.of());
+  }
+
+  /** The selected pods in numbers. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Pods(
+      @JsonPropertyDescription(
+              "Pods that match the selector, and have neither finished nor been deleted.")
+          int selected,
+      @JsonPropertyDescription("Selected pods that are ready.") int ready,
+      @JsonPropertyDescription("Ready pods to which the agent on their node can deliver.")
+          int reachable,
+      @JsonPropertyDescription("Ready pods that have failed their latest request.") int failing) {}
+}

@@ -1,0 +1,29 @@
+package io.kserf.api.v1alpha1.healing;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.kserf.api.v1alpha1.common.CelRules;
+import java.util.Objects;
+
+/** How the cluster is notified before a node is cordoned. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record HealingDrain(
+    @JsonPropertyDescription(
+            "How long the operator waits between the user event drain and the step"
+                + " cordon, so that handlers can react. Default: 1s.")
+        @Default("1s")
+        @Size(max = 18)
+        @ValidationRule(
+            value = CelRules.IS_DURATION + " && duration(self) <= duration('10m')",
+            message = "drain.delay takes a duration such as 1s or 30s, at most 10m")
+        String delay) {
+
+  public static final HealingDrain DEFAULT = new HealingDrain("1s");
+
+  public HealingDrain {
+    delay = Objects.requireNonNullElse(delay, "1s");
+  }
+}

@@ -1,0 +1,62 @@
+package io.kserf.api.v1alpha1.healing;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.kserf.api.v1alpha1.common.CelRules;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** How far healing may go. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
+public record HealingLimits(
+    @JsonPropertyDescription(
+            "How many of the selected nodes may be unhealthy at once: a number, or a"
+                + " percentage of them, rounded up. A node is unhealthy if it is unreachable or may be down"
+                + " (unless only the agent crashed) or if it is being healed. Above the limit"
+                + " there is a storm: no healing starts or continues. Default: 20%.")
+        @Default("20%")
+        @ValidationRule(
+            value =
+                "type(self) == string ? self.matches('^([1-9][0-9]?|100)%$') : self >= 1 && self <= 5000",
+            message =
+                "limits.maxUnhealthy takes a number from 1, or a percentage such as 20%: with 0 nothing"
+                    + " would ever be healed. To only watch, set mode: Observe")
+        IntOrString maxUnhealthy,
+    @JsonPropertyDescription(
+            "How many nodes of one zone may be unhealthy at once. No limit if not set.")
+        @Min(1)
+        @Max(5000)
+        @Nullable Integer maxUnhealthyPerZone,
+    @JsonPropertyDescription("How many healings may begin within a minute. Default: 60.")
+        @Default("60")
+        @Min(1)
+        @Max(5000)
+        Integer maxStartsPerMinute,
+    @JsonPropertyDescription(
+            "How long after a healing the same node is not healed again. Default: 5m.")
+        @Default("5m")
+        @Size(max = 18)
+        @ValidationRule(
+            value = CelRules.IS_DURATION + " && duration(self) <= duration('24h')",
+            message = "limits.cooldown takes a duration such as 30s or 5m, at most 24h")
+        String cooldown) {
+
+  public static final HealingLimits DEFAULT =
+      new HealingLimits(new IntOrString("20%"), null, 60, "5m");
+
+  public HealingLimits {
+    maxUnhealthy = Objects.requireNonNullElse(maxUnhealthy, new IntOrString("20%"));
+    maxStartsPerMinute = Objects.requireNonNullElse(maxStartsPerMinute, 60);
+    cooldown = Objects.requireNonNullElse(cooldown, "5m");
+  }
+}

@@ -1,0 +1,287 @@
+package io.kserf.api.v1alpha1.healing;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.kserf.api.v1alpha1.common.CelRules;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import io.kserf.api.v1alpha1.common.Toleration;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One action on a node: exactly one field beside {@code after} and {@code timeout} is set. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@ValidationRule(
+    value =
+        "[has(self.taint), has(self.cordon), has(self.event),"
+            + " has(self.outOfService), has(self.evict), has(self.job),"
+            + " has(self.webhook), has(self.fence), has(self.machine)]"
+            + ".filter(given, given).size() == 1",
+    message =
+        "a step does exactly one thing, such as cordon or taint: make a step of each thing to be"
+            + " done")
+@RecordBuilder
+public record HealingStep(
+    @JsonPropertyDescription(
+            "How long the node must have shown no sign of life, counted from the failure of its member, before this step and all later steps run. Required for the first step that cannot be undone.")
+        @Size(max = 18)
+        @ValidationRule(
+            value = CelRules.IS_DURATION + " && duration(self) <= duration('24h')",
+            message = "after takes a duration such as 30s or 5m, at most 24h")
+        @Nullable String after,
+    @JsonPropertyDescription("Adds a taint to the node.") @Nullable NodeTaint taint,
+    @JsonPropertyDescription(
+            "Makes the node unschedulable, as kubectl cordon does. Before that, the"
+                + " cluster gets the user event drain, see spec.drain.")
+        @Nullable Cordon cordon,
+    @JsonPropertyDescription("Sends a user event to the cluster, with a SerfEvent.")
+        @Nullable UserEventStep event,
+    @JsonPropertyDescription(
+            "Releases the node's pods and volumes: adds the taint"
+                + " node.kubernetes.io/out-of-service, and deletes the pods that do not tolerate"
+                + " it without waiting for their kubelet. Skipped if a fence before it has failed. Without a fence, it waits until the node's Lease is overdue.")
+        @Nullable OutOfService outOfService,
+    @JsonPropertyDescription(
+            "Evicts the node's pods, as kubectl drain does: within their"
+                + " PodDisruptionBudgets, and without pods of DaemonSets. If a budget forbids an"
+                + " eviction, the operator tries again until the timeout.")
+        @Nullable Eviction evict,
+    @JsonPropertyDescription(
+            "Runs a Job and waits until it has succeeded. The Job is stopped after the"
+                + " timeout.")
+        @Nullable HealingJob job,
+    @JsonPropertyDescription(
+            "Sends a signed request until the answer is a success. When the member is"
+                + " back, another request reports that.")
+        @Nullable HealingWebhook webhook,
+    @JsonPropertyDescription(
+            "Turns the machine off. Only this step counts as proof that the machine is off.")
+        @Nullable Fence fence,
+    @JsonPropertyDescription(
+            "Deletes the node's Machine of Cluster API, if a MachineSet makes a new one."
+                + " Skipped if a fence before it has failed. Without a fence, it waits until the node's Lease is overdue.")
+        @Nullable Machine machine,
+    @JsonPropertyDescription(
+            "How long the operator tries the step, or each method of a fence. After that the step has failed, and"
+                + " the next one starts. Default: 2m.")
+        @Size(max = 18)
+        @ValidationRule(
+            value =
+                CelRules.IS_DURATION
+                    + " && duration(self) >= duration('1s') && duration(self) <= duration('24h')",
+            message = "timeout takes a duration such as 30s or 5m, from 1s to 24h")
+        String timeout) {
+  private static final String DEFAULT_TIMEOUT = "2m";
+
+  public HealingStep {
+    timeout = Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT);
+  }
+
+  /** With the usual timeout. */
+  public static HealingStep of(Action action) {
+    var step = HealingStepBuilder.builder().timeout(DEFAULT_TIMEOUT);
+    return switch (action) {
+      case NodeTaint taint -> step.taint(taint).build();
+      case Cordon cordon -> step.cordon(cordon).build();
+      case UserEventStep event -> step.event(event).build();
+      case OutOfService outOfService -> step.outOfService(outOfService).build();
+      case Eviction eviction -> step.evict(eviction).build();
+      case HealingJob job -> step.job(job).build();
+      case HealingWebhook webhook -> step.webhook(webhook).build();
+      case Fence fence -> step.fence(fence).build();
+      case Machine machine -> step.machine(machine).build();
+    };
+  }
+
+  /** What it does: the one field that is set. */
+  @JsonIgnore
+  public Action action() {
+    return Stream.<@Nullable Action>of(
+            taint, cordon, event, outOfService, evict, job, webhook, fence, machine)
+        .flatMap(Stream::ofNullable)
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalStateException("admission accepted a step without an action"));
+  }
+
+  /** The action in a few words; equal for steps that do the same. */
+  @JsonIgnore
+  public String title() {
+    return action().title();
+  }
+
+  /** Whether the step would hurt a healthy node in a way that undoing it cannot repair. */
+  @JsonIgnore
+  public boolean isIrreversible() {
+    return switch (action()) {
+      case NodeTaint added -> added.effect() == Toleration.Effect.NO_EXECUTE;
+      case Eviction _, Fence _, OutOfService _, Machine _ -> true;
+      case Cordon _, UserEventStep _, HealingJob _, HealingWebhook _ -> false;
+    };
+  }
+
+  /** What can be done. */
+  public sealed interface Action
+      permits NodeTaint,
+          Cordon,
+          UserEventStep,
+          OutOfService,
+          Eviction,
+          HealingJob,
+          HealingWebhook,
+          Fence,
+          Machine {
+    /** As {@link HealingStep#title()}. */
+    String title();
+  }
+
+  /** A taint of a node. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record NodeTaint(
+      @JsonPropertyDescription("The taint's key, such as kserf.io/unreachable.")
+          @Required
+          @Size(max = 253)
+          @ValidationRule(
+              value =
+                  "self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')"
+                      + " && !self.startsWith('node.kubernetes.io/')",
+              message =
+                  "taint.key takes a name such as kserf.io/unreachable; those of"
+                      + " node.kubernetes.io/ are Kubernetes' own")
+          String key,
+      @JsonPropertyDescription("The taint's value. None if not set.")
+          @Size(max = 63)
+          @ValidationRule(
+              value = "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')",
+              message = "taint.value takes letters, digits, '-', '_' and '.'")
+          @Nullable String value,
+      @JsonPropertyDescription(
+              "NoSchedule: no new pods. PreferNoSchedule: new pods only if no other node"
+                  + " fits. NoExecute: pods that do not tolerate the taint are evicted.")
+          @Required
+          Toleration.Effect effect)
+      implements Action {
+
+    @Override
+    public String title() {
+      return "taint %s:%s".formatted(key, effect.text());
+    }
+  }
+
+  /** Cordons a node. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Cordon() implements Action {
+    @Override
+    public String title() {
+      return "cordon";
+    }
+  }
+
+  /** A user event. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record UserEventStep(
+      @JsonPropertyDescription("The user event's name, such as node-lost.")
+          @Required
+          @Size(min = 1, max = 128)
+          String name,
+      @JsonPropertyDescription(
+              "The event's payload. $(KSERF_NODE), $(KSERF_MEMBER) and $(KSERF_ADDRESS) are"
+                  + " replaced by the node's name, the member's name and its IP address. The"
+                  + " node's name if not set.")
+          @Size(max = 256)
+          @Nullable String payload,
+      @JsonPropertyDescription(
+              "Name of a user event with the same payload that is sent when the member is back."
+                  + " None if not set.")
+          @Size(min = 1, max = 128)
+          @Nullable String undoName)
+      implements Action {
+
+    @Override
+    public String title() {
+      return "event " + name;
+    }
+  }
+
+  /** Declares a node's machine off, so that its pods and volumes are released. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record OutOfService(
+      @JsonPropertyDescription(
+              "Must be true if no fence comes before this step, to accept this risk: if the machine still runs, two machines"
+                  + " may write to the same volume.")
+          @Nullable Boolean acceptDataLoss)
+      implements Action {
+
+    @Override
+    public String title() {
+      return "outOfService";
+    }
+  }
+
+  /** Evicts a node's pods. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Eviction() implements Action {
+    @Override
+    public String title() {
+      return "evict";
+    }
+  }
+
+  /** Turns a machine off. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Fence(
+      @JsonPropertyDescription(
+              "The methods, which are tried in this order until one succeeds. A method must succeed only if the machine is off.")
+          @Required
+          @Size(min = 1, max = 4)
+          List<FenceMethod> methods)
+      implements Action {
+    public Fence {
+      methods = ImmutableCopies.of(methods);
+    }
+
+    @Override
+    public String title() {
+      return "fence";
+    }
+  }
+
+  /** One way to turn a machine off: exactly one field is set. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @ValidationRule(
+      value = "has(self.job) != has(self.webhook)",
+      message = "a method of a fence is either a job or a webhook: make a method of each")
+  public record FenceMethod(
+      @JsonPropertyDescription("A Job that succeeds when the machine is off.")
+          @Nullable HealingJob job,
+      @JsonPropertyDescription("A webhook that responds with a success when the machine is off.")
+          @Nullable HealingWebhook webhook) {
+
+    @JsonIgnore
+    public Action action() {
+      return job != null
+          ? job
+          : Objects.requireNonNull(webhook, "admission accepted an empty method");
+    }
+  }
+
+  /** Replaces a node's Machine. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Machine() implements Action {
+    @Override
+    public String title() {
+      return "machine";
+    }
+  }
+}

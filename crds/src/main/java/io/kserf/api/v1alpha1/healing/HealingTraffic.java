@@ -1,0 +1,46 @@
+package io.kserf.api.v1alpha1.healing;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.kserf.api.v1alpha1.common.CelRules;
+import java.util.Objects;
+
+/** How traffic is kept away from a node that is unreachable. */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record HealingTraffic(
+    @JsonPropertyDescription(
+            "Marks the pods of a lost node not ready, so that Services send them no requests. The limits do not apply.")
+        @Default("{}")
+        MarkPodsNotReady markPodsNotReady) {
+  public static final HealingTraffic DEFAULT = new HealingTraffic(MarkPodsNotReady.DEFAULT);
+
+  public HealingTraffic {
+    markPodsNotReady = Objects.requireNonNullElse(markPodsNotReady, MarkPodsNotReady.DEFAULT);
+  }
+
+  /** Which pods are marked when. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record MarkPodsNotReady(
+      @JsonPropertyDescription(
+              "Whether pods are marked. Interchangeable pods, those of ReplicaSets and DaemonSets, are marked as soon as their node is unreachable. The pod label kserf.io/interchangeable, true or false, overrides this. Default: true.")
+          @Default("true")
+          Boolean enabled,
+      @JsonPropertyDescription(
+              "How long the node must be down before all other pods are marked, unless it is fenced earlier. Operators of databases may fail over when a pod is not ready. Default: 30s.")
+          @Default("30s")
+          @Size(max = 18)
+          @ValidationRule(
+              value = CelRules.IS_DURATION + " && duration(self) <= duration('24h')",
+              message = "otherPodsAfter takes a duration such as 30s or 2m, at most 24h")
+          String otherPodsAfter) {
+    public static final MarkPodsNotReady DEFAULT = new MarkPodsNotReady(true, "30s");
+
+    public MarkPodsNotReady {
+      enabled = Objects.requireNonNullElse(enabled, true);
+      otherPodsAfter = Objects.requireNonNullElse(otherPodsAfter, "30s");
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.kserf.api.v1alpha1.healing;
+
+import com.fasterxml.jackson.annotation.JsonClassDescription;
+import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type;
+import io.fabric8.crd.generator.annotation.AdditionalSelectableField;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.ShortNames;
+import io.fabric8.kubernetes.model.annotation.Version;
+
+/** The healing of one node. */
+@Group("kserf.io")
+@Version("v1alpha1")
+@ShortNames("sh")
+@JsonClassDescription(
+    "The healing of one node. The operator creates it for a SerfHealingPolicy when the node is down, runs its steps, and undoes them when the node is back. If you delete it, its steps are undone. Finished SerfHealings are the history of the policy.")
+@AdditionalPrinterColumn(name = "Node", jsonPath = ".spec.node.name")
+@AdditionalPrinterColumn(name = "Mode", jsonPath = ".spec.mode")
+@AdditionalPrinterColumn(name = "Diagnosis", jsonPath = ".status.diagnosis")
+@AdditionalPrinterColumn(name = "Step", jsonPath = ".status.currentStep")
+@AdditionalPrinterColumn(
+    name = "Ready",
+    jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
+@AdditionalPrinterColumn(
+    name = "Reason",
+    jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason")
+@AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
+@AdditionalPrinterColumn(name = "Policy", jsonPath = ".spec.policy.name", priority = 1)
+@AdditionalSelectableField(jsonPath = ".spec.node.name")
+@AdditionalSelectableField(jsonPath = ".spec.policy.name")
+public final class SerfHealing extends CustomResource<SerfHealingSpec, SerfHealingStatus> {
+  /** The label of a healing that is over. */
+  public static final String FINISHED_LABEL = "kserf.io/finished";
+
+  private static final long serialVersionUID = 1L;
+}

@@ -1,0 +1,141 @@
+package io.kserf.api.v1alpha1.healing;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import io.kserf.api.v1alpha1.common.LabelSelector;
+import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The desired healing. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@ValidationRule(
+    value =
+        "!self.steps.exists(step, "
+            + SerfHealingPolicySpec.IRREVERSIBLE
+            + ") || (self.steps.exists(step, "
+            + "has(step.after)"
+            + ") && self.steps.map(step, "
+            + "has(step.after)"
+            + ").indexOf(true) <= self.steps.map(step, "
+            + SerfHealingPolicySpec.IRREVERSIBLE
+            + ").indexOf(true))",
+    message =
+        "a step that cannot be undone (a NoExecute taint, evict, fence, outOfService, machine) needs after, unless an earlier step has it: set it to longer than your nodes can pause or disconnect, such as after: 30s")
+@ValidationRule(
+    value =
+        "!self.steps.exists(step, "
+            + SerfHealingPolicySpec.RELEASES_VOLUMES
+            + ") || (self.steps.exists(step, "
+            + "has(step.fence)"
+            + ") && self.steps.map(step, "
+            + "has(step.fence)"
+            + ").indexOf(true) < self.steps.map(step, "
+            + SerfHealingPolicySpec.RELEASES_VOLUMES
+            + ").indexOf(true))",
+    message =
+        "outOfService can destroy data if the machine still runs: put a step fence before it, or set outOfService.acceptDataLoss: true")
+@ValidationRule(
+    value =
+        "!self.steps.exists(step, has(step.evict)) || (self.steps.exists(step, "
+            + SerfHealingPolicySpec.KEEPS_PODS_AWAY
+            + ") && self.steps.map(step, "
+            + SerfHealingPolicySpec.KEEPS_PODS_AWAY
+            + ").indexOf(true) < self.steps.map(step, has(step.evict)).indexOf(true))",
+    message =
+        "a step evict needs a step cordon before it, or a taint NoSchedule or NoExecute: else the"
+            + " node gets its pods back")
+@RecordBuilder
+public record SerfHealingPolicySpec(
+    @JsonPropertyDescription("The cluster whose agents observe the nodes.") @Required
+        NamespacedClusterRef clusterRef,
+    @JsonPropertyDescription(
+            "Selects the Nodes that this policy heals, by their labels. All Nodes if empty.")
+        @Default("{}")
+        LabelSelector nodeSelector,
+    @JsonPropertyDescription("The evidence that a node is down. All of it must agree.")
+        @Default("{}")
+        HealingEvidence evidence,
+    @JsonPropertyDescription(
+            "How much may be healed at once. Beyond these limits the operator only"
+                + " reports the failed nodes, in conditions and Events.")
+        @Default("{}")
+        HealingLimits limits,
+    @JsonPropertyDescription("When the steps are undone.") @Default("{}") HealingRecovery recovery,
+    @JsonPropertyDescription(
+            "The user event drain, which the cluster gets with the node's name when a"
+                + " selected node is cordoned, by this policy or by a user. When the node is"
+                + " schedulable again, the cluster gets undrain.")
+        @Default("{}")
+        HealingDrain drain,
+    @JsonPropertyDescription("How traffic is kept away from a node that is unreachable.")
+        @Default("{}")
+        HealingTraffic traffic,
+    @JsonPropertyDescription(
+            "The condition SerfReachable of nodes, for other tools: True if a node is alive, False if all evidence says that it is down. The limits do not apply.")
+        @Default("{}")
+        NodeCondition nodeCondition,
+    @JsonPropertyDescription(
+            "The steps, in this order; they are undone in reverse order when the node is back. If the policy changes, a running healing keeps its steps. Without steps the policy only reports.")
+        @Default("[]")
+        @Size(max = 8)
+        List<HealingStep> steps,
+    @JsonPropertyDescription(
+            "Observe: only record what would be done, which needs no permissions to change nodes or pods; steps that were done"
+                + " before are still undone. Enforce: do the steps. Default: Observe.")
+        @Default("Observe")
+        Mode mode) {
+
+  /** In CEL: as {@link HealingStep#isIrreversible}. */
+  static final String IRREVERSIBLE =
+      "has(step.evict) || has(step.fence) || has(step.outOfService) || has(step.machine) || (has(step.taint) && step.taint.effect == 'NoExecute')";
+
+  /** In CEL: releases volumes, and the user has not accepted the risk. */
+  static final String RELEASES_VOLUMES =
+      "has(step.outOfService) && !(has(step.outOfService.acceptDataLoss) && step.outOfService.acceptDataLoss)";
+
+  /** In CEL. */
+  static final String KEEPS_PODS_AWAY =
+      "has(step.cordon) || (has(step.taint) && step.taint.effect != 'PreferNoSchedule')";
+
+  public SerfHealingPolicySpec {
+    nodeSelector = Objects.requireNonNullElse(nodeSelector, new LabelSelector(Map.of(), List.of()));
+    evidence = Objects.requireNonNullElse(evidence, HealingEvidence.DEFAULT);
+    limits = Objects.requireNonNullElse(limits, HealingLimits.DEFAULT);
+    recovery = Objects.requireNonNullElse(recovery, HealingRecovery.DEFAULT);
+    drain = Objects.requireNonNullElse(drain, HealingDrain.DEFAULT);
+    traffic = Objects.requireNonNullElse(traffic, HealingTraffic.DEFAULT);
+    nodeCondition = Objects.requireNonNullElse(nodeCondition, new NodeCondition(true));
+    steps = ImmutableCopies.of(steps);
+    mode = Objects.requireNonNullElse(mode, Mode.OBSERVE);
+  }
+
+  /** The condition SerfReachable. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record NodeCondition(
+      @JsonPropertyDescription("Whether the operator sets the condition. Default: true.")
+          @Default("true")
+          Boolean enabled) {
+    public NodeCondition {
+      enabled = Objects.requireNonNullElse(enabled, true);
+    }
+  }
+
+  /** Whether anything is done. */
+  public enum Mode {
+    @JsonProperty("Enforce")
+    ENFORCE,
+    @JsonProperty("Observe")
+    OBSERVE
+  }
+}

@@ -1,0 +1,65 @@
+package io.kserf.api.v1alpha1.healing;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The node, the evidence and a copy of the policy's steps, as they were when the healing started.
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
+public record SerfHealingSpec(
+    @JsonPropertyDescription("The SerfHealingPolicy that has started the healing.") @Required
+        ObjectRef policy,
+    @JsonPropertyDescription(
+            "The SerfCluster of the policy. Jobs, Secrets and SerfEvents of the steps are in its namespace.")
+        @Required
+        NamespacedClusterRef clusterRef,
+    @JsonPropertyDescription("The Node. A later Node of the same name is never touched.") @Required
+        ObjectRef node,
+    @JsonPropertyDescription("The IP address of the node.") @Required @Size(max = 64)
+        String address,
+    @JsonPropertyDescription("Whether the node is part of the control plane.") boolean controlPlane,
+    @JsonPropertyDescription("Since when the node had shown no sign of life.")
+        @Required
+        @Size(max = 64)
+        Instant failureTime,
+    @JsonPropertyDescription("When the operator decided to heal the node, by the same clock.")
+        @Required
+        @Size(max = 64)
+        Instant startTime,
+    @JsonPropertyDescription("The evidence that the node is down.") @Required @Size(max = 4096)
+        String evidence,
+    @JsonPropertyDescription(
+            "The mode of the policy. In mode Observe, the steps are only recorded.")
+        @Required
+        SerfHealingPolicySpec.Mode mode,
+    @JsonPropertyDescription("As in the policy.") @Required HealingDrain drain,
+    @JsonPropertyDescription("The steps, as in the policy.") @Required @Size(max = 8)
+        List<HealingStep> steps) {
+
+  public SerfHealingSpec {
+    steps = ImmutableCopies.of(steps);
+  }
+
+  /** An object without a namespace. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record ObjectRef(
+      @JsonPropertyDescription("The name of the object.") @Required @Size(max = 253) String name,
+      @JsonPropertyDescription("The UID of the object.") @Required @Size(max = 128) String uid) {
+
+    public static ObjectRef to(HasMetadata object) {
+      return new ObjectRef(object.getMetadata().getName(), object.getMetadata().getUid());
+    }
+  }
+}

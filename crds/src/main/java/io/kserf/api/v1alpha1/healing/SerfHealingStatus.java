@@ -1,0 +1,65 @@
+package io.kserf.api.v1alpha1.healing;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.common.HasConditions;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The progress of a healing, from which the next operator continues. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
+public record SerfHealingStatus(
+    @JsonPropertyDescription("The generation of the spec that this status is about.")
+        @Nullable Long observedGeneration,
+    @JsonPropertyDescription(
+            "The current diagnosis of the node, or the last one before the healing finished.")
+        @Nullable Diagnosis diagnosis,
+    @JsonPropertyDescription("What prevents the next step although the node is down.")
+        @Nullable BlockedBy blockedBy,
+    @JsonPropertyDescription("The step that is running or being undone, or that comes next.")
+        @Nullable String currentStep,
+    @JsonPropertyDescription("The progress of each step of the spec.") @Size(max = 8)
+        List<StepStatus> steps,
+    @JsonPropertyDescription(
+            "How the healing ended. Recovered: the node came back, and all steps are undone. NodeGone: the Node was deleted or replaced. Released: the policy no longer covers the node, and all steps are undone.")
+        @Nullable HealingOutcome outcome,
+    @JsonPropertyDescription("When the healing ended.") @Nullable Instant completionTime,
+    @JsonPropertyDescription(
+            "Ready: all steps have run, or the healing has ended. Otherwise the message says what the healing waits for."
+                + HasConditions.PROGRESS)
+        @Size(max = 16)
+        List<Condition> conditions)
+    implements HasConditions {
+
+  public SerfHealingStatus {
+    steps = ImmutableCopies.of(steps);
+    conditions = ImmutableCopies.of(conditions);
+  }
+
+  public static SerfHealingStatus empty() {
+    return SerfHealingStatusBuilder.builder().build();
+  }
+
+  /** The progress of one step. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record StepStatus(
+      @JsonPropertyDescription("The step in a few words.") String name,
+      @JsonPropertyDescription(
+              "Pending: not started yet. Running: in progress until it succeeds or its timeout is over. Done: succeeded. AlreadyPresent: its effect existed before, and stays. Failed: not done in time, or skipped. Reverting: being undone. Reverted: undone. DryRun: not done, because the policy only observes.")
+          StepState state,
+      @JsonPropertyDescription("The result of the step, or what it waits for.")
+          @Nullable String detail,
+      @JsonPropertyDescription("When the step, its current method, or undoing it started.")
+          @Nullable Instant startTime,
+      @JsonPropertyDescription("For a fence, the index of the method that is used, from 0.")
+          @Nullable Integer method) {}
+}

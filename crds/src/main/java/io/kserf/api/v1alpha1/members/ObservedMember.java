@@ -1,0 +1,65 @@
+package io.kserf.api.v1alpha1.members;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A member of the cluster as most of the asked agents see it. */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+@JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
+public record ObservedMember(
+    @JsonPropertyDescription("The member's name. An agent on a node has the node's name.") @Required
+        String name,
+    @JsonPropertyDescription("The member's gossip address, IP:PORT.") @Required String address,
+    @JsonPropertyDescription("Alive, Leaving, Left or Failed.") @Required
+        ObservedMemberStatus status,
+    @JsonPropertyDescription(
+            "True if the member is Alive, but several members get no answer from it, not even from"
+                + " its kernel. It will answer again, or fail after spec.failureTimeout.")
+        @Nullable Boolean unreachable,
+    @JsonPropertyDescription(
+            "Why the member has failed, if other members saw it. Hung: its process does not"
+                + " respond. Crashed: its process has ended, its machine responds."
+                + " Unreachable: its machine does not respond.")
+        @Nullable ObservedFailureCause failureCause,
+    @JsonPropertyDescription("When the operator first saw this status.")
+        @Nullable Instant lastTransitionTime,
+    @JsonPropertyDescription(
+            "When the operator first saw the member alive, or alive again after it had"
+                + " left or failed. Only in SerfMemberSlices.")
+        @Nullable Instant joinTime,
+    @JsonPropertyDescription("True if the member is not an agent of this SerfCluster.")
+        @Nullable Boolean external,
+    @JsonPropertyDescription(
+            "The Kubernetes node that the member runs on. Missing for external members."
+                + " Only in SerfMemberSlices.")
+        @Nullable String node,
+    @JsonPropertyDescription(
+            "The member's zone: the node's label topology.kubernetes.io/zone, or else the"
+                + " member's tag of that name, or its tag zone. Only in SerfMemberSlices.")
+        @Nullable String zone,
+    @JsonPropertyDescription(
+            "Median round trip time to the other members, such as 0.42ms, estimated from"
+                + " network coordinates. Changes of less than a quarter or 0.1 ms are not"
+                + " written. Only in SerfMemberSlices.")
+        @Nullable String rtt,
+    @JsonPropertyDescription(
+            "The image tag of an agent of this SerfCluster. Only in SerfMemberSlices.")
+        @Nullable String version,
+    @JsonPropertyDescription(
+            "Versions of the gossip protocol (memberlist's) that the member supports."
+                + " Only in SerfMemberSlices.")
+        @Nullable ProtocolVersions protocol,
+    @JsonPropertyDescription("The member's tags.") Map<String, String> tags) {
+
+  public ObservedMember {
+    tags = ImmutableCopies.of(tags);
+  }
+}

@@ -1,0 +1,301 @@
+package io.kserf.operator.api;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Manifests that the API server must reject, with a part of its message, and manifests that it must
+ * accept.
+ */
+final class Manifests {
+  private static final String NAMESPACE = "admission";
+
+  /**
+   * One a line: {@code KIND[/NAME] SPEC | ADVICE}, or {@code KIND[/NAME] SPEC => CHANGED | ADVICE}.
+   */
+  private static final String REFUSED =
+      """
+      SerfCluster/1st {}                                         | starting with a letter
+      SerfCluster/a23456789-123456789-123456789-123456789-123456789-x {} | at most 50
+      SerfCluster {ports: {gossip: 7373}}                        | ports.gossip, ports.rpc and ports.http must differ
+      SerfCluster {ports: {gossip: 70000}}                       | less than or equal to 65535
+      SerfCluster {encryption: {mode: Disabled}}                 | set encryption.allowUnencrypted: true
+      SerfCluster {encryption: {mode: Disabled, allowUnencrypted: false}} | set encryption.allowUnencrypted: true
+      SerfCluster {encryption: {mode: Secret}}                   | needs encryption.secretRef.name: a Secret whose key keyring.json
+      SerfCluster {encryption: {secretRef: {name: keys}}}        | encryption.secretRef goes with mode Secret only
+      SerfCluster {encryption: {rotation: {}}}                   | spec.encryption.rotation.interval
+      SerfCluster {encryption: {rotation: {interval: 59m}}}         | rotation.interval takes a duration of at least 1h, such as 24h or 720h
+      SerfCluster {encryption: {rotation: {interval: 30d}}}         | rotation.interval takes a duration of at least 1h
+      SerfCluster {encryption: {mode: Secret, secretRef: {name: k}, rotation: {interval: 24h}}} | rotation goes with mode Managed only
+      SerfCluster {seeds: {external: ['http://vm:7946']}}        | seeds.external takes HOST or HOST:PORT
+      SerfCluster {seeds: {external: ['vm:79460']}}              | seeds.external takes HOST or HOST:PORT
+      SerfCluster {seeds: {external: [vm, vm]}}                  | Duplicate value
+      SerfCluster {nodes: {tolerations: [{operator: Equal}]}}    | must say operator: Exists
+      SerfCluster {nodes: {tolerations: [{key: a, operator: Exists, value: b}]}} | leave value out, or use operator: Equal
+      SerfCluster {nodes: {tolerations: [{key: a, effect: NoSchedule, tolerationSeconds: 5}]}} | goes with effect: NoExecute only
+      SerfCluster {nodes: {selector: {matchExpressions: [{key: zone, operator: In}]}}} | operators In and NotIn need values
+      SerfCluster {nodes: {selector: {matchLabels: {'my rack': a}}}} | this label is not valid: keys are like topology.kubernetes.io/zone
+      SerfCluster {nodes: {selector: {matchLabels: {rack: 'a b'}}}} | values have letters, digits
+      SerfCluster {nodes: {selector: {matchExpressions: [{key: rack, operator: In, values: ['a b']}]}}} | this label is not valid
+      SerfCluster {nodes: {tolerations: [{key: 'my taint', operator: Exists}]}} | nodes have no such taint
+      SerfCluster {agent: {image: 'agent:1 '}}                   | agent.image has blanks
+      SerfCluster {tags: {role: %u}}                             | under 500 bytes together
+      SerfCluster {agent: {resources: {limits: {memory: lots}}}} | resources are Kubernetes quantities
+      SerfCluster {agent: {resources: {requests: {memory: lots}, limits: {}}}} | resources are Kubernetes quantities
+      SerfCluster {agent: {resources: {requests: {memory: 1Gi}, limits: {memory: 512Mi}}}} | lower the request, or raise the limit
+      SerfCluster {agent: {update: {maxUnavailable: 0}}}         | update.maxUnavailable takes a number from 1, or a percentage
+      SerfCluster {agent: {update: {maxUnavailable: 0%}}}        | update.maxUnavailable takes a number from 1, or a percentage
+      SerfCluster {agent: {update: {maxUnavailable: few}}}       | update.maxUnavailable takes a number from 1, or a percentage
+      SerfCluster {agent: {update: {timeout: soon}}}             | update.timeout takes a duration of at least 1s
+      SerfCluster {agent: {tls: {}}}                             | spec.agent.tls.issuerRef
+      SerfCluster {agent: {tls: {issuerRef: {kind: Issuer}}}}    | spec.agent.tls.issuerRef.name
+      SerfCluster {agent: {tls: {issuerRef: {name: ''}}}}        | spec.agent.tls.issuerRef.name
+      SerfCluster {tags: {'': x}}                                | the name of a tag has 1 to 128 characters
+      SerfCluster {tags: {role: %s}}                             | tags are too large
+      SerfCluster {external: {}}                                 | spec.external.seeds
+      SerfCluster {external: {seeds: ['http://consul:8301']}}    | external.seeds takes HOST or HOST:PORT
+      SerfCluster {failureTimeout: 0s}                           | failureTimeout takes a duration
+      SerfCluster {external: {seeds: [consul]}, tags: {role: a}} | has no agents: leave out spec.agent, failureTimeout, tags and nodeLabelsAsTags
+      SerfCluster {external: {seeds: [consul]}, seeds: {external: [vm]}} | stand in external.seeds
+      SerfCluster {external: {seeds: [consul]}, encryption: {mode: Secret, secretRef: {name: k}}} | come from external.secretRef
+      SerfCluster/inside {} => {external: {seeds: [consul]}}     | create another SerfCluster
+      SerfCluster/outside {external: {seeds: [consul]}} => {}    | create another SerfCluster
+      SerfCluster {rotation: {interval: 720h}}                      | unknown field
+      SerfCluster {profile: FAST}                                | supported values
+      SerfEvent {name: x}                                        | clusterRef
+      SerfEvent {clusterRef: {name: f}}                          | spec.name
+      SerfEvent {clusterRef: {name: f}, name: x, payload: a, payloadBase64: YWE=} | exclude each other
+      SerfEvent {clusterRef: {name: f}, name: x, payload: a, payloadFrom: {configMapKeyRef: {name: c, key: k}}} | exclude each other
+      SerfEvent {clusterRef: {name: f}, name: _serf_x, target: {nodes: [a]}} | are Serf's own: choose another name
+      SerfEvent {clusterRef: {name: f}, name: x, payloadFrom: {}} | needs one of configMapKeyRef and secretKeyRef
+      SerfEvent {clusterRef: {name: f}, name: x, payloadFrom: {configMapKeyRef: {name: c, key: k}, secretKeyRef: {name: c, key: k}}} | and not both
+      SerfEvent {clusterRef: {name: f}, name: x, target: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
+      SerfEvent {clusterRef: {name: f}, name: x, payloadBase64: '%%'} | payloadBase64 must be base64
+      SerfEvent {clusterRef: {name: f}, name: x, ttlAfterFinished: 5d} | takes a duration such as 30s, 10m or 1h30m
+      SerfEvent {clusterRef: {name: f}, name: x, ttlAfterFinished: ''} | takes a duration such as 30s, 10m or 1h30m
+      SerfEvent {clusterRef: {name: f}, name: x, target: {tags: {a: '(b{1000}){1000}'}}} | take no repetition counts
+      SerfEvent {clusterRef: {name: f}, name: x, target: {zone: a}} | unknown field
+      SerfEvent {clusterRef: {name: f}, name: x, target: {nodes: [a, a]}} | Duplicate value
+      SerfEvent {clusterRef: {name: f}, name: x, payload: %s}    | 512 bytes together: shorten the payload
+      SerfEvent {clusterRef: {name: f}, name: x, target: {nodes: %n}} | 1024 bytes, since it travels as a query
+      SerfEvent/sent {clusterRef: {name: f}, name: x, payload: a} => {clusterRef: {name: f}, name: x, payload: b} | create another SerfEvent
+      SerfQuery {name: x}                                        | clusterRef
+      SerfQuery {clusterRef: {name: f}, name: _serf_install-key} | are Serf's own: choose another name
+      SerfQuery {clusterRef: {name: f}, name: x, timeout: 2h}    | timeout takes a duration such as 5s, 90s or 2m, more than 0s, at most 1h
+      SerfQuery {clusterRef: {name: f}, name: x, timeout: soon}  | timeout takes a duration
+      SerfQuery {clusterRef: {name: f}, name: x, relayFactor: 11} | less than or equal to 10
+      SerfQuery {clusterRef: {name: f}, name: x, payload: a, payloadBase64: YWE=} | exclude each other
+      SerfQuery {clusterRef: {name: f}, name: x, payloadBase64: a} | payloadBase64 must be base64
+      SerfQuery {clusterRef: {name: f}, name: x, payloadFrom: {}} | needs one of configMapKeyRef and secretKeyRef
+      SerfQuery {clusterRef: {name: f}, name: x, ttlAfterFinished: 5d} | takes a duration such as 30s, 10m or 1h30m
+      SerfQuery {clusterRef: {name: f}, name: x, target: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
+      SerfQuery {clusterRef: {name: f}, name: x, target: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
+      SerfQuery {clusterRef: {name: f}, name: x, target: {nodes: %n}} | name members by a tag and not one by one
+      SerfQuery/asked {clusterRef: {name: f}, name: x, target: {tags: {env: prod}}} => {clusterRef: {name: f}, name: x, target: {tags: {env: test}}} | create a copy to ask again
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{}]} | make a step of each thing
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}, evict: {}}]} | a step does exactly one thing, such as cordon
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{reboot: {}}]} | unknown field
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, effect: NoRun}}]} | upported values
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: node.kubernetes.io/x, effect: NoExecute}}]} | are Kubernetes' own
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, value: 'a b', effect: NoExecute}}]} | taint.value takes letters, digits
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}, timeout: 0s}]} | timeout takes a duration such as 30s or 5m, from 1s
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], drain: {delay: 1h}} | drain.delay takes a duration such as 1s or 30s
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {payload: x}}]} | steps[0].event.name
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: ''}}]} | at least 1
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {}}]} | set outOfService.acceptDataLoss: true
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {acceptDataLoss: false}}]} | set outOfService.acceptDataLoss: true
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{evict: {}}, {cordon: {}}]} | needs a step cordon before it
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, effect: PreferNoSchedule}}, {evict: {}}]} | needs a step cordon before it
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {}}]} | steps[0].job.template: Required value
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {spec: {containers: [{name: a, image: a}]}}}}]} | needs restartPolicy: set it to Never
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {spec: {restartPolicy: Always, containers: [{name: a, image: a}]}}}}]} | needs restartPolicy: set it to Never
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {spec: {restartPolicy: Never, containers: []}}}}]} | at least 1
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'http://example.org/x', secretRef: {name: s}}}]} | webhook.url takes https
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https:///x', secretRef: {name: s}}}]} | webhook.url takes https
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org/x'}}]} | steps[0].webhook.secretRef
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: 0%}} | with 0 nothing would ever be healed
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: 0}} | set mode: Observe
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: few}} | limits.maxUnhealthy takes a number from 1
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthyPerZone: 0}} | greater than or equal to 1
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxStartsPerMinute: 0}} | greater than or equal to 1
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {cooldown: 5d}} | limits.cooldown takes a duration such as 30s or 5m
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], recovery: {stableFor: ''}} | recovery.stableFor takes a duration such as 30s or 5m
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {minObservers: 0}} | greater than or equal to 1
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {probePort: -1}} | greater than or equal to 0
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, effect: NoExecute}}]} | a step that cannot be undone
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{machine: {}}, {after: 1m, cordon: {}}]} | needs after, unless an earlier step has it
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: soon, cordon: {}}]} | after takes a duration
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, webhook: {url: 'https://example.org', secretRef: {name: s}}}, {outOfService: {}}]} | put a step fence before it
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: []}}]} | at least 1
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{}]}}]} | either a job or a webhook
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{webhook: {url: 'http://example.org', secretRef: {name: s}}}]}}]} | webhook.url takes https
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{job: {template: {spec: {containers: [{name: a, image: a}]}}}}]}}]} | needs restartPolicy
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, evidence: {addressTags: [storage], probePort: 0}} | no node could ever be healed
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, evidence: {rebootTimeout: 2d}} | evidence.rebootTimeout takes a duration
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {markPodsNotReady: {otherPodsAfter: never}}} | otherPodsAfter takes a duration
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, nodeSelector: {matchLabels: {a: 'b c'}}} | this label is not valid
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, nodeSelector: {matchExpressions: [{key: 'a b', operator: Exists}]}} | this label is not valid
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, nodeSelector: {matchExpressions: [{key: a, operator: In}]}} | operators In and NotIn need values
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], mode: Try} | upported values
+      SerfCluster {allowedNamespaces: {from: Selector}}          | takes a selector if from is Selector
+      SerfCluster {allowedNamespaces: {selector: {matchLabels: {a: b}}}} | takes a selector if from is Selector
+      SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {app: 'a b'}}}} | this label is not valid
+      SerfCluster {allowedNamespaces: {from: Selector, selector: {matchExpressions: [{key: app, operator: In}]}}} | operators In and NotIn need values
+      SerfCluster {allowedNamespaces: {from: Selector, selector: {matchExpressions: [{key: 'a b', operator: Exists}]}}} | this label is not valid
+      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}, podSelector: {matchLabels: {app: 'a b'}}} | this label is not valid
+      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}, podSelector: {matchExpressions: [{key: app, operator: In}]}} | operators In and NotIn need values
+      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}, podSelector: {matchExpressions: [{key: 'a b', operator: Exists}]}} | this label is not valid
+      SerfQuery {clusterRef: {name: f, namespace: a/b}, name: x} | takes the name of a namespace
+      SerfService {clusterRef: {name: f, namespace: a/b}, ports: [{name: a, port: 80}]} | takes the name of a namespace
+      SerfHandler {clusterRef: {name: f, namespace: a/b}, events: [user], podSelector: {}, http: {port: 80}} | takes the name of a namespace
+      SerfEvent {clusterRef: {name: f, namespace: a/b}, name: x} | takes the name of a namespace
+      SerfEvent {clusterRef: {name: f}, name: x, deadline: 720h} | deadline takes a duration
+      SerfQuery {clusterRef: {name: f}, name: x, deadline: 0s}   | deadline takes a duration
+      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}} | spec.podSelector
+      SerfHandler {clusterRef: {name: f}, events: [], podSelector: {}, http: {port: 80}} | at least 1
+      SerfHandler {clusterRef: {name: f}, events: [config-update], podSelector: {}, http: {port: 80}} | each element of events is one of
+      SerfHandler {clusterRef: {name: f}, events: ['user:a,query'], podSelector: {}, http: {port: 80}} | each element of events is one of
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 0}} | http.port takes a number from 1 to 65535
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: '8080'}} | write a number without quotes
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 80, path: reload}} | http.path starts with a slash
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 80, path: '/a b'}} | must be percent-encoded
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 80, timeout: 1h}} | http.timeout takes a duration
+      SerfService {clusterRef: {name: f}}                        | spec.ports
+      SerfService {clusterRef: {name: f}, ports: []}             | at least 1
+      SerfService {clusterRef: {name: f}, ports: [{name: http}]} | spec.ports[0].port
+      SerfService {clusterRef: {name: f}, ports: [{name: HTTP, port: 80}]} | lower case letters, digits
+      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80, protocol: HTTP}]} | upported values
+      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}, {name: a, port: 81}]} | Duplicate value
+      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}, {name: b, port: 80}]} | need different numbers or protocols
+      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}], serviceName: 1st} | starting with a letter
+      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}], selector: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
+      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}], selector: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
+      SerfService/1st {clusterRef: {name: f}, ports: [{name: a, port: 80}]} | or set spec.serviceName
+      SerfService/a23456789-123456789-123456789-123456789-123456789-123456789-123456789 {clusterRef: {name: f}, ports: [{name: a, port: 80}], serviceName: web} | at most 63 characters
+      SerfService/moved {clusterRef: {name: f}, ports: [{name: a, port: 80}], serviceName: a} => {clusterRef: {name: f}, ports: [{name: a, port: 80}], serviceName: b} | spec.serviceName cannot change
+      """;
+
+  private static final String ACCEPTED =
+      """
+      SerfCluster {encryption: {mode: Disabled, allowUnencrypted: true}}
+      SerfCluster {encryption: {mode: Secret, secretRef: {name: keys}}}
+      SerfCluster {encryption: {mode: Managed, rotation: {interval: 1h30m}}}
+      SerfCluster {encryption: {rotation: {interval: 1.5h}}, agent: {update: {timeout: 90000ms}}}
+      SerfCluster {seeds: {external: ['10.1.2.3:7946', 10.1.2.3, vm.example.com, '[fd00::1]:7946']}}
+      SerfCluster {external: {seeds: ['consul.example.com:8301', '[fd00::1]'], secretRef: {name: keys}, label: blue}}
+      SerfCluster {nodes: {selector: {}, tolerations: []}}
+      SerfCluster {nodes: {selector: {matchExpressions: [{key: zone, operator: In, values: [a]}, {key: b, operator: Exists}]}}}
+      SerfCluster {nodes: {tolerations: [{key: a, value: b}, {operator: Exists, effect: NoExecute, tolerationSeconds: 60}]}}
+      SerfCluster {agent: {resources: {requests: {cpu: 1, memory: 128Mi}}, handlers: ['user:deploy=/opt/deploy.sh']}}
+      SerfCluster {agent: {resources: {requests: {cpu: 1, memory: 128Mi}, limits: {cpu: 1, memory: 1Gi}}}}
+      SerfCluster {agent: {image: 'registry.example.com:5000/agent:1.0', update: {maxUnavailable: 3, timeout: 90s}}}
+      SerfCluster {nodes: {selector: {matchLabels: {topology.kubernetes.io/zone: a-1, empty: ''}}}}
+      SerfCluster {agent: {update: {maxUnavailable: 25%}}}
+      SerfCluster {agent: {tls: {issuerRef: {name: corporate, kind: ClusterIssuer}}}}
+      SerfCluster {profile: Fast, failureTimeout: 2s}
+      SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {team: shop}, matchExpressions: [{key: a, operator: Exists}]}}}
+      SerfEvent {clusterRef: {name: f, namespace: ns}, name: x, deadline: 30s}
+      SerfQuery {clusterRef: {name: f, namespace: ns}, name: x, deadline: 24h}
+      SerfService {clusterRef: {name: f, namespace: ns}, ports: [{name: a, port: 80}]}
+      SerfHandler {clusterRef: {name: f, namespace: ns}, events: ['*', 'query:a b', member-failed], podSelector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: Exists}]}, http: {port: http, path: '/-/reload?a=%20b'}}
+      SerfCluster {tags: {role: db}, nodeLabelsAsTags: [topology.kubernetes.io/zone]}
+      SerfEvent {clusterRef: {name: f}, name: x, payload: a, ttlAfterFinished: 1h30m}
+      SerfEvent {clusterRef: {name: f}, name: x, payloadBase64: YWE=, target: {tags: {env: 'prod|test'}, nodes: [a, b]}}
+      SerfEvent {clusterRef: {name: f}, name: x, payloadFrom: {secretKeyRef: {name: c, key: k}}, coalesce: false}
+      SerfQuery {clusterRef: {name: f}, name: x, payload: a, timeout: 90s, relayFactor: 2, ttlAfterFinished: 10m}
+      SerfQuery {clusterRef: {name: f}, name: x, payloadBase64: YQ==, target: {tags: {env: prod}}}
+      SerfQuery {clusterRef: {name: f}, name: x, payloadFrom: {configMapKeyRef: {name: c, key: k}}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: 3, maxUnhealthyPerZone: 1}, nodeSelector: {matchLabels: {pool: a}, matchExpressions: [{key: b, operator: Exists}]}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {minObservers: 4, nodeLease: Ignore, nodeReady: NotTrue}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {nodeLease: Ignore, probePort: 10250}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: node-lost, payload: 'gone: $(KSERF_NODE)', undoName: node-back}, timeout: 30s}], drain: {delay: 0s}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {acceptDataLoss: true}}], evidence: {nodeLease: Stale}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{webhook: {url: 'https://example.org', secretRef: {name: s}}}, {job: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}]}}, {outOfService: {}}], evidence: {nodeLease: Ignore, probePort: 10250}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: x}}, {cordon: {}}, {after: 1m, evict: {}, timeout: 10m}], evidence: {rebootTimeout: 10m, addressTags: [storage]}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {metadata: {labels: {a: b}}, spec: {restartPolicy: OnFailure, serviceAccountName: x, containers: [{name: a, image: a, args: [b]}]}}}}, {after: 5m, machine: {}}]}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org:8443/x?y=z', secretRef: {name: s}}}, {webhook: {url: 'http://127.0.0.1:8080', secretRef: {name: s}}}]}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 0s, taint: {key: kserf.io/unreachable, value: 'yes', effect: NoExecute}}], mode: Observe}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {markPodsNotReady: {enabled: false, otherPodsAfter: 1m}}}
+      SerfService {clusterRef: {name: f}, ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}], selector: {tags: {role: dns}}}
+      SerfService/1st {clusterRef: {name: f}, ports: [{name: http, port: 80, portFromTag: port}], serviceName: web}
+      """;
+
+  private Manifests() {}
+
+  /**
+   * A manifest that must be rejected.
+   *
+   * @param before the existing manifest, if this one is a change of it
+   * @param advice a part of the API server's message
+   */
+  record Refused(String kind, String manifest, Optional<String> before, String advice) {}
+
+  /** A manifest that must be accepted. */
+  record Accepted(String kind, String manifest) {}
+
+  static Stream<Refused> refused() {
+    return REFUSED.lines().map(Manifests::refused);
+  }
+
+  static Stream<Accepted> accepted() {
+    return ACCEPTED.lines().map(line -> new Accepted(kind(line), manifest(line, spec(line))));
+  }
+
+  private static Refused refused(String line) {
+    int bar = line.lastIndexOf('|');
+    var what = line.substring(0, bar).strip();
+    var advice = line.substring(bar + 1).strip();
+    int change = what.indexOf(" => ");
+    if (change < 0) {
+      return new Refused(kind(what), manifest(what, spec(what)), Optional.empty(), advice);
+    }
+    var before = what.substring(0, change);
+    return new Refused(
+        kind(what),
+        manifest(before, what.substring(change + 4)),
+        Optional.of(manifest(before, spec(before))),
+        advice);
+  }
+
+  private static String head(String line) {
+    return line.substring(0, line.indexOf(' '));
+  }
+
+  private static String kind(String line) {
+    return head(line).split("/")[0];
+  }
+
+  private static String spec(String line) {
+    return line.substring(line.indexOf(' ') + 1).strip();
+  }
+
+  private static String manifest(String line, String spec) {
+    var parts = head(line).split("/");
+    return of(parts[0], parts.length > 1 ? parts[1] : "fleet", spec);
+  }
+
+  /**
+   * In the spec, {@code %s} stands for a text of 512 bytes (498 for a SerfCluster), {@code %u} for
+   * one of 300 letters and 600 bytes, and {@code %n} for the names of too many members.
+   */
+  static String of(String kind, String name, String spec) {
+    return """
+        apiVersion: kserf.io/v1alpha1
+        kind: %s
+        metadata: {name: %s, namespace: %s}
+        spec: %s
+        """
+        .formatted(
+            kind,
+            name,
+            NAMESPACE,
+            spec.replace("%s", "x".repeat(kind.equals("SerfCluster") ? 498 : 512))
+                .replace("%u", "ä".repeat(300))
+                .replace("%n", many().toString()));
+  }
+
+  private static List<String> many() {
+    return Stream.iterate(0, i -> i + 1).limit(20).map(i -> "n".repeat(60) + i).toList();
+  }
+}

@@ -1,0 +1,130 @@
+package io.kserf.operator.healing;
+
+import static io.kserf.operator.healing.HealingFixture.QUICK;
+import static io.kserf.operator.healing.HealingFixture.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
+import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.fixtures.ClusterFixture;
+import io.kserf.operator.fixtures.OwnOperator;
+import io.kserf.operator.fixtures.RunningOperator;
+import io.kserf.operator.kube.Edits;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Healing when the operator is stopped in the middle, or lacks permissions. */
+@OwnOperator
+class HealingInterruptedIT {
+  private static final String STEPS =
+      "steps: [{taint: {key: kserf.io/unreachable, effect: NoSchedule}}, {event: {name: node-lost}},"
+          + " {cordon: {}}]";
+
+  private static final StepState[] ALL_DONE =
+      Collections.nCopies(3, StepState.DONE).toArray(StepState[]::new);
+
+  @RegisterExtension final HealingFixture healing = new HealingFixture();
+
+  @Test
+  void aStepThatWasDoneButNotRecordedIsNotRepeatedAndIsUndone() {
+    healing.policy("heal", QUICK + ", " + STEPS);
+    healing.die("d");
+    healing.awaitSteps("heal", ALL_DONE);
+    healing.stopOperator();
+    forgetTheLastSteps();
+    var taints = healing.node("d").getSpec().getTaints();
+
+    healing.startOperator();
+
+    healing.awaitSteps("heal", ALL_DONE);
+    assertThat(healing.node("d").getSpec().getTaints()).as("not twice").isEqualTo(taints);
+    assertThat(healing.events()).filteredOn(event -> event.startsWith("node-lost ")).hasSize(1);
+    healing.comeBack("d");
+    healing.awaitEnd("heal", HealingOutcome.RECOVERED);
+    healing.assertUntouched("d");
+  }
+
+  @Test
+  void anOperatorThatIsKilledNeverStartsASecondJob() {
+    healing.policy(
+        "heal",
+        QUICK
+            + ", steps: [{job: {template: {spec: {restartPolicy: Never, containers: [{name: a,"
+            + " image: a}]}}}}]");
+    healing.die("d");
+    var jobs = healing.fixture.client.batch().v1().jobs().inNamespace(healing.fixture.namespace);
+    await().atMost(SOON).until(() -> jobs.list().getItems().size() == 1);
+    healing.stopOperator();
+    healing.startOperator();
+
+    healing.complete(jobs.list().getItems().getFirst());
+
+    healing.awaitSteps("heal", StepState.DONE);
+    assertThat(jobs.list().getItems()).hasSize(1);
+  }
+
+  @Test
+  void withTheBasePermissionsAPolicyObservesAndOneThatEnforcesReportsWhatIsMissing() {
+    var api = healing.fixture.api;
+    var user = healing.fixture.namespace;
+    for (var role : List.of("kserf-operator", "kserf-operator-nodes")) {
+      api.kubectl(
+          "create",
+          "clusterrolebinding",
+          user + "-" + role,
+          "--clusterrole=" + role,
+          "--user=" + user);
+    }
+    api.kubectl(
+        "create",
+        "rolebinding",
+        user,
+        "-n",
+        "kube-node-lease",
+        "--role=kserf-node-leases",
+        "--user=" + user);
+    healing.stopOperator();
+
+    try (var _ = RunningOperator.start(() -> api.newClientOf(user), healing.fixture.namespace)) {
+      healing.fixture.policy("heal", QUICK + ", " + STEPS);
+      healing.policy("watch", QUICK + ", mode: Observe, " + STEPS);
+      healing.die("d");
+
+      assertThat(ClusterFixture.message(healing.awaitCondition("heal", "Ready", "Forbidden")))
+          .contains("patch nodes", "kubectl apply -k deploy/healing");
+      healing.awaitSteps("watch", StepState.DRY_RUN, StepState.DRY_RUN, StepState.DRY_RUN);
+      healing.awaitPolicy(
+          "watch", status -> status.notReadyNodes().equals(List.of(healing.full("d"))));
+      healing.comeBack("d");
+      healing.awaitEnd("watch", HealingOutcome.RECOVERED);
+      healing.awaitCondition("watch", "NodesReported", "AsExpected");
+      assertThat(healing.healings()).hasSize(1);
+    }
+  }
+
+  /**
+   * Sets the status as an operator leaves it that dies before it records the result of the event.
+   */
+  private void forgetTheLastSteps() {
+    // The stopped operator may still have had a request in flight.
+    Edits.retryOnConflict(
+        () -> {
+          var current = healing.healing("heal").orElseThrow();
+          var steps = current.getStatus().steps();
+          var event = steps.get(1);
+          var forgotten =
+              List.of(
+                  steps.getFirst(),
+                  new StepStatus(event.name(), StepState.RUNNING, null, event.startTime(), null),
+                  new StepStatus(steps.getLast().name(), StepState.PENDING, null, null, null));
+          current.setStatus(
+              SerfHealingStatusBuilder.builder(current.getStatus()).steps(forgotten).build());
+          healing.fixture.client.resource(current).updateStatus();
+        });
+  }
+}

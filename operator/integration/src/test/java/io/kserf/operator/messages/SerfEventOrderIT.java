@@ -1,0 +1,155 @@
+package io.kserf.operator.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.kserf.api.v1alpha1.common.ClusterRef;
+import io.kserf.api.v1alpha1.messages.SerfEvent;
+import io.kserf.api.v1alpha1.messages.SerfEventSpecBuilder;
+import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
+import io.kserf.operator.agents.FakeAgent;
+import io.kserf.operator.fixtures.ClusterFixture;
+import io.kserf.operator.fixtures.OperatorFixture;
+import io.kserf.operator.fixtures.OwnOperator;
+import io.kserf.rpc.RpcRequest;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Events of a cluster are sent in the order of their creation, at a real API server. */
+class SerfEventOrderIT {
+  @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
+
+  private static final int MANY = 50;
+
+  private ClusterFixture fixture;
+
+  @BeforeEach
+  void enter() {
+    fixture = operatorFixture.clusterFixture();
+  }
+
+  @Test
+  void fiftyEventsThatAreCreatedAtOnceAreSentInTheirOrder() {
+    var agent = fixture.clusterOfOne();
+
+    var payloads = createMany();
+
+    awaitSent(agent, payloads);
+    assertThat(payloads(agent)).isEqualTo(payloads);
+  }
+
+  @Test
+  @OwnOperator
+  void eventsThatExistWhenTheOperatorStartsAreSentInTheirOrder() {
+    var agent = fixture.clusterOfOne();
+    operatorFixture.stopOperator();
+
+    var payloads = createMany();
+    operatorFixture.startOperator();
+
+    awaitSent(agent, payloads);
+    assertThat(payloads(agent)).isEqualTo(payloads);
+  }
+
+  @Test
+  @OwnOperator
+  void anOperatorThatTakesOverKeepsTheOrder() {
+    var agent = fixture.clusterOfOne();
+    var payloads = createMany();
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofMillis(10))
+        .until(() -> payloads(agent).size() >= MANY / 5);
+
+    operatorFixture.stopOperator();
+    operatorFixture.startOperator();
+
+    awaitSent(agent, payloads);
+    // One may have been repeated.
+    assertThat(payloads(agent).stream().distinct()).containsExactlyElementsOf(payloads);
+  }
+
+  @Test
+  void eventsThatWaitedForTheirClusterAreSentInTheirOrder() {
+    var payloads = createMany();
+    fixture.awaitEvent(name(MANY - 1), now -> now.condition("Ready").isPresent());
+
+    var agent = fixture.clusterOfOne();
+
+    awaitSent(agent, payloads);
+    assertThat(payloads(agent)).isEqualTo(payloads);
+  }
+
+  @Test
+  void anEventThatWaitsForItsPayloadDelaysOnlyEventsOfTheSameName() {
+    var agent = fixture.clusterOfOne();
+    fixture.create(
+        "SerfEvent", "first", "name: deploy, payloadFrom: {configMapKeyRef: {name: m, key: k}}");
+    fixture.event("second", "");
+    fixture.create("SerfEvent", "third", "name: restart, payload: other");
+
+    fixture.awaitEvent("third", now -> now.phase() == Phase.BROADCAST);
+    assertThat(fixture.eventStatus("first").phase()).isEqualTo(Phase.PENDING);
+
+    fixture.api.kubectl(
+        "create", "configmap", "m", "-n", fixture.namespace, "--from-literal=k=late");
+    fixture.awaitEvent("second", now -> now.phase() == Phase.BROADCAST);
+    assertThat(payloads(agent)).containsExactly("other", "late", "v1");
+  }
+
+  @Test
+  void anEventWithAnInvalidTargetFailsAndDoesNotDelayOthers() {
+    fixture.clusterOfOne();
+    fixture.event("first", ", target: {tags: {role: 'we('}}");
+    fixture.event("second", "");
+
+    fixture.awaitEvent("second", now -> now.phase() == Phase.BROADCAST);
+    var failed = fixture.awaitEvent("first", now -> now.phase() == Phase.FAILED);
+    assertThat(failed.condition("Ready").orElseThrow().message())
+        .startsWith("spec.target: the expression for tag role is no regular expression");
+    assertThat(failed.attempts()).isZero();
+  }
+
+  /** Creates events one after another, with names in the opposite order; returns their payloads. */
+  private List<String> createMany() {
+    var client = fixture.client.resources(SerfEvent.class).inNamespace(fixture.namespace);
+    return IntStream.range(0, MANY)
+        .mapToObj(
+            i -> {
+              var event = new SerfEvent();
+              event.setMetadata(new ObjectMetaBuilder().withName(name(i)).build());
+              event.setSpec(
+                  SerfEventSpecBuilder.builder()
+                      .clusterRef(ClusterRef.named("fleet"))
+                      .name("deploy")
+                      .payload("v" + i)
+                      .build());
+              client.resource(event).create();
+              return "v" + i;
+            })
+        .toList();
+  }
+
+  private static String name(int i) {
+    return "e%02d".formatted(MANY - i);
+  }
+
+  private static void awaitSent(FakeAgent agent, List<String> payloads) {
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofMillis(50))
+        .until(() -> payloads(agent).containsAll(payloads));
+  }
+
+  private static List<String> payloads(FakeAgent agent) {
+    return agent.requests(RpcRequest.Event.class).stream()
+        .map(sent -> new String(sent.payload(), StandardCharsets.UTF_8))
+        .toList();
+  }
+}

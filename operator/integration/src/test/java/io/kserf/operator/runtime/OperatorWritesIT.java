@@ -1,0 +1,147 @@
+package io.kserf.operator.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.kserf.operator.kube.ApiServer;
+import io.kserf.operator.kube.SharedApiServer;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An admission policy refuses writes that would give the operator's account further rights. */
+@ExtendWith(SharedApiServer.class)
+class OperatorWritesIT {
+  private static final String SECRET =
+      """
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: x, namespace: default, annotations: {kubernetes.io/service-account.name: default}}
+      type: %s
+      """;
+
+  private static final String DAEMON_SET =
+      """
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: x, namespace: default}
+      spec:
+        selector: {matchLabels: {app: x}}
+        template:
+          metadata: {labels: {app: x}}
+          spec:
+            hostNetwork: true
+            automountServiceAccountToken: false
+            volumes: [{name: v, emptyDir: {}}]
+            containers: [{name: x, image: x, securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}}]
+      """;
+
+  private static KubernetesClient operator;
+
+  @BeforeAll
+  static void awaitThePolicy(ApiServer api) {
+    operator = api.newOperatorClient();
+    await()
+        .atMost(Duration.ofSeconds(45))
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(
+                        () -> create(SECRET.formatted("kubernetes.io/service-account-token")))
+                    .hasMessageContaining("may not create tokens of ServiceAccounts"));
+  }
+
+  @AfterAll
+  static void close() {
+    operator.close();
+  }
+
+  @Test
+  void objectsLikeItsOwnCanBeCreated() {
+    create(SECRET.formatted("Opaque"));
+    create(DAEMON_SET);
+  }
+
+  @Test
+  void objectsOfOthersCannotBeChanged() {
+    var service = operator.services().inNamespace("default").withName("kubernetes");
+
+    assertThatThrownBy(
+            () ->
+                service.edit(
+                    it ->
+                        new ServiceBuilder(it)
+                            .editMetadata()
+                            .addToLabels("app.kubernetes.io/managed-by", "kserf-operator")
+                            .endMetadata()
+                            .build()))
+        .hasMessageContaining("may change only its own objects");
+  }
+
+  @Test
+  void onlyTheReadinessOfOthersEndpointsCanBeChanged(ApiServer api) {
+    api.apply(
+        """
+        apiVersion: discovery.k8s.io/v1
+        kind: EndpointSlice
+        metadata: {name: of-others, namespace: default, labels: {kubernetes.io/service-name: a}}
+        addressType: IPv4
+        ports: [{port: 80}]
+        endpoints: [{addresses: [10.1.0.1], conditions: {ready: true}}]
+        """);
+
+    replaceInSlice("/endpoints/0/conditions/ready", "false");
+    Map.of(
+            "/endpoints/0/addresses/0", "\"10.1.0.2\"",
+            "/ports/0/port", "81",
+            "/metadata/labels/kubernetes.io~1service-name", "\"b\"")
+        .forEach(
+            (path, value) ->
+                assertThatThrownBy(() -> replaceInSlice(path, value))
+                    .hasMessageContaining("may change only its own objects"));
+  }
+
+  private static void replaceInSlice(String path, String value) {
+    operator
+        .discovery()
+        .v1()
+        .endpointSlices()
+        .inNamespace("default")
+        .withName("of-others")
+        .patch(
+            PatchContext.of(PatchType.JSON),
+            "[{\"op\": \"replace\", \"path\": \"%s\", \"value\": %s}]".formatted(path, value));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          automountServiceAccountToken: false | automountServiceAccountToken: true
+          emptyDir: {}                        | hostPath: {path: /}
+          emptyDir: {}                        | projected: {sources: [{serviceAccountToken: {path: token}}]}
+          hostNetwork: true                   | hostPID: true
+          allowPrivilegeEscalation: false     | allowPrivilegeEscalation: true
+          drop: [ALL]                         | 'drop: [ALL], add: [SYS_ADMIN]'
+          """)
+  void podsWithPrivilegesCannotBeRun(String harmless, String dangerous) {
+    assertThat(DAEMON_SET).contains(harmless);
+
+    assertThatThrownBy(() -> create(DAEMON_SET.replace(harmless, dangerous)))
+        .hasMessageContaining("kserf-operator-writes");
+  }
+
+  private static void create(String manifest) {
+    operator.resource(manifest).dryRun().create();
+  }
+}

@@ -1,0 +1,476 @@
+package io.kserf.operator.agents;
+
+import io.kserf.operator.agents.connection.AgentConnection;
+import io.kserf.operator.agents.connection.AgentEndpoint;
+import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.agents.connection.AgentTimeouts;
+import io.kserf.operator.agents.connection.BlockedPath;
+import io.kserf.operator.agents.connection.ConnectionPolicy;
+import io.kserf.operator.agents.connection.HandlerStats;
+import io.kserf.operator.agents.connection.RpcCredentials;
+import io.kserf.operator.agents.connection.TlsFiles;
+import io.kserf.operator.membership.DisagreementTracker;
+import io.kserf.operator.membership.Partitions;
+import io.kserf.operator.membership.RttEstimates;
+import io.kserf.rpc.RpcCalls;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcKeys;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The connections to the agents of one SerfCluster. Thread-safe. Only {@link #openSession} and
+ * {@link NodePortProber#probe} wait for the network, up to a deadline.
+ */
+public final class AgentConnections implements AutoCloseable {
+  /** How many agents report their view: enough that no single one decides. */
+  public static final int MAX_OBSERVERS = 5;
+
+  /** Concurrent attempts to connect to an agent for a message. */
+  private static final int CONCURRENT_ATTEMPTS = 3;
+
+  /** The delay before another agent is tried in parallel. */
+  private static final Duration HEAD_START = Duration.ofMillis(250);
+
+  private static final Executor VIRTUAL_THREADS =
+      task -> Thread.ofVirtual().name("agent-session").start(task);
+
+  /** The most partitions in which keys are still requested and changed. */
+  private static final int MAX_PARTITIONS = 8;
+
+  /** Answers of polled agents are reported together: a new operator gets 100 per second. */
+  private static final Duration ANSWER_BATCH = Duration.ofSeconds(1);
+
+  private final AgentTimeouts timeouts;
+  private final Runnable changed;
+  private final PollListener pollListener;
+  private final AgentCommandExecutor agentCommandExecutor;
+  private final KeyringClient keyringClient;
+  private final CoordinateCollector coordinateCollector;
+  private final NodePortProber nodePortProber;
+  private final ConnectionPolicy connectionPolicy = new ConnectionPolicy();
+  private final DisagreementTracker disagreementTracker = new DisagreementTracker();
+  private final Instant openedAt = Instant.now();
+  private final SortedMap<String, AgentConnection> connections = new TreeMap<>(); // guarded by this
+  private final TlsFiles files = new TlsFiles();
+  private final CertificateTrustProbe certificateTrustProbe;
+  private volatile List<String> controlPlaneNodes = List.of();
+  private String token = ""; // guarded by this
+  private Map<String, String> zones = Map.of(); // guarded by this
+  private List<AgentConnection> chosenObservers = List.of(); // guarded by this
+  private boolean closed; // guarded by this
+  private boolean hasUnreportedAnswers; // guarded by this
+  private List<String> agentsWhenClosed = List.of(); // guarded by this
+
+  /** Sends further requests after each poll that an agent has answered. May block. */
+  interface PollListener {
+    void onPoll(String agent, RpcCalls calls, HandlerStats stats);
+  }
+
+  /**
+   * @param changed called when an agent's report or a command's outcome has changed: must not block
+   */
+  AgentConnections(AgentTimeouts timeouts, Runnable changed, PollListener pollListener) {
+    this.pollListener = pollListener;
+    this.timeouts = timeouts;
+    this.changed = changed;
+    this.agentCommandExecutor = new AgentCommandExecutor(this::execute, changed, System::nanoTime);
+    this.keyringClient = new KeyringClient(this::askEachPartition, changed, Clock.systemUTC());
+    this.coordinateCollector = new CoordinateCollector(this::observers, changed);
+    this.nodePortProber = new NodePortProber(this::observers);
+    this.certificateTrustProbe = new CertificateTrustProbe(this::all, changed);
+    keyringClient.start();
+    coordinateCollector.start();
+    nodePortProber.start();
+  }
+
+  /** When the operator began to watch this cluster. */
+  public Instant openedAt() {
+    return openedAt;
+  }
+
+  /**
+   * Sets the current agents and the credentials for them. Has no effect after {@link #close}: the
+   * SerfCluster may be deleted while it is reconciled.
+   *
+   * @param zones by agent; without agents that have none
+   */
+  public synchronized void update(
+      Collection<AgentEndpoint> agents, Map<String, String> zones, RpcCredentials credentials) {
+    if (closed) {
+      return;
+    }
+    this.zones = new HashMap<>(zones);
+    var wanted = new HashSet<>(agents);
+    boolean newToken = !credentials.token().equals(token);
+    token = credentials.token();
+    files.clientFor(credentials); // Existing connections use the new files when they reconnect.
+    boolean hasRemovedAgents =
+        connections
+            .values()
+            .removeIf(
+                connection -> {
+                  boolean isObsolete = newToken || !wanted.contains(connection.agent());
+                  if (isObsolete) {
+                    connection.close();
+                  }
+                  return isObsolete;
+                });
+    connectionPolicy.setAgentCount(agents.size());
+    var added =
+        agents.stream()
+            .filter(agent -> !connections.containsKey(agent.name()))
+            .sorted(AgentSample.RANDOM_ORDER)
+            .toList();
+    added.forEach(agent -> connections.put(agent.name(), connect(agent, credentials)));
+    if (hasRemovedAgents || !added.isEmpty()) {
+      chooseObservers();
+    }
+  }
+
+  private AgentConnection connect(AgentEndpoint agent, RpcCredentials credentials) {
+    return AgentConnection.start(
+        agent,
+        credentials,
+        files,
+        timeouts,
+        connectionPolicy,
+        () -> onChange(agent.name()),
+        (calls, stats) -> pollListener.onPoll(agent.name(), calls, stats));
+  }
+
+  /**
+   * Names of the agents that have not accepted these credentials yet; after {@link #close}, of all
+   * agents. They are tried from now on, and the cluster is reconciled whenever one accepts them.
+   */
+  public synchronized List<String> agentsNotAccepting(RpcCredentials credentials) {
+    return closed ? agentsWhenClosed : certificateTrustProbe.agentsNotAccepting(credentials, all());
+  }
+
+  /** Sets the names of the nodes that run an API server. */
+  public void setControlPlaneNodes(List<String> nodes) {
+    controlPlaneNodes = List.copyOf(nodes);
+  }
+
+  List<String> controlPlaneNodes() {
+    return controlPlaneNodes;
+  }
+
+  /** Stops trying credentials. */
+  public void stopTrustProbe() {
+    certificateTrustProbe.stop();
+  }
+
+  private synchronized List<AgentConnection> all() {
+    return List.copyOf(connections.values());
+  }
+
+  /** Checks now whether these agents still answer, as others report them failed. */
+  public synchronized void verifyAlive(Collection<String> agents) {
+    agents.stream()
+        .map(connections::get)
+        .flatMap(Stream::ofNullable)
+        .forEach(AgentConnection::verifyAlive);
+  }
+
+  /** The status of each agent, sorted by name. */
+  public synchronized List<AgentReport> reports() {
+    return connections.values().stream().map(AgentConnection::report).toList();
+  }
+
+  /** The status of one agent; empty if there is no such agent. */
+  public synchronized Optional<AgentReport> report(String agent) {
+    return Optional.ofNullable(connections.get(agent)).map(AgentConnection::report);
+  }
+
+  /** Polls an agent as soon as possible, if there is such an agent. */
+  public synchronized void pollNow(String agent) {
+    Optional.ofNullable(connections.get(agent)).ifPresent(AgentConnection::check);
+  }
+
+  /** The statistics of the agents that answer and whose scripts have a problem, by agent. */
+  public synchronized SortedMap<String, HandlerStats> scriptProblems() {
+    var problems = new TreeMap<String, HandlerStats>();
+    connections.forEach(
+        (name, connection) -> {
+          var stats = connection.handlerStats();
+          if (connection.report().answers()
+              && (stats.lacksShell() || !stats.failures().isEmpty())) {
+            problems.put(name, stats);
+          }
+        });
+    return problems;
+  }
+
+  /** Round trips between members, as far as they were measured. */
+  public RttEstimates rttEstimates() {
+    return coordinateCollector.rttEstimates();
+  }
+
+  /** Members about which the agents disagree. */
+  public DisagreementTracker disagreements() {
+    return disagreementTracker;
+  }
+
+  /** Network paths between members that do not work, as reported by observers. */
+  public synchronized List<BlockedPath> blockedPaths() {
+    return connections.values().stream()
+        .flatMap(connection -> connection.blockedPaths().stream())
+        .toList();
+  }
+
+  /** Sets the commands to execute now, and returns at once. */
+  public void submit(List<AgentCommand> commands) {
+    agentCommandExecutor.submit(commands);
+  }
+
+  /** When the last attempt began, if it succeeded. */
+  public Optional<Instant> succeededAt(AgentCommand command) {
+    return agentCommandExecutor.succeededAt(command);
+  }
+
+  /** Why the last attempt failed; empty if it did not. */
+  public Optional<String> failure(AgentCommand command) {
+    return agentCommandExecutor.failure(command);
+  }
+
+  /** All commands that failed, a line each. */
+  public List<String> commandFailures() {
+    return agentCommandExecutor.failures();
+  }
+
+  /**
+   * Connects to an agent that answers; the caller closes the connection. If an agent is slow,
+   * others are tried in parallel, and the first that answers is used. Waits for {@link
+   * AgentTimeouts#connect} at most, however many agents hang.
+   *
+   * @throws NoReachableAgentException if none answers in that time
+   */
+  public AgentSession openSession() {
+    var agents = answering();
+    if (agents.isEmpty()) {
+      throw new NoReachableAgentException("no agent answers");
+    }
+    var untried = new ConcurrentLinkedQueue<>(agents);
+    var failures = new AtomicInteger();
+    var first = new CompletableFuture<AgentSession>();
+    Runnable attempts =
+        () -> {
+          while (!first.isDone() && untried.poll() instanceof AgentConnection agent) {
+            try {
+              var session = AgentSession.open(agent);
+              if (!first.complete(session)) {
+                session.close(); // Another agent was faster, or the time is over.
+              }
+            } catch (RpcException e) {
+              agent.check();
+              if (failures.incrementAndGet() == agents.size()) {
+                first.completeExceptionally(
+                    new NoReachableAgentException(agent.agent().name() + ": " + e.getMessage()));
+              }
+            }
+          }
+        };
+    for (int i = 0; i < CONCURRENT_ATTEMPTS; i++) {
+      CompletableFuture.delayedExecutor(
+              HEAD_START.toMillis() * i, TimeUnit.MILLISECONDS, VIRTUAL_THREADS)
+          .execute(attempts);
+    }
+    var deadline = timeouts.connect().toMillis();
+    try {
+      return first.orTimeout(deadline, TimeUnit.MILLISECONDS).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof NoReachableAgentException none
+          ? none
+          : new NoReachableAgentException("no agent answers within %d ms".formatted(deadline));
+    }
+  }
+
+  /** Reads and changes the cluster's keys. */
+  public KeyringClient keyringClient() {
+    return keyringClient;
+  }
+
+  /** Lets agents probe TCP ports of nodes. */
+  public NodePortProber portProber() {
+    return nodePortProber;
+  }
+
+  /**
+   * Asks the first agent of each partition. An agent that cannot be asked counts as a member that
+   * failed.
+   */
+  private List<RpcKeys> askEachPartition(Function<RpcClient, RpcKeys> work) {
+    var agents = answering();
+    if (agents.isEmpty()) {
+      throw new NoReachableAgentException("no agent answers");
+    }
+    var partitions =
+        Partitions.of(
+            agents.stream().map(connection -> connection.agent().name()).toList(),
+            agents.stream().flatMap(agent -> agent.report().viewIfAsked().stream()).toList());
+    if (partitions.size() > MAX_PARTITIONS) {
+      throw new NoReachableAgentException(
+          "the cluster is in %d parts, which are joined first".formatted(partitions.size()));
+    }
+    return partitions.stream()
+        .flatMap(
+            partition ->
+                agents.stream().filter(agent -> partition.contains(agent.agent().name())).limit(1))
+        .map(agent -> askKeys(agent, work))
+        .toList();
+  }
+
+  private RpcKeys askKeys(AgentConnection agent, Function<RpcClient, RpcKeys> work) {
+    try (var client = agent.newPatientClient()) {
+      return work.apply(client);
+    } catch (RpcException e) {
+      var why = Objects.requireNonNullElse(e.getMessage(), "no answer");
+      return new RpcKeys(why, Map.of(), Map.of(), Map.of(agent.agent().name(), why), 1, 1, 1);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    keyringClient.close();
+    coordinateCollector.close();
+    nodePortProber.close();
+    connections.values().forEach(AgentConnection::close);
+    if (!connections.isEmpty()) {
+      agentsWhenClosed = List.copyOf(connections.keySet());
+    }
+    connections.clear();
+    chosenObservers = List.of();
+    certificateTrustProbe.close();
+    files.close();
+  }
+
+  private void execute(AgentCommand command) {
+    AgentConnection connection;
+    synchronized (this) {
+      connection = connections.get(command.agent());
+    }
+    if (connection == null) {
+      return; // The agent is gone.
+    }
+    try (var client = connection.newPatientClient()) {
+      command.execute(client);
+    } catch (RpcException e) {
+      if (!e.refused()) {
+        connection.check();
+      }
+      throw e;
+    }
+  }
+
+  /** Agents that answer, observers first: their answers are the most recent. */
+  private synchronized List<AgentConnection> answering() {
+    return connections.values().stream()
+        .filter(connection -> connection.report().answers())
+        .sorted(Comparator.comparing(connection -> connection.report().view() == null))
+        .toList();
+  }
+
+  /** Agents that report their view. */
+  private synchronized List<AgentConnection> observers() {
+    return chosenObservers.stream().filter(agent -> agent.report().view() != null).toList();
+  }
+
+  private void onChange(String agent) {
+    synchronized (this) {
+      var connection = connections.get(agent);
+      if (connection == null) {
+        return;
+      }
+      var observers = observers();
+      // With thousands of agents, choosing again after each poll would cost too much.
+      if (connection.isObserver()
+          || observers.size() < MAX_OBSERVERS
+          || isFirstOfItsZone(connection, observers)) {
+        chooseObservers();
+      }
+      // An observer's view has changed, so agents that were unreachable may be back.
+      connection
+          .report()
+          .viewIfAsked()
+          .ifPresent(
+              view -> {
+                connections.values().forEach(AgentConnection::reconnectNow);
+                nodePortProber.onViewChange(view);
+              });
+      if (connectionPolicy.isPolling()
+          && !connection.isObserver()
+          && connection.report().answers()) {
+        reportAnswersLater();
+        return;
+      }
+    }
+    changed.run();
+  }
+
+  private synchronized void reportAnswersLater() {
+    if (!hasUnreportedAnswers) {
+      hasUnreportedAnswers = true;
+      CompletableFuture.delayedExecutor(
+              ANSWER_BATCH.toMillis(), TimeUnit.MILLISECONDS, VIRTUAL_THREADS)
+          .execute(this::reportAnswers);
+    }
+  }
+
+  private void reportAnswers() {
+    synchronized (this) {
+      hasUnreportedAnswers = false;
+    }
+    changed.run();
+  }
+
+  /** Whether the agent answers from a zone without an observer, while another zone has several. */
+  private boolean isFirstOfItsZone(AgentConnection connection, List<AgentConnection> observers) {
+    var observedZones = observers.stream().map(this::zoneOf).collect(Collectors.toSet());
+    return connection.report().answers()
+        && observedZones.size() < observers.size()
+        && !observedZones.contains(zoneOf(connection));
+  }
+
+  private String zoneOf(AgentConnection connection) {
+    return zones.getOrDefault(connection.agent().name(), "");
+  }
+
+  private void chooseObservers() {
+    var chosen =
+        ObserverSelection.choose(
+            connections.values().stream()
+                .map(
+                    connection ->
+                        new ObserverSelection.Candidate(
+                            connection.agent().name(),
+                            zoneOf(connection),
+                            connection.report().answers(),
+                            connection.report().view() != null))
+                .toList());
+    connections.forEach((name, connection) -> connection.setObserver(chosen.contains(name)));
+    chosenObservers = connections.values().stream().filter(AgentConnection::isObserver).toList();
+  }
+}

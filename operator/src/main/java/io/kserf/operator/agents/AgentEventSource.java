@@ -1,0 +1,151 @@
+package io.kserf.operator.agents;
+
+import io.javaoperatorsdk.operator.processing.event.Event;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.agents.connection.AgentTimeouts;
+import io.kserf.operator.kubernetes.PerClusterEventSource;
+import io.kserf.rpc.RpcCalls;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The agents of all SerfClusters as an event source: a cluster is reconciled whenever an agent's
+ * report changes. Changes within 50 ms are one event, since all agents see a change at nearly the
+ * same time.
+ */
+public final class AgentEventSource extends PerClusterEventSource<AgentConnections> {
+  private static final Logger LOG = LoggerFactory.getLogger(AgentEventSource.class);
+  private static final Duration DEBOUNCE = Duration.ofMillis(50);
+
+  private final AgentTimeouts timeouts;
+  private final List<Consumer<ResourceID>> listeners = new CopyOnWriteArrayList<>();
+  private final Set<ResourceID> pending = ConcurrentHashMap.newKeySet();
+  private final ScheduledExecutorService scheduler =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("agent-reports").daemon().factory());
+
+  private volatile Consumer<String> controlPlaneListener = _ -> {};
+  private Set<String> lostControlPlaneNodes = Set.of(); // Only the scheduler uses it.
+  private volatile PollListener pollListener = (_, _, _, _) -> {};
+
+  /** Sends further requests after each poll that an agent has answered. May block. */
+  public interface PollListener {
+    /**
+     * @param hasEndpoints whether the agent delivers events to any pods
+     */
+    void onPoll(ResourceID cluster, String agent, RpcCalls calls, boolean hasEndpoints);
+  }
+
+  public AgentEventSource(AgentTimeouts timeouts) {
+    super(AgentConnections.class, "agent-reports", AgentConnections::close);
+    this.timeouts = timeouts;
+  }
+
+  /** The agents of a cluster, which are watched from now on. */
+  public AgentConnections of(SerfCluster cluster) {
+    return open(
+        cluster,
+        timeouts,
+        id ->
+            new AgentConnections(
+                timeouts,
+                () -> onAgentChange(id),
+                (agent, calls, stats) ->
+                    pollListener.onPoll(id, agent, calls, stats.hasEndpoints())));
+  }
+
+  /** Sets the only listener for polls. */
+  public void onPoll(PollListener listener) {
+    pollListener = listener;
+  }
+
+  /**
+   * Calls {@code listener} with the name of a SerfCluster at each change of its agents' reports. It
+   * must not block.
+   */
+  public void onChange(Consumer<ResourceID> listener) {
+    listeners.add(listener);
+  }
+
+  /**
+   * Sets the only listener for control plane nodes that become unreachable. It is called with the
+   * node's name before any reconciler learns of the change, and must not block.
+   */
+  public void onControlPlaneLoss(Consumer<String> listener) {
+    controlPlaneListener = listener;
+  }
+
+  /** Whether the agents of any cluster confirm that the machine of a node is gone. */
+  public boolean isMachineGone(String node) {
+    return all().stream().anyMatch(connections -> LostMachines.isGone(node, connections.reports()));
+  }
+
+  /** The agents of a cluster if it is known. */
+  public Optional<AgentConnections> find(String namespace, String name) {
+    return find(new ResourceID(name, namespace));
+  }
+
+  /** How many clusters there are. */
+  public int size() {
+    return all().size();
+  }
+
+  /** How many agents of all clusters answer, or do not answer. */
+  public long agents(boolean answering) {
+    return all().stream()
+        .flatMap(connections -> connections.reports().stream())
+        .filter(report -> report.answers() == answering)
+        .count();
+  }
+
+  @Override
+  public void stop() {
+    super.stop();
+    scheduler.shutdownNow();
+  }
+
+  private void onAgentChange(ResourceID id) {
+    if (isRunning() && pending.add(id)) {
+      var _ = scheduler.schedule(() -> trigger(id), DEBOUNCE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void reportControlPlaneLosses() {
+    var before = lostControlPlaneNodes;
+    lostControlPlaneNodes =
+        all().stream()
+            .flatMap(
+                connections ->
+                    LostMachines.suspected(connections.controlPlaneNodes(), connections.reports())
+                        .stream())
+            .collect(Collectors.toSet());
+    lostControlPlaneNodes.stream()
+        .filter(node -> !before.contains(node))
+        .findFirst()
+        .ifPresent(controlPlaneListener);
+  }
+
+  private void trigger(ResourceID id) {
+    pending.remove(id);
+    try {
+      reportControlPlaneLosses();
+      getEventHandler().handleEvent(new Event(id));
+      listeners.forEach(listener -> listener.accept(id));
+    } catch (RuntimeException e) {
+      // The next resync makes up for it.
+      LOG.warn("SerfCluster {}: a change of its agents was not processed", id, e);
+    }
+  }
+}

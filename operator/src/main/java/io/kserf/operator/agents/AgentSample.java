@@ -1,0 +1,49 @@
+package io.kserf.operator.agents;
+
+import io.kserf.operator.agents.connection.AgentEndpoint;
+import io.kserf.operator.agents.connection.AgentReport;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Decides whether the operator reaches most agents, and so is not on the minority side of a
+ * partition. Pure.
+ *
+ * <p>A new operator needs minutes to poll thousands of agents. So it polls a random sample first,
+ * and relies on that sample until the other agents have decided the question. The sample is fixed
+ * before any agent is polled, and an agent that has not answered yet counts against the operator.
+ * Counting only finished polls would be wrong: answers arrive at once, and timeouts much later.
+ */
+public final class AgentSample {
+  static final int SIZE = 100;
+
+  /**
+   * If the operator reaches at most half of all agents, the chance that so many agents of the
+   * sample answer is below one in a billion.
+   */
+  static final int MIN_ANSWERS = 80;
+
+  /** An order that is unrelated to zones and racks, which names often contain. */
+  static final Comparator<AgentEndpoint> RANDOM_ORDER =
+      Comparator.comparingLong(agent -> new SplittableRandom(agent.name().hashCode()).nextLong());
+
+  private AgentSample() {}
+
+  /**
+   * @param reports one for each agent of the cluster
+   */
+  public static boolean reachesMajority(List<AgentReport> reports) {
+    if (reports.stream().filter(AgentReport::answers).count() * 2 > reports.size()) {
+      return true;
+    }
+    long silent = reports.stream().filter(report -> report.problem() != null).count();
+    return silent * 2 < reports.size()
+        && reports.stream()
+                .sorted(Comparator.comparing(AgentReport::agent, RANDOM_ORDER))
+                .limit(SIZE)
+                .filter(AgentReport::answers)
+                .count()
+            >= MIN_ANSWERS;
+  }
+}

@@ -1,0 +1,88 @@
+package io.kserf.operator.agents;
+
+import io.kserf.operator.agents.connection.AgentConnection;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcMember;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A connection to one agent for sending one message. Methods block, up to a deadline. Not
+ * thread-safe.
+ */
+public final class AgentSession implements AutoCloseable {
+  private final AgentConnection connection;
+  private final RpcClient client;
+  private boolean usedByQuery;
+
+  private AgentSession(AgentConnection connection, RpcClient client) {
+    this.connection = connection;
+    this.client = client;
+  }
+
+  /**
+   * @throws RpcException if the agent cannot be reached
+   */
+  static AgentSession open(AgentConnection connection) {
+    return new AgentSession(connection, connection.newClient());
+  }
+
+  /**
+   * Sends a user event.
+   *
+   * @throws RpcException if the agent refused the message, or did not answer: then it may have been
+   *     sent
+   */
+  public Receipt broadcast(String name, byte[] payload, boolean coalesce) {
+    client.userEvent(name, payload, coalesce);
+    return receipt(client.lamportTime());
+  }
+
+  private Receipt receipt(long lamportTime) {
+    return new Receipt(
+        connection.agent().name(), Instant.now().truncatedTo(ChronoUnit.MILLIS), lamportTime);
+  }
+
+  /**
+   * Names of the alive members that match, as the agent sees them.
+   *
+   * @throws NoMatchingMemberException if there are none
+   * @throws RpcException if the agent does not answer
+   */
+  public Set<String> matchingMembers(QueryRequest request) {
+    var names =
+        client.members(request.tags(), "alive", "").stream()
+            .map(RpcMember::name)
+            .filter(request::targets)
+            .collect(Collectors.toSet());
+    if (names.isEmpty()) {
+      throw new NoMatchingMemberException(connection.agent().name());
+    }
+    return names;
+  }
+
+  /**
+   * Sends a query. The connection stays open until its responses are collected.
+   *
+   * @param expected names of the members that should acknowledge it
+   * @throws RpcException as with {@link #broadcast}
+   */
+  public RunningQuery ask(QueryRequest request, Set<String> expected) {
+    var query = RunningQuery.start(client, request, this::receipt, expected);
+    usedByQuery = true;
+    return query;
+  }
+
+  @Override
+  public void close() {
+    if (!usedByQuery) {
+      client.close();
+    }
+  }
+
+  /** An event or query that an agent has accepted and gossips. */
+  public record Receipt(String sentBy, Instant sentAt, long lamportTime) {}
+}

@@ -1,0 +1,109 @@
+package io.kserf.operator.agents;
+
+import io.kserf.operator.agents.connection.AgentConnection;
+import io.kserf.operator.agents.connection.AgentEndpoint;
+import io.kserf.operator.agents.connection.RpcCredentials;
+import io.kserf.operator.agents.connection.TlsFiles;
+import io.kserf.rpc.RpcException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out which agents accept certificates that are not in use yet, by connecting with them.
+ * Retries agents that refuse until it is stopped or gets other certificates. Thread-safe.
+ */
+final class CertificateTrustProbe implements AutoCloseable {
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+
+  /** Enough that one that hangs hardly delays the others; thousands would fill the memory. */
+  private static final int MAX_CONNECTIONS = 64;
+
+  private final Supplier<List<AgentConnection>> connections;
+  private final Runnable changed;
+  private final TlsFiles files = new TlsFiles();
+
+  // All guarded by this.
+  private Optional<RpcCredentials> credentials = Optional.empty();
+  private Set<AgentEndpoint> accepted = new HashSet<>();
+  private @Nullable Thread thread;
+
+  /**
+   * @param connections the current connections
+   * @param changed called when an agent has accepted the certificates: must not block
+   */
+  CertificateTrustProbe(Supplier<List<AgentConnection>> connections, Runnable changed) {
+    this.connections = connections;
+    this.changed = changed;
+  }
+
+  /** Names of the agents that have not accepted these credentials yet. */
+  synchronized List<String> agentsNotAccepting(
+      RpcCredentials wanted, Collection<AgentConnection> agents) {
+    if (!credentials.equals(Optional.of(wanted))) {
+      stop();
+      credentials = Optional.of(wanted);
+      var trying = RepeatedWork.thread("tls-trial", () -> probeAll(wanted));
+      thread = trying;
+      trying.start();
+    }
+    return agents.stream()
+        .map(AgentConnection::agent)
+        .filter(AgentEndpoint::tls)
+        .filter(agent -> !accepted.contains(agent))
+        .map(AgentEndpoint::name)
+        .sorted()
+        .toList();
+  }
+
+  /** Stops trying. */
+  synchronized void stop() {
+    if (thread != null) {
+      thread.interrupt();
+    }
+    thread = null;
+    credentials = Optional.empty();
+    accepted = new HashSet<>();
+  }
+
+  private void probeAll(RpcCredentials wanted) throws InterruptedException {
+    try (var each = Executors.newFixedThreadPool(MAX_CONNECTIONS, Thread.ofVirtual().factory())) {
+      for (var connection : connections.get()) {
+        if (connection.agent().tls() && !hasAccepted(connection.agent())) {
+          var _ = each.submit(() -> probe(connection, wanted));
+        }
+      }
+    }
+    Thread.sleep(RETRY_INTERVAL);
+  }
+
+  private synchronized boolean hasAccepted(AgentEndpoint agent) {
+    return accepted.contains(agent);
+  }
+
+  private void probe(AgentConnection connection, RpcCredentials wanted) {
+    try (var client = connection.newClient(files.clientFor(wanted))) {
+      client.stats();
+    } catch (RpcException e) {
+      return; // Not yet.
+    }
+    synchronized (this) {
+      if (!credentials.equals(Optional.of(wanted)) || !accepted.add(connection.agent())) {
+        return;
+      }
+    }
+    changed.run();
+  }
+
+  @Override
+  public void close() {
+    stop();
+    files.close();
+  }
+}

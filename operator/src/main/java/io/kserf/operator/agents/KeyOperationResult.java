@@ -1,0 +1,134 @@
+package io.kserf.operator.agents;
+
+import io.kserf.rpc.RpcKeys;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The responses of all members to a key operation.
+ *
+ * @param askedAt when the members were asked
+ * @param nodes how many members were alive then
+ * @param responses how many answered
+ * @param errors how many answered with an error
+ * @param holders how many members hold each key, by key in base64; empty if that was not asked
+ * @param users how many members encrypt with each key; empty if that was not asked
+ * @param messages the members' messages, by name
+ */
+public record KeyOperationResult(
+    Instant askedAt,
+    int nodes,
+    int responses,
+    int errors,
+    SortedMap<String, Integer> holders,
+    SortedMap<String, Integer> users,
+    SortedMap<String, String> messages) {
+
+  public KeyOperationResult {
+    holders = Collections.unmodifiableSortedMap(new TreeMap<>(holders));
+    users = Collections.unmodifiableSortedMap(new TreeMap<>(users));
+    messages = Collections.unmodifiableSortedMap(new TreeMap<>(messages));
+  }
+
+  /** The sum of the results of several partitions. */
+  static KeyOperationResult sum(Instant at, List<RpcKeys> parts) {
+    var holders = new TreeMap<String, Integer>();
+    var users = new TreeMap<String, Integer>();
+    var messages = new TreeMap<String, String>();
+    int nodes = 0;
+    int responses = 0;
+    int errors = 0;
+    for (var part : parts) {
+      nodes += part.numNodes();
+      responses += part.numResp();
+      errors += part.numErr();
+      part.keys().forEach((key, members) -> holders.merge(key, members, Integer::sum));
+      part.primaryKeys().forEach((key, members) -> users.merge(key, members, Integer::sum));
+      messages.putAll(part.messages());
+    }
+    return new KeyOperationResult(at, nodes, responses, errors, holders, users, messages);
+  }
+
+  /** Every member answered, and none with an error. */
+  public boolean isUnanimous() {
+    return nodes > 0 && responses == nodes && errors == 0;
+  }
+
+  /** Whether a member that answered lacks the key. */
+  public boolean someLack(String key) {
+    return holders(key) < responses - errors;
+  }
+
+  public boolean allHold(String key) {
+    return isUnanimous() && holders(key) == nodes;
+  }
+
+  /** Whether a member that answered encrypts with another key. */
+  public boolean someDoNotUse(String key) {
+    return users(key) < responses - errors;
+  }
+
+  public boolean allUse(String key) {
+    return isUnanimous() && users(key) == nodes;
+  }
+
+  public int holders(String key) {
+    return holders.getOrDefault(key, 0);
+  }
+
+  public int users(String key) {
+    return users.getOrDefault(key, 0);
+  }
+
+  /** The keys that members hold. */
+  public Set<String> keys() {
+    return holders.keySet();
+  }
+
+  boolean isSameAs(KeyOperationResult other) {
+    return withoutTime().equals(other.withoutTime());
+  }
+
+  private KeyOperationResult withoutTime() {
+    return new KeyOperationResult(
+        Instant.EPOCH, nodes, responses, errors, holders, users, messages);
+  }
+
+  /** Which members failed and why, for users; empty if none did. */
+  public String errorSummary() {
+    if (isUnanimous()) {
+      return "";
+    }
+    if (errors > 0 || !messages.isEmpty()) {
+      return firstMessages(messages);
+    }
+    return "%d of %d members did not answer".formatted(nodes - responses, nodes);
+  }
+
+  private static String firstMessages(Map<String, String> messages) {
+    int listed = 5;
+    var text = new StringBuilder();
+    messages.entrySet().stream()
+        .limit(listed)
+        .forEach(
+            message ->
+                text.append(text.isEmpty() ? "" : "; ")
+                    .append(message.getKey())
+                    .append(" says: ")
+                    .append(message.getValue()));
+    return messages.size() <= listed
+        ? text.toString()
+        : text.append(" and %d more".formatted(messages.size() - listed)).toString();
+  }
+
+  @Override
+  public String toString() {
+    return "KeyOperationResult[%d of %d answered, %d failed, %d keys hidden]"
+        .formatted(responses, nodes, errors, holders.size());
+  }
+}

@@ -1,0 +1,155 @@
+package io.kserf.operator.agents;
+
+import io.kserf.operator.agents.connection.WakeSignal;
+import io.kserf.rpc.Backoff;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcKeys;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+
+/**
+ * Polls which keys the members of a cluster hold, and executes key operations, one at a time. A
+ * thread of its own waits for the network, up to deadlines; all methods return at once.
+ * Thread-safe.
+ */
+public final class KeyringClient implements AutoCloseable {
+  /** How often the members are asked. */
+  public enum PollRate {
+    /** Not at all: there are no keys. */
+    OFF,
+    /** Soon after a change of members or keys, then less and less often. */
+    SLOW,
+    /** Every second: something waits for the answer. */
+    FAST
+  }
+
+  /** Sends a request to one agent of each partition; a healthy cluster has one partition. */
+  interface PartitionCalls {
+    /**
+     * @throws RpcException if an agent failed
+     * @throws NoReachableAgentException if no agent answers
+     */
+    List<RpcKeys> each(Function<RpcClient, RpcKeys> work);
+  }
+
+  private static final Duration FAST_INTERVAL = Duration.ofSeconds(1);
+
+  /** Members often change one after another, and not all agents learn of it at the same time. */
+  private static final Duration MIN_SLOW_INTERVAL = Duration.ofSeconds(3);
+
+  private static final Duration MAX_INTERVAL = Duration.ofMinutes(2);
+
+  private final PartitionCalls partitionCalls;
+  private final Runnable changed;
+  private final Clock clock;
+  private final WakeSignal wakeSignal = new WakeSignal();
+  private final Backoff backoff =
+      new Backoff(MIN_SLOW_INTERVAL, MAX_INTERVAL, new SplittableRandom());
+  private final AtomicReference<Optional<KeyOperation>> nextOperation =
+      new AtomicReference<>(Optional.empty());
+  private final Thread thread = RepeatedWork.thread("keyring", this::waitAndPoll);
+
+  private volatile PollRate pollRate = PollRate.OFF;
+  private volatile Instant lastMemberChange = Instant.MIN;
+  private volatile KeyringObservation observation;
+
+  /**
+   * @param changed called when the facts have changed, and after each poll at rate {@code FAST}:
+   *     must not block
+   */
+  KeyringClient(PartitionCalls partitionCalls, Runnable changed, Clock clock) {
+    this.partitionCalls = partitionCalls;
+    this.changed = changed;
+    this.clock = clock;
+    this.observation = KeyringObservation.unknown(clock.instant(), "the agents were not asked yet");
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  public KeyringObservation observation() {
+    return observation;
+  }
+
+  /**
+   * @param lastMemberChange when the status of a member last changed; a change triggers a poll
+   */
+  public void setPollRate(PollRate wanted, Instant lastMemberChange) {
+    boolean wakeUp =
+        wanted.compareTo(pollRate) > 0 || lastMemberChange.isAfter(this.lastMemberChange);
+    pollRate = wanted;
+    this.lastMemberChange = lastMemberChange;
+    if (wakeUp) {
+      wakeSignal.signal();
+    }
+  }
+
+  /** Sets the operation for the next tick. Replaces one that has not begun. */
+  public void setNextOperation(Optional<KeyOperation> operation) {
+    nextOperation.set(operation);
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+
+  private void waitAndPoll() throws InterruptedException {
+    var pause =
+        pollRate == PollRate.FAST
+            ? FAST_INTERVAL
+            : pollRate == PollRate.OFF ? MAX_INTERVAL : backoff.next();
+    if (wakeSignal.await(pause)) {
+      backoff.reset();
+      if (pollRate == PollRate.SLOW && observation.keyUsage().isPresent()) {
+        Thread.sleep(MIN_SLOW_INTERVAL);
+      }
+    }
+    if (pollRate != PollRate.OFF) {
+      poll();
+    }
+  }
+
+  private void poll() {
+    var previous = observation;
+    nextOperation
+        .getAndSet(Optional.empty())
+        .ifPresent(
+            operation ->
+                attempt(
+                    operation::execute,
+                    reply ->
+                        observation.withOutcome(new KeyringObservation.Outcome(operation, reply))));
+    attempt(RpcClient::gatherKeys, observation::withKeyUsage);
+    boolean isChanged = !observation.isSameAs(previous);
+    if (isChanged) {
+      backoff.reset();
+    }
+    if (isChanged || pollRate == PollRate.FAST) {
+      changed.run();
+    }
+  }
+
+  private void attempt(
+      Function<RpcClient, RpcKeys> work, Function<KeyOperationResult, KeyringObservation> update) {
+    // Rounded down to whole seconds, like all times that it is compared with.
+    var at = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    try {
+      observation = update.apply(KeyOperationResult.sum(at, partitionCalls.each(work)));
+    } catch (RpcException | NoReachableAgentException e) {
+      observation =
+          KeyringObservation.unknown(
+              at, Objects.requireNonNullElse(e.getMessage(), "no agent answers"));
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.kserf.operator.agents;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The keys that members hold, as the operator last observed them.
+ *
+ * @param since when the uninterrupted series of answers began
+ * @param keyUsage what the members held when they were last asked
+ * @param lastFailure the last operation that failed on some member and has not succeeded since
+ * @param lastOperation the last operation that members were asked for, whatever its result
+ * @param problem why the keys are unknown now
+ */
+public record KeyringObservation(
+    Instant since,
+    Optional<KeyOperationResult> keyUsage,
+    Optional<Outcome> lastFailure,
+    Optional<KeyOperation> lastOperation,
+    Optional<String> problem) {
+
+  /** An operation and its result. */
+  public record Outcome(KeyOperation operation, KeyOperationResult result) {}
+
+  public static KeyringObservation unknown(Instant now, String problem) {
+    return new KeyringObservation(
+        now, Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(problem));
+  }
+
+  public KeyringObservation withKeyUsage(KeyOperationResult newKeyUsage) {
+    return new KeyringObservation(
+        keyUsage.isPresent() ? since : newKeyUsage.askedAt(),
+        Optional.of(newKeyUsage),
+        lastFailure,
+        lastOperation,
+        Optional.empty());
+  }
+
+  public KeyringObservation withOutcome(Outcome outcome) {
+    return new KeyringObservation(
+        since,
+        keyUsage,
+        outcome.result().isUnanimous()
+            ? lastFailure.filter(last -> !last.operation().equals(outcome.operation()))
+            : Optional.of(outcome),
+        Optional.of(outcome.operation()),
+        problem);
+  }
+
+  boolean isSameAs(KeyringObservation other) {
+    return keyUsage.isPresent() == other.keyUsage.isPresent()
+        && keyUsage.flatMap(mine -> other.keyUsage.map(mine::isSameAs)).orElse(true)
+        && lastFailure.equals(other.lastFailure)
+        && problem.equals(other.problem);
+  }
+}

@@ -1,0 +1,46 @@
+package io.kserf.operator.agents;
+
+import io.kserf.api.v1alpha1.members.ObservedFailureCause;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.membership.MemberObservation;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * What gossip says about the machines on which the operator itself depends: those of the API
+ * servers and of the leading operator. These rules need neither a policy nor the API server. Pure.
+ */
+final class LostMachines {
+  private LostMachines() {}
+
+  /** Those of the nodes whose machines at least one observer cannot reach. */
+  static List<String> suspected(Collection<String> nodes, List<AgentReport> reports) {
+    var views = AgentReport.views(reports);
+    return nodes.stream()
+        .filter(
+            node ->
+                views.stream()
+                    .flatMap(view -> view.of(node).stream())
+                    .anyMatch(member -> member.isUnreachable() || hasFailedSilently(member)))
+        .toList();
+  }
+
+  /** Whether all other observers report the member as failed, and none reaches its machine. */
+  static boolean isGone(String node, List<AgentReport> reports) {
+    var observations =
+        AgentReport.views(reports).stream()
+            .filter(view -> !view.agent().equals(node))
+            .flatMap(view -> view.of(node).stream())
+            .toList();
+    return !observations.isEmpty()
+        && observations.stream().allMatch(LostMachines::hasFailedSilently);
+  }
+
+  /** If only the agent has crashed or hangs, its kernel still answers. */
+  private static boolean hasFailedSilently(MemberObservation member) {
+    return member.status() == ObservedMemberStatus.FAILED
+        && member.failureCause() != ObservedFailureCause.CRASHED
+        && member.failureCause() != ObservedFailureCause.HUNG;
+  }
+}

@@ -1,0 +1,241 @@
+package io.kserf.operator.agents;
+
+import io.kserf.operator.agents.connection.AgentConnection;
+import io.kserf.operator.agents.connection.WakeSignal;
+import io.kserf.operator.membership.AgentView;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcPortProbe;
+import io.kserf.rpc.RpcRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets agents probe a TCP port of nodes, such as the kubelet's. A thread of its own regularly
+ * probes the registered ports of all alive members. Thread-safe.
+ */
+public final class NodePortProber implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NodePortProber.class);
+  private static final long PROBE_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
+
+  /** The first pause before ports that have never answered are probed again; it doubles. */
+  private static final long MIN_RETRY_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** The pause between the first new member and its round, because many may come at once. */
+  private static final Duration SETTLE = Duration.ofMillis(200);
+
+  /** Longer than an agent waits for a node. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(1500);
+
+  /** If a port is silent for longer while its node's member is alive, it is closed to agents. */
+  private static final long MEMORY_NANOS = Duration.ofMinutes(2).toNanos();
+
+  private final Supplier<Collection<AgentConnection>> agents;
+  private final WakeSignal wakeSignal = new WakeSignal();
+  private final Thread thread = RepeatedWork.thread("port-probes", this::probeLoop);
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final Map<String, PortProbeTarget> targetsByPolicy = new ConcurrentHashMap<>();
+  private volatile int probedMembers;
+
+  /**
+   * When each node last answered at all of its addresses. Agents remember that, too, for the next
+   * operator; but an agent that was replaced has forgotten it.
+   */
+  private final Map<PortProbeTarget, Map<String, Long>> lastAnswers = new ConcurrentHashMap<>();
+
+  // Only the thread uses these.
+  private long nextFullRound = System.nanoTime() + PROBE_INTERVAL_NANOS;
+  private long nextRound = nextFullRound;
+  private long retryDelayNanos = MIN_RETRY_DELAY_NANOS;
+
+  /**
+   * @param agents the observers
+   */
+  NodePortProber(Supplier<Collection<AgentConnection>> agents) {
+    this.agents = agents;
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Probes new members soon: if a port has never answered, its silence means nothing. */
+  void onViewChange(AgentView view) {
+    if (!targetsByPolicy.isEmpty() && view.members().size() != probedMembers) {
+      wakeSignal.signal();
+    }
+  }
+
+  /** Sets what is probed for a policy. */
+  public void register(String policy, PortProbeTarget target) {
+    if (!target.equals(targetsByPolicy.put(policy, target))) {
+      wakeSignal.signal();
+    }
+  }
+
+  /** Stops probing for a policy. */
+  public void forget(String policy) {
+    targetsByPolicy.remove(policy);
+  }
+
+  /**
+   * Lets agents probe nodes whose members have failed; blocks for 1.5 s at most.
+   *
+   * @param nodes at most 100
+   * @return results by node, without nodes that have never answered there; empty if no agent can
+   *     probe
+   */
+  public Map<String, PortProbeResult> probe(PortProbeTarget target, Collection<String> nodes) {
+    if (nodes.isEmpty()) {
+      return Map.of();
+    }
+    var known = lastAnswers(target);
+    var probes = askAll(target, nodes.stream().sorted().toList());
+    long now = System.nanoTime();
+    probes.forEach(probe -> probe.answeringFully().forEach(node -> known.put(node, now)));
+    return PortProbeResult.count(target.port(), nodes, probes, known.keySet());
+  }
+
+  private Map<String, Long> lastAnswers(PortProbeTarget target) {
+    return lastAnswers.computeIfAbsent(target, _ -> new ConcurrentHashMap<>());
+  }
+
+  /** The results of all agents that answer in time and do not run on these nodes. */
+  private List<RpcPortProbe> askAll(PortProbeTarget target, List<String> nodes) {
+    var probers =
+        agents.get().stream().filter(agent -> !nodes.contains(agent.agent().name())).toList();
+    var proberNames = probers.stream().map(agent -> agent.agent().name()).toList();
+    var requests =
+        probers.stream()
+            .map(
+                agent ->
+                    (Callable<RpcPortProbe>)
+                        () ->
+                            ask(
+                                agent,
+                                target,
+                                PortProbeResult.targets(nodes, proberNames, agent.agent().name())))
+            .toList();
+    try {
+      return threads.invokeAll(requests, PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).stream()
+          .filter(answer -> answer.state() == Future.State.SUCCESS)
+          .map(Future::resultNow)
+          .toList();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return List.of();
+    }
+  }
+
+  private static RpcPortProbe ask(
+      AgentConnection agent, PortProbeTarget target, List<String> nodes) {
+    try (var client = agent.newClient()) {
+      return ask(client, target, nodes);
+    }
+  }
+
+  private static RpcPortProbe ask(RpcClient client, PortProbeTarget target, List<String> nodes) {
+    var answering = new ArrayList<String>();
+    var answeringPartly = new ArrayList<String>();
+    var silent = new ArrayList<String>();
+    for (int from = 0; from < nodes.size(); from += RpcRequest.ProbePort.MAX_NODES) {
+      var some = nodes.subList(from, Math.min(from + RpcRequest.ProbePort.MAX_NODES, nodes.size()));
+      var probe = client.probePort(some, target.port(), target.addressTags());
+      answering.addAll(probe.answering());
+      answeringPartly.addAll(probe.answeringPartly());
+      silent.addAll(probe.silent());
+    }
+    return new RpcPortProbe(answering, answeringPartly, silent);
+  }
+
+  private void probeLoop() throws InterruptedException {
+    if (wakeSignal.await(Duration.ofNanos(nextRound - System.nanoTime()))) {
+      Thread.sleep(SETTLE);
+      retryDelayNanos = MIN_RETRY_DELAY_NANOS;
+    }
+    long now = System.nanoTime();
+    boolean isFullRound = now - nextFullRound >= 0;
+    if (isFullRound) {
+      nextFullRound = now + PROBE_INTERVAL_NANOS;
+    }
+    nextRound = Math.min(now + retryDelayNanos, nextFullRound);
+    retryDelayNanos = Math.min(2 * retryDelayNanos, PROBE_INTERVAL_NANOS);
+    if (probeMembers(isFullRound)) {
+      nextRound = nextFullRound;
+    }
+  }
+
+  /**
+   * Probes all ports of the alive members, or only those that have not answered yet: if a port has
+   * never answered, its silence means nothing.
+   *
+   * @return whether all of them have answered, now or before
+   */
+  private boolean probeMembers(boolean isFullRound) {
+    var probers = new ArrayList<>(agents.get());
+    Collections.shuffle(probers);
+    var view = probers.stream().flatMap(agent -> agent.report().viewIfAsked().stream()).findFirst();
+    if (view.isEmpty()) {
+      return targetsByPolicy.isEmpty();
+    }
+    var alive = view.get().alive();
+    probedMembers = view.get().members().size();
+    var targets = Set.copyOf(targetsByPolicy.values());
+    lastAnswers.keySet().retainAll(targets);
+    boolean haveAllAnswered = true;
+    for (PortProbeTarget target : targets) {
+      var known = lastAnswers(target);
+      known.keySet().retainAll(view.get().members().keySet());
+      var nodes = alive.stream().filter(node -> isFullRound || !known.containsKey(node)).toList();
+      try {
+        var answering = probe(nodes, target, probers);
+        long now = System.nanoTime();
+        answering.forEach(node -> known.put(node, now));
+        nodes.forEach(
+            node -> known.computeIfPresent(node, (_, at) -> now - at > MEMORY_NANOS ? null : at));
+      } catch (RpcException e) {
+        LOG.debug("port {} of the members was not probed", target.port(), e);
+      }
+      haveAllAnswered &= known.keySet().containsAll(alive);
+    }
+    return haveAllAnswered;
+  }
+
+  /**
+   * One agent probes all other nodes, and a second one probes the first: no node probes itself.
+   *
+   * @return the nodes that answer at all of their addresses
+   */
+  private static List<String> probe(
+      List<String> nodes, PortProbeTarget target, List<AgentConnection> probers) {
+    var firstProber = probers.getFirst().agent().name();
+    var others = nodes.stream().filter(node -> !node.equals(firstProber)).toList();
+    var answering = ask(probers.getFirst(), target, others).answeringFully();
+    if (probers.size() < 2 || !nodes.contains(firstProber)) {
+      return answering;
+    }
+    var second = ask(probers.get(1), target, List.of(firstProber));
+    return Stream.concat(answering.stream(), second.answeringFully().stream()).toList();
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    threads.shutdownNow();
+  }
+}

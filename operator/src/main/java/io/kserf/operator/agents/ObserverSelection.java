@@ -1,0 +1,49 @@
+package io.kserf.operator.agents;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Chooses the agents that stream their view of the cluster. Pure. */
+public final class ObserverSelection {
+  private ObserverSelection() {}
+
+  /**
+   * An agent that may become an observer.
+   *
+   * @param zone empty if unknown
+   * @param reportsView whether it is an observer already and has reported its view
+   */
+  public record Candidate(String name, String zone, boolean answers, boolean reportsView) {}
+
+  /**
+   * Keeps observers that answer, and adds others by name. Zones take turns: observers of a single
+   * zone could not distinguish a fault of their own zone from one of the others.
+   *
+   * @return names of at most {@link AgentConnections#MAX_OBSERVERS}
+   */
+  public static Set<String> choose(Collection<Candidate> agents) {
+    var bestFirst =
+        Comparator.<Candidate, Boolean>comparing(agent -> !agent.answers())
+            .thenComparing(agent -> !agent.reportsView())
+            .thenComparing(Candidate::name);
+    var rankInZone = new HashMap<String, Integer>();
+    var countByZone = new HashMap<String, Integer>();
+    agents.stream()
+        .sorted(bestFirst)
+        .forEach(
+            agent ->
+                rankInZone.put(agent.name(), countByZone.merge(agent.zone(), 1, Integer::sum)));
+    return agents.stream()
+        .filter(agent -> rankInZone.getOrDefault(agent.name(), 0) <= AgentConnections.MAX_OBSERVERS)
+        .sorted(
+            Comparator.<Candidate, Boolean>comparing(agent -> !agent.answers())
+                .thenComparing(agent -> rankInZone.getOrDefault(agent.name(), 0))
+                .thenComparing(bestFirst))
+        .limit(AgentConnections.MAX_OBSERVERS)
+        .map(Candidate::name)
+        .collect(Collectors.toSet());
+  }
+}

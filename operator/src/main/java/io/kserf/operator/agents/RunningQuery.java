@@ -1,0 +1,136 @@
+package io.kserf.operator.agents;
+
+import io.kserf.rpc.HandlerSync;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcQueryRecord;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A query that an agent has sent for the operator, on its own connection, which is closed at the
+ * end. Thread-safe; a bounded part of the answers is kept.
+ */
+public final class RunningQuery implements AutoCloseable {
+  /** How many answers are kept: as many as fit into a status. */
+  static final int MAX_ANSWERS = 100;
+
+  static final int MAX_ANSWER_BYTES = 32 << 10;
+
+  private final RpcClient client;
+  private final boolean answersWanted;
+
+  private final SortedSet<String> expected;
+  private final SortedSet<String> acked = new TreeSet<>(); // guarded by this, as are all below
+  private final SortedSet<String> answered = new TreeSet<>();
+  private final SortedMap<String, byte[]> answers = new TreeMap<>();
+  private int answerBytes;
+  private boolean truncated;
+  private AgentSession.@Nullable Receipt receipt;
+  private QueryProgress.State state = QueryProgress.State.RUNNING;
+
+  private RunningQuery(RpcClient client, boolean answersWanted, Set<String> expected) {
+    this.client = client;
+    this.answersWanted = answersWanted;
+
+    this.expected = new TreeSet<>(expected);
+  }
+
+  /**
+   * Sends the query; returns when the agent has accepted it.
+   *
+   * @param client is closed when the query is over
+   * @param expected names of the members that should acknowledge it
+   * @throws io.kserf.rpc.RpcException if the agent refused it or did not answer
+   */
+  static RunningQuery start(
+      RpcClient client,
+      QueryRequest request,
+      LongFunction<AgentSession.Receipt> receiptOf,
+      Set<String> expected) {
+    var query = new RunningQuery(client, !request.event(), expected);
+    client.query(request.toRpc(), query::received);
+    var receipt = receiptOf.apply(client.lamportTime());
+    synchronized (query) {
+      query.receipt = receipt;
+    }
+    client.onClosed(query::lost);
+    query.closeIfOver();
+    return query;
+  }
+
+  /** Which agent sent the query, and when. */
+  public synchronized AgentSession.Receipt receipt() {
+    return Objects.requireNonNull(receipt);
+  }
+
+  /** The responses so far. */
+  public synchronized QueryProgress progress() {
+    return new QueryProgress(state, expected, acked, answered, answers, truncated);
+  }
+
+  /** Stops waiting for answers. */
+  @Override
+  public void close() {
+    end(QueryProgress.State.OVER);
+    client.close();
+  }
+
+  private void received(RpcQueryRecord answer) {
+    synchronized (this) {
+      switch (answer) {
+        case RpcQueryRecord.Ack(String from) -> acked.add(from);
+        case RpcQueryRecord.Response(String from, byte[] payload) -> keep(from, payload);
+        case RpcQueryRecord.Done() -> end(QueryProgress.State.OVER);
+      }
+      if (isComplete()) {
+        end(QueryProgress.State.OVER);
+      }
+    }
+    closeIfOver();
+  }
+
+  /** All responses may arrive before {@link #start} has asked for the Lamport time. */
+  private void closeIfOver() {
+    boolean isOver;
+    synchronized (this) {
+      isOver = state != QueryProgress.State.RUNNING && receipt != null;
+    }
+    if (isOver) {
+      client.close();
+    }
+  }
+
+  private synchronized void keep(String from, byte[] payload) {
+    // The operator reads the answers of pods from their agents, where they are complete.
+    if (!answered.add(from) || HandlerSync.isPodAnswers(payload)) {
+      return;
+    }
+    if (answers.size() >= MAX_ANSWERS || answerBytes + payload.length > MAX_ANSWER_BYTES) {
+      truncated = true;
+      return;
+    }
+    answers.put(from, payload);
+    answerBytes += payload.length;
+  }
+
+  /** All expected members have responded, so its deadline need not be waited for. */
+  private synchronized boolean isComplete() {
+    return acked.containsAll(expected) && (!answersWanted || answered.containsAll(expected));
+  }
+
+  private void lost() {
+    end(QueryProgress.State.LOST);
+  }
+
+  private synchronized void end(QueryProgress.State how) {
+    if (state == QueryProgress.State.RUNNING) {
+      state = how;
+    }
+  }
+}

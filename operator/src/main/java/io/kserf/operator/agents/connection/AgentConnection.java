@@ -1,0 +1,488 @@
+package io.kserf.operator.agents.connection;
+
+import io.kserf.rpc.ReconnectOptions;
+import io.kserf.rpc.ReconnectingRpcClient;
+import io.kserf.rpc.RpcCalls;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcCoordinate;
+import io.kserf.rpc.RpcEvent;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcOptions;
+import io.kserf.rpc.RpcStreamEvent;
+import io.kserf.rpc.tls.TlsClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Flow;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The operator's connection to one agent, until it is closed.
+ *
+ * <p>An agent that is an observer streams member events. After an event the operator asks for the
+ * list of members, so that the order in which events and responses arrive does not matter. Other
+ * agents are only polled for whether they answer.
+ *
+ * <p>Each poll runs on a new virtual thread. No thread waits between two polls, because thousands
+ * of stacks would take megabytes. Only {@link #coordinate} and the {@code newClient} methods block.
+ */
+public final class AgentConnection implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(AgentConnection.class);
+
+  private final AgentEndpoint agent;
+  private final RpcOptions options;
+  private final AgentTimeouts timeouts;
+  private final ConnectionPolicy connectionPolicy;
+  private final Runnable changed;
+  private final PollListener pollListener;
+  private final WakeSignal wakeSignal = new WakeSignal();
+  private final MemberListFetcher memberListFetcher;
+
+  private final AtomicBoolean isBeingVerified = new AtomicBoolean();
+
+  /** Null between two polls. */
+  private volatile @Nullable Thread thread;
+
+  private volatile boolean closed;
+  private volatile boolean observer;
+  private volatile boolean wasPolled;
+  private volatile AgentReport report; // written by updateReport only
+  private volatile List<BlockedPath> blockedPaths = List.of();
+  private volatile HandlerStats handlerStats = HandlerStats.NONE;
+  private Instant pathsReadAt = Instant.MIN; // used by the thread only
+
+  /** Null while the agent is polled. */
+  private volatile @Nullable ReconnectingRpcClient client;
+
+  private volatile boolean isConnected;
+
+  /** Sends further requests after each poll that the agent has answered. */
+  public interface PollListener {
+    void onPoll(RpcCalls calls, HandlerStats stats);
+  }
+
+  private AgentConnection(
+      AgentEndpoint agent,
+      RpcCredentials credentials,
+      TlsFiles files,
+      AgentTimeouts timeouts,
+      ConnectionPolicy connectionPolicy,
+      Runnable changed,
+      PollListener pollListener) {
+    this.agent = agent;
+    var plain =
+        RpcOptions.of(agent.rpcAddress())
+            .withAuthKey(credentials.token())
+            .withTimeouts(timeouts.connect(), timeouts.call());
+    this.options = agent.tls() ? plain.withTls(files.clientFor(credentials)) : plain;
+    this.timeouts = timeouts;
+    this.connectionPolicy = connectionPolicy;
+    this.changed = changed;
+    this.pollListener = pollListener;
+    this.memberListFetcher =
+        new MemberListFetcher(agent.name(), timeouts.refresh(), System::nanoTime);
+    this.report = AgentReport.unknown(agent, Instant.now());
+  }
+
+  /**
+   * @param changed called when the report has changed, on any thread: must not block
+   */
+  public static AgentConnection start(
+      AgentEndpoint agent,
+      RpcCredentials credentials,
+      TlsFiles files,
+      AgentTimeouts timeouts,
+      ConnectionPolicy connectionPolicy,
+      Runnable changed,
+      PollListener pollListener) {
+    var connection =
+        new AgentConnection(
+            agent, credentials, files, timeouts, connectionPolicy, changed, pollListener);
+    connection.startThread();
+    return connection;
+  }
+
+  public AgentEndpoint agent() {
+    return agent;
+  }
+
+  public AgentReport report() {
+    return report;
+  }
+
+  /** Paths from the agent to other members that do not work. */
+  public List<BlockedPath> blockedPaths() {
+    return blockedPaths;
+  }
+
+  public HandlerStats handlerStats() {
+    return handlerStats;
+  }
+
+  /** Sets whether the agent is an observer. */
+  public void setObserver(boolean isObserver) {
+    if (observer != isObserver) {
+      observer = isObserver;
+      wakeSignal.signal();
+    }
+  }
+
+  /** Asks the agent now whether it still answers. */
+  public void check() {
+    wakeSignal.signal();
+  }
+
+  public boolean isObserver() {
+    return observer;
+  }
+
+  /** The agent may be back: if the last attempt to connect has failed, ends the pause after it. */
+  public void reconnectNow() {
+    if (report.problem() != null) {
+      Optional.ofNullable(client).ifPresent(ReconnectingRpcClient::reconnectNow);
+      wakeSignal.signal();
+    }
+  }
+
+  /**
+   * The agent counts as unreachable unless it answers within {@link AgentTimeouts#verifyAlive},
+   * even if it is busy with other requests. An agent that still waits for its first poll is asked
+   * as well, also repeatedly: its answer may prevent a healing.
+   */
+  public void verifyAlive() {
+    var current = client;
+    boolean mayAnswer = report.answers() || current == null && !wasPolled;
+    if (!mayAnswer || !isBeingVerified.compareAndSet(false, true)) {
+      return;
+    }
+    if (current == null) {
+      Thread.ofVirtual().name("verify-" + agent.name()).start(this::verifyOnNewConnection);
+    } else {
+      current
+          .async()
+          .within(timeouts.verifyAlive())
+          .stats()
+          .whenComplete(
+              (stats, failure) -> {
+                isBeingVerified.set(false);
+                timeoutIn(failure).ifPresent(timeout -> giveUp(current, timeout));
+              });
+    }
+  }
+
+  private void verifyOnNewConnection() {
+    var limits = options.withTimeouts(timeouts.verifyAlive(), timeouts.verifyAlive());
+    try {
+      if (!connectionPolicy.urgent.run(() -> closed || askOnce(limits))) {
+        wakeSignal.signal(); // It is polled as a silent agent from now on.
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      isBeingVerified.set(false);
+    }
+  }
+
+  /** Empty if the agent has answered, or if the connection was closed before. */
+  private static Optional<RpcException> timeoutIn(@Nullable Throwable failure) {
+    return failure instanceof CompletionException
+            && failure.getCause() instanceof RpcException reason
+            && reason.getCause() instanceof TimeoutException
+        ? Optional.of(reason)
+        : Optional.empty();
+  }
+
+  private void giveUp(ReconnectingRpcClient silent, RpcException why) {
+    silent.reconnect(why);
+    markUnreachable(why);
+  }
+
+  /**
+   * A member's network coordinate; empty if the agent does not have it or is not connected.
+   *
+   * @throws RpcException if it does not answer
+   */
+  public Optional<RpcCoordinate> coordinate(String member) {
+    var current = client;
+    return current == null || !isConnected ? Optional.empty() : current.coordinate(member);
+  }
+
+  /**
+   * A separate connection for slow requests: an agent executes the requests of one connection one
+   * after another.
+   */
+  public RpcClient newClient() {
+    return newClient(timeouts.slowCall());
+  }
+
+  /** A connection with other certificates. */
+  public RpcClient newClient(TlsClient tls) {
+    return RpcClient.connect(options.withTls(tls));
+  }
+
+  /**
+   * For requests that other members answer. In a large cluster, or with profile WAN, the agent may
+   * need half a minute until it reports a failure.
+   */
+  public RpcClient newPatientClient() {
+    return newClient(timeouts.slowCall().multipliedBy(3));
+  }
+
+  private RpcClient newClient(Duration call) {
+    return RpcClient.connect(options.withTimeouts(timeouts.connect(), call));
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    wakeSignal.signal();
+    Optional.ofNullable(thread).ifPresent(Thread::interrupt);
+  }
+
+  private void startThread() {
+    var next = Thread.ofVirtual().name("agent-" + agent.name()).unstarted(this::run);
+    thread = next; // Set before the thread checks closed, so that close() can interrupt it.
+    next.start();
+  }
+
+  private void run() {
+    if (closed) {
+      return;
+    }
+    try {
+      var pause = connect();
+      thread = null;
+      wakeSignal.pause(pause).thenRun(this::startThread);
+    } catch (InterruptedException _) {
+      // It was closed.
+    }
+  }
+
+  /** Returns how long to wait until the next connection. */
+  private Duration connect() throws InterruptedException {
+    try {
+      if (!shouldStayConnected()) {
+        return poll();
+      }
+      stayConnected();
+      return Duration.ZERO;
+    } catch (RuntimeException e) {
+      LOG.warn("agent {}: internal error, connecting again", agent.name(), e);
+      markUnreachable(new RpcException("internal error: " + e, e));
+      Thread.sleep(timeouts.backoffMax());
+      return Duration.ZERO;
+    }
+  }
+
+  private boolean shouldStayConnected() {
+    return observer || !connectionPolicy.isPolling();
+  }
+
+  /** Returns when the agent is to be polled instead. */
+  private void stayConnected() throws InterruptedException {
+    var reconnect =
+        ReconnectOptions.of(options).withPauses(timeouts.backoffMin(), timeouts.backoffMax());
+    EventSubscriber events = null;
+    connectionPolicy.answering.awaitTurn();
+    try (var connecting = ReconnectingRpcClient.open(reconnect, new ConnectionListener())) {
+      client = connecting;
+      while (!closed && shouldStayConnected()) {
+        boolean observing = observer;
+        if (observing && (events == null || events.isOver)) {
+          if (events != null) {
+            Thread.sleep(timeouts.backoffMin()); // The agent refused it, or events were lost.
+          }
+          // Subscribes before the first request, so that no change after its response is missed.
+          events = new EventSubscriber();
+          connecting.watch("raw:*,member-unreachable,member-reachable").subscribe(events);
+        } else if (!observing && events != null) {
+          events.cancel();
+          events = null;
+        }
+        if (isConnected) {
+          ask(connecting, observing, connecting::reconnect);
+        }
+        var refresh = timeouts.refresh();
+        if (wakeSignal.await(refresh)) {
+          Thread.sleep(timeouts.debounce());
+        }
+      }
+    } finally {
+      client = null;
+      isConnected = false;
+    }
+  }
+
+  /** Connects, asks once, and returns how long to wait until the next time. */
+  private Duration poll() throws InterruptedException {
+    var queue = report.answers() ? connectionPolicy.answering : connectionPolicy.silent;
+    boolean answers = queue.run(() -> askOnce(options));
+    wasPolled = true;
+    return answers ? connectionPolicy.pollInterval() : timeouts.backoffMax();
+  }
+
+  /** Returns whether the agent has answered. */
+  private boolean askOnce(RpcOptions limits) {
+    try (var once = RpcClient.connect(limits)) {
+      return ask(once, false, _ -> {});
+    } catch (RpcException e) {
+      markUnreachable(e);
+      return false;
+    }
+  }
+
+  /**
+   * @param giveUp closes the connection, as the agent does not answer on it
+   * @return whether it has answered
+   */
+  private boolean ask(RpcCalls calls, boolean observing, Consumer<RpcException> giveUp) {
+    try {
+      var stats = calls.stats();
+      // All agents of a cluster have the same credentials, and a new node may get the address of a
+      // dead one.
+      var name = stats.getOrDefault("agent", Map.of()).getOrDefault("name", "");
+      if (!name.equals(agent.name())) {
+        throw new RpcException(
+            "the agent at %s is that of node %s".formatted(agent.rpcAddress(), name));
+      }
+      if (observing) {
+
+        var view = memberListFetcher.fetch(calls, report.viewIfAsked());
+        updateReport(last -> last.answering(view, Instant.now()));
+        updateBlockedPaths(stats);
+      } else {
+
+        // A check on a connection of its own may end after the agent has become an observer.
+        updateReport(last -> last.answering(observer ? last.view() : null, Instant.now()));
+      }
+      updateHandlerStats(HandlerStats.of(stats));
+      pollListener.onPoll(calls, handlerStats);
+      return true;
+    } catch (RpcException e) {
+      // Closes the connection only after a timeout. After other errors it may be a new one already.
+      if (e.getCause() instanceof TimeoutException) {
+        giveUp.accept(e);
+      }
+      markUnreachable(e);
+      return false;
+    } catch (RuntimeException e) {
+      LOG.warn("agent {}: its answer cannot be used", agent.name(), e);
+      markUnreachable(new RpcException("its answer cannot be used: " + e, e));
+      return false;
+    }
+  }
+
+  private void markUnreachable(RpcException why) {
+    updateReport(
+        last ->
+            last.unreachable(
+                Objects.requireNonNullElse(why.getMessage(), "no answer"), Instant.now()));
+  }
+
+  private void updateHandlerStats(HandlerStats stats) {
+    if (!stats.equals(handlerStats)) {
+      handlerStats = stats;
+      changed.run();
+    }
+  }
+
+  private void updateBlockedPaths(Map<String, Map<String, String>> stats) {
+    var now = Instant.now();
+    if (now.isBefore(pathsReadAt.plus(timeouts.refresh()))) {
+      return;
+    }
+    pathsReadAt = now;
+    var previous = blockedPaths;
+    blockedPaths = BlockedPath.parse(stats, agent.name(), now);
+    if (!blockedPaths.isEmpty() || !previous.isEmpty()) {
+      changed.run();
+    }
+  }
+
+  private final class ConnectionListener implements ReconnectingRpcClient.Listener {
+    @Override
+    public void connected(String address) {
+      isConnected = true;
+      wakeSignal.signal();
+    }
+
+    @Override
+    public void unconnected(RpcException why) {
+      isConnected = false;
+      AgentConnection.this.markUnreachable(why);
+    }
+  }
+
+  /** Receives an observer's events. */
+  private final class EventSubscriber implements Flow.Subscriber<RpcStreamEvent> {
+    private volatile Flow.@Nullable Subscription subscription;
+    private volatile boolean isOver;
+
+    @Override
+    public void onSubscribe(Flow.Subscription opened) {
+      subscription = opened;
+      if (isOver) {
+        opened.cancel();
+      } else {
+        opened.request(Long.MAX_VALUE);
+      }
+    }
+
+    void cancel() {
+      isOver = true;
+      Optional.ofNullable(subscription).ifPresent(Flow.Subscription::cancel);
+    }
+
+    @Override
+    public void onNext(RpcStreamEvent event) {
+      switch (event) {
+        case RpcStreamEvent.Resubscribed _ -> {
+          memberListFetcher.onSubscribed();
+          wakeSignal.signal();
+        }
+        case RpcStreamEvent.Received(RpcEvent.Members members, _) -> {
+          memberListFetcher.invalidate(members);
+          wakeSignal.signal();
+        }
+
+        case RpcStreamEvent.Received _ -> {}
+      }
+    }
+
+    @Override
+    public void onError(Throwable cause) {
+      isOver = true;
+      wakeSignal.signal();
+    }
+
+    @Override
+    public void onComplete() {
+      isOver = true;
+    }
+  }
+
+  private void updateReport(UnaryOperator<AgentReport> change) {
+    boolean isChanged;
+    synchronized (this) {
+      var previous = report;
+      var next = change.apply(previous);
+      isChanged = !next.equals(previous);
+      if (isChanged) { // Otherwise thousands of equal members would become garbage every time.
+        report = next;
+      }
+    }
+    if (isChanged && !closed) {
+      changed.run();
+    }
+  }
+}

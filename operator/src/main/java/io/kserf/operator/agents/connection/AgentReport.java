@@ -1,0 +1,47 @@
+package io.kserf.operator.agents.connection;
+
+import io.kserf.operator.membership.AgentView;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status of one agent.
+ *
+ * @param answers whether it answered its last call
+ * @param since when {@code answers} last changed
+ * @param problem why it does not answer, in one line; null if it answers or was not asked yet
+ * @param view the cluster as it sees it; null if it does not answer or was not asked for it
+ */
+public record AgentReport(
+    AgentEndpoint agent,
+    boolean answers,
+    Instant since,
+    @Nullable String problem,
+    @Nullable AgentView view) {
+
+  public static AgentReport unknown(AgentEndpoint agent, Instant now) {
+    return new AgentReport(agent, false, now, null, null);
+  }
+
+  public AgentReport answering(@Nullable AgentView seen, Instant now) {
+    return new AgentReport(agent, true, answers ? since : now, null, seen);
+  }
+
+  /** The view of an agent that does not answer is dropped. */
+  public AgentReport unreachable(String why, Instant now) {
+    return new AgentReport(agent, false, answers ? now : since, why, null);
+  }
+
+  /** The views of those agents that report one. */
+  public static List<AgentView> views(Collection<AgentReport> reports) {
+    return reports.stream().map(AgentReport::view).filter(Objects::nonNull).toList();
+  }
+
+  public Optional<AgentView> viewIfAsked() {
+    return Optional.ofNullable(view);
+  }
+}

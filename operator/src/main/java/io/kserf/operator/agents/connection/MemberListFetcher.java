@@ -1,0 +1,154 @@
+package io.kserf.operator.agents.connection;
+
+import com.google.re2j.Pattern;
+import io.kserf.api.v1alpha1.members.ObservedFailureCause;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.api.v1alpha1.members.ProtocolVersions;
+import io.kserf.operator.membership.AgentView;
+import io.kserf.operator.membership.MemberObservation;
+import io.kserf.rpc.RpcCalls;
+import io.kserf.rpc.RpcEvent;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcMember;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks one agent for its view of the cluster. In a large cluster it asks only for members that
+ * events have named, as a list of thousands is slow; now and then it asks for all, since events can
+ * be lost.
+ */
+final class MemberListFetcher {
+  /** Up to this size the whole list is as fast as a part of it. */
+  private static final int SMALL_CLUSTER = 200;
+
+  /** If events name more members, the whole list is requested. */
+  private static final int MAX_NAMES = 50;
+
+  private final String agent;
+  private final long refresh;
+  private final LongSupplier nanoTime;
+  private final Set<String> changed = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean missedEvents = new AtomicBoolean(true);
+  private long lastFullFetch;
+
+  /**
+   * @param refresh the longest time between two requests for the whole list
+   */
+  MemberListFetcher(String agent, Duration refresh, LongSupplier nanoTime) {
+    this.agent = agent;
+    this.refresh = refresh.toNanos();
+    this.nanoTime = nanoTime;
+  }
+
+  /** A subscription has begun; earlier events may have been missed. Thread-safe. */
+  void onSubscribed() {
+    missedEvents.set(true);
+  }
+
+  /** These members have changed. Thread-safe. */
+  void invalidate(RpcEvent.Members event) {
+    event.members().forEach(member -> changed.add(member.name()));
+  }
+
+  /**
+   * Requests the agent's current view.
+   *
+   * @param previous the previous result
+   * @throws RpcException if the agent does not answer
+   */
+  AgentView fetch(RpcCalls client, Optional<AgentView> previous) {
+    // Taken before the request: events from now on count for the next one.
+    var names = Set.copyOf(changed);
+    changed.removeAll(names);
+    boolean mayHaveMissedEvents = missedEvents.getAndSet(false);
+    long now = nanoTime.getAsLong();
+    boolean isFullFetchDue =
+        mayHaveMissedEvents || previous.isEmpty() || now - lastFullFetch >= refresh;
+    if (!isFullFetchDue && names.isEmpty()) {
+      return previous.get();
+    }
+    if (isFullFetchDue
+        || previous.get().members().size() <= SMALL_CLUSTER
+        || names.size() > MAX_NAMES) {
+      var all = AgentView.of(agent, observations(client.members()));
+      lastFullFetch = now;
+      return all;
+    }
+    return previous.get().with(names, observations(client.members(Map.of(), "", anyOf(names))));
+  }
+
+  /** A regular expression for these names; agents match it against the whole name. */
+  private static String anyOf(Collection<String> names) {
+    return names.stream().map(Pattern::quote).collect(Collectors.joining("|", "(", ")"));
+  }
+
+  private static List<MemberObservation> observations(List<RpcMember> members) {
+    return members.stream().flatMap(member -> observation(member).stream()).toList();
+  }
+
+  /** Strings are interned, as each observer reports the same thousands of members. */
+  private static Optional<MemberObservation> observation(RpcMember member) {
+    return status(member.status())
+        .map(
+            status ->
+                new MemberObservation(
+                    member.name().intern(),
+                    address(member.addr(), member.port()).intern(),
+                    status,
+                    failureCause(member.failureCause()),
+                    interned(member.tags()),
+                    new ProtocolVersions(
+                        member.protocolMin(), member.protocolMax(), member.protocolCur()),
+                    member.isUnreachable()));
+  }
+
+  private static Map<String, String> interned(Map<String, String> tags) {
+    return tags.entrySet().stream()
+        .collect(
+            Collectors.toUnmodifiableMap(
+                tag -> tag.getKey().intern(), tag -> tag.getValue().intern()));
+  }
+
+  private static @Nullable ObservedFailureCause failureCause(String text) {
+    return switch (text) {
+      case "hung" -> ObservedFailureCause.HUNG;
+      case "crashed" -> ObservedFailureCause.CRASHED;
+      case "unreachable" -> ObservedFailureCause.UNREACHABLE;
+      default -> null;
+    };
+  }
+
+  /** Empty for {@code none}: the agent does not list the member. */
+  private static Optional<ObservedMemberStatus> status(String text) {
+    return switch (text) {
+      case "alive" -> Optional.of(ObservedMemberStatus.ALIVE);
+      case "leaving" -> Optional.of(ObservedMemberStatus.LEAVING);
+      case "left" -> Optional.of(ObservedMemberStatus.LEFT);
+      case "failed" -> Optional.of(ObservedMemberStatus.FAILED);
+      default -> Optional.empty();
+    };
+  }
+
+  private static String address(byte[] ip, int port) {
+    try {
+      var text = NetUtil.toAddressString(InetAddress.getByAddress(ip));
+      return (text.contains(":") ? "[" + text + "]" : text) + ":" + port;
+    } catch (UnknownHostException e) {
+      // Neither 4 nor 16 bytes: an agent's bug, but the member stays in the list.
+      return "?:" + port;
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package io.kserf.operator.apiserver;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import java.time.Duration;
+
+/** Timeouts for requests to the API server, which may wait for an admission webhook. */
+public final class RequestTimeout {
+  /** Enough for nearly all requests. */
+  public static final Duration USUAL = Duration.ofSeconds(1);
+
+  /**
+   * An admission webhook has 30 s at most; then the API server ignores it, or rejects the request.
+   */
+  public static final Duration LONGEST = Duration.ofSeconds(35);
+
+  private RequestTimeout() {}
+
+  /** The same client with another timeout. It need not be closed. */
+  public static KubernetesClient withTimeout(KubernetesClient client, Duration timeout) {
+    var config =
+        new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
+            .withRequestTimeout((int) timeout.toMillis())
+            .build();
+    return client.newClient(config).adapt(KubernetesClient.class);
+  }
+}

@@ -1,0 +1,238 @@
+package io.kserf.operator.cluster.members;
+
+import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.kserf.api.v1alpha1.members.ObservedMemberBuilder;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.agents.AgentConnections;
+import io.kserf.operator.membership.ClusterView;
+import io.kserf.operator.membership.MemberObservation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The members of a cluster with their history, and the latest changes.
+ *
+ * @param members by name
+ */
+public record MemberList(List<ObservedMember> members, List<MembershipChange> changes) {
+  /** How long a member that no agent lists any more is still shown. */
+  static final Duration KEEP_UNLISTED = Duration.ofMinutes(5);
+
+  public MemberList {
+    members = List.copyOf(members);
+    changes = List.copyOf(changes);
+  }
+
+  /**
+   * Merges the known members with the current view. If no agent answers, nothing changes.
+   *
+   * @param nodeMetadata the nodes; members that run on none of them are external
+   */
+  public static MemberList merge(
+      Collection<ObservedMember> knownMembers,
+      ClusterView view,
+      NodeMetadata nodeMetadata,
+      Instant now) {
+    var known = LinkedHashMap.<String, ObservedMember>newLinkedHashMap(knownMembers.size());
+    knownMembers.forEach(member -> known.put(member.name(), member));
+    // The known members are nearly in order already, which makes sorting cheap.
+    var names = new ArrayList<>(known.keySet());
+    view.members().keySet().stream().filter(name -> !known.containsKey(name)).forEach(names::add);
+    names.sort(null);
+    if (view.isUnknown()) {
+      return new MemberList(names.stream().map(known::get).toList(), List.of());
+    }
+    var members = new ArrayList<ObservedMember>();
+    var changes = new ArrayList<MembershipChange>();
+    for (var name : names) {
+      var previous = Optional.ofNullable(known.get(name));
+      var current =
+          view.of(name)
+              .map(observation -> mergeMember(previous, observation, nodeMetadata, now))
+              .or(() -> unlisted(previous.orElseThrow(), view, nodeMetadata, now));
+      current.ifPresent(members::add);
+      change(previous, current).ifPresent(changes::add);
+    }
+    return new MemberList(members, changes);
+  }
+
+  /** How many members are alive. */
+  public int alive() {
+    return (int)
+        members.stream().filter(member -> member.status() == ObservedMemberStatus.ALIVE).count();
+  }
+
+  /** The names of failed members that are not agents of this cluster. */
+  public List<String> failedExternalMembers() {
+    return members.stream()
+        .filter(member -> member.status() == ObservedMemberStatus.FAILED && !isManaged(member))
+        .map(ObservedMember::name)
+        .toList();
+  }
+
+  private static ObservedMember mergeMember(
+      Optional<ObservedMember> previous,
+      MemberObservation observation,
+      NodeMetadata nodeMetadata,
+      Instant now) {
+    boolean isSameStatus =
+        previous.filter(member -> member.status() == observation.status()).isPresent();
+    boolean wasInCluster = previous.filter(member -> isAliveOrLeaving(member.status())).isPresent();
+    boolean hasNode = nodeMetadata.agents().contains(observation.name());
+    boolean managed = hasNode || previous.filter(MemberList::isManaged).isPresent();
+    var name = observation.name();
+    // Its node was deleted, and with it the node's data.
+    var deletedNodeMember = previous.filter(member -> managed && !hasNode);
+    return ObservedMemberBuilder.builder()
+        .name(name)
+        .address(observation.address())
+        .status(observation.status())
+        .unreachable(observation.isUnreachable() ? Boolean.TRUE : null)
+        .failureCause(observation.failureCause())
+        .lastTransitionTime(
+            isSameStatus ? previous.map(ObservedMember::lastTransitionTime).orElse(now) : now)
+        .joinTime(
+            wasInCluster || !isAliveOrLeaving(observation.status())
+                ? previous.map(ObservedMember::joinTime).orElse(now)
+                : now)
+        .external(managed ? null : Boolean.TRUE)
+        .node(managed ? name : null)
+        .zone(
+            nodeMetadata
+                .zoneOf(name, observation.tags())
+                .or(() -> deletedNodeMember.map(ObservedMember::zone))
+                .orElse(null))
+        .rtt(
+            RttText.update(
+                previous.map(ObservedMember::rtt).orElse(null),
+                nodeMetadata.rttEstimates().medianOf(name)))
+        .version(
+            nodeMetadata
+                .versionOf(name)
+                .or(() -> deletedNodeMember.map(ObservedMember::version))
+                .orElse(null))
+        .protocol(observation.protocol())
+        .tags(observation.tags())
+        .build();
+  }
+
+  /**
+   * A member that most agents do not list. It counts as failed, because agents that have all
+   * restarted no longer list failed members. But if its own agent answers, its status stays: the
+   * agents of a new cluster list only themselves at first. The failed member of a node stays as
+   * long as the node. Other members are removed after a while, but only if most of the asked agents
+   * answer.
+   */
+  private static Optional<ObservedMember> unlisted(
+      ObservedMember member, ClusterView view, NodeMetadata nodeMetadata, Instant now) {
+    if (isAliveOrLeaving(member.status())) {
+      if (view.voters().contains(member.name())) {
+        return Optional.of(member);
+      }
+      return Optional.of(
+          ObservedMemberBuilder.builder(member)
+              .status(ObservedMemberStatus.FAILED)
+              .unreachable(null)
+              .lastTransitionTime(now)
+              .build());
+    }
+    if (member.status() == ObservedMemberStatus.FAILED
+        && nodeMetadata.agents().contains(member.name())) {
+      return Optional.of(member);
+    }
+    int asked = Math.min(nodeMetadata.agents().size(), AgentConnections.MAX_OBSERVERS);
+    boolean enoughVoters = view.voters().size() * 2 > asked;
+    boolean longAgo =
+        Optional.ofNullable(member.lastTransitionTime())
+            .orElse(Instant.MIN)
+            .plus(KEEP_UNLISTED)
+            .isBefore(now);
+    return enoughVoters && longAgo ? Optional.empty() : Optional.of(member);
+  }
+
+  private static Optional<MembershipChange> change(
+      Optional<ObservedMember> previous, Optional<ObservedMember> current) {
+    if (current.isEmpty()) {
+      return previous.map(member -> new MembershipChange(MembershipChange.Kind.FORGOTTEN, member));
+    }
+    var previousStatus = previous.map(ObservedMember::status);
+    return current
+        .filter(member -> !previousStatus.equals(Optional.of(member.status())))
+        .flatMap(
+            member ->
+                kind(previousStatus, member.status())
+                    .map(kind -> new MembershipChange(kind, member)));
+  }
+
+  private static Optional<MembershipChange.Kind> kind(
+      Optional<ObservedMemberStatus> previous, ObservedMemberStatus current) {
+    return switch (current) {
+      case FAILED -> Optional.of(MembershipChange.Kind.FAILED);
+      case LEFT -> Optional.of(MembershipChange.Kind.LEFT);
+      case LEAVING -> Optional.empty();
+      case ALIVE ->
+          previous
+              .map(
+                  status ->
+                      switch (status) {
+                        case FAILED -> Optional.of(MembershipChange.Kind.RECOVERED);
+                        case LEFT -> Optional.of(MembershipChange.Kind.JOINED);
+                        // No Event has reported that it was leaving, so none is needed.
+                        case LEAVING, ALIVE -> Optional.<MembershipChange.Kind>empty();
+                      })
+              .orElse(Optional.of(MembershipChange.Kind.JOINED));
+    };
+  }
+
+  private static boolean isAliveOrLeaving(ObservedMemberStatus status) {
+    return status == ObservedMemberStatus.ALIVE || status == ObservedMemberStatus.LEAVING;
+  }
+
+  private static boolean isManaged(ObservedMember member) {
+    return !Boolean.TRUE.equals(member.external());
+  }
+
+  /** A change of one member, as its Kubernetes Event describes it. */
+  record MembershipChange(Kind kind, ObservedMember member) {
+    /** Kinds of changes; each is the reason of a Kubernetes Event. */
+    enum Kind {
+      JOINED("MemberJoined", "joined"),
+      RECOVERED("MemberRecovered", "is alive again"),
+      FAILED("MemberFailed", "failed"),
+      LEFT("MemberLeft", "left"),
+      FORGOTTEN("MemberForgotten", "is forgotten");
+
+      private final String reason;
+      private final String verb;
+
+      Kind(String reason, String verb) {
+        this.reason = reason;
+        this.verb = verb;
+      }
+
+      String reason() {
+        return reason;
+      }
+
+      boolean isWarning() {
+        return this == FAILED;
+      }
+    }
+
+    /** One line, such as {@code member node-2 (10.0.0.2:7946) failed: its process has ended}. */
+    String text() {
+      String text = "member %s (%s) %s".formatted(member.name(), member.address(), kind.verb);
+      return switch (member.failureCause()) {
+        case null -> text;
+        case HUNG -> text + ": its process does not respond";
+        case CRASHED -> text + ": its process has ended";
+        case UNREACHABLE -> text + ": its machine does not respond";
+      };
+    }
+  }
+}

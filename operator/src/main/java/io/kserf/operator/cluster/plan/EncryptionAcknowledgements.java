@@ -1,0 +1,51 @@
+package io.kserf.operator.cluster.plan;
+
+import io.kserf.operator.agents.AgentCommand;
+import io.kserf.operator.agents.AgentConnections;
+import io.kserf.operator.cluster.workload.AgentPod;
+import io.kserf.operator.encryption.KeyringContent;
+import io.kserf.operator.encryption.KeyringState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Which agents have applied the encryption stage in the keyring's Secret, while it changes.
+ *
+ * @param confirmed when each agent last confirmed it, by name
+ * @param refusals why other agents could not, a line each
+ */
+public record EncryptionAcknowledgements(
+    SortedMap<String, Instant> confirmed, List<String> refusals) {
+  public static EncryptionAcknowledgements of(
+      KeyringState keys, Collection<AgentPod> pods, AgentConnections connections) {
+    var confirmed = new TreeMap<String, Instant>();
+    var refusals = new ArrayList<String>();
+    var changing = keys.stored().filter(stored -> !stored.content().stage().settled());
+    for (var command : changing.map(stored -> commands(stored.content(), pods)).orElse(List.of())) {
+      connections.succeededAt(command).ifPresent(at -> confirmed.put(command.agent(), at));
+      connections
+          .failure(command)
+          .ifPresent(why -> refusals.add(command.agent() + " says: " + why));
+    }
+    return new EncryptionAcknowledgements(confirmed, List.copyOf(refusals));
+  }
+
+  /** Commands every agent that has an address to apply the Secret. */
+  static List<AgentCommand> commands(KeyringContent content, Collection<AgentPod> pods) {
+    return pods.stream()
+        .flatMap(pod -> pod.endpoint().stream())
+        .<AgentCommand>map(
+            agent ->
+                new AgentCommand.Encrypt(
+                    agent.name(),
+                    agent.podUid(),
+                    content.agentKeys(),
+                    content.stage().acceptsClear(),
+                    content.stage().sendsClear()))
+        .toList();
+  }
+}

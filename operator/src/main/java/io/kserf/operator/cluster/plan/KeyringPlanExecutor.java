@@ -1,0 +1,189 @@
+package io.kserf.operator.cluster.plan;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
+import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.agents.AgentCommand;
+import io.kserf.operator.agents.KeyringClient;
+import io.kserf.operator.cluster.members.MemberList;
+import io.kserf.operator.cluster.members.MembershipEventRecorder;
+import io.kserf.operator.cluster.workload.AgentPod;
+import io.kserf.operator.config.OperatorSettings;
+import io.kserf.operator.encryption.KeyRotationEvent;
+import io.kserf.operator.encryption.KeyringContent;
+import io.kserf.operator.encryption.KeyringPlan;
+import io.kserf.operator.encryption.KeyringSecret;
+import io.kserf.operator.encryption.KeyringState;
+import io.kserf.operator.encryption.ManagedKeyring;
+import io.kserf.operator.encryption.MigrationPlan;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Carries out the {@link KeyringPlan}, one step at a time. Each step is written to the Secret
+ * before any member gets it.
+ */
+public final class KeyringPlanExecutor {
+  private final MembershipEventRecorder membershipEventRecorder;
+
+  public KeyringPlanExecutor(MembershipEventRecorder membershipEventRecorder) {
+    this.membershipEventRecorder = membershipEventRecorder;
+  }
+
+  /** What to do about keys; both are empty if gossip is not encrypted and will not be. */
+  public record Plans(Optional<MigrationPlan> migration, Optional<KeyringPlan> keyring) {
+    Optional<KeyRotationEvent> event() {
+      return migration.flatMap(MigrationPlan::event).or(() -> keyring.flatMap(KeyringPlan::event));
+    }
+
+    Optional<KeyringContent> newContent(KeyringSecret.StoredKeyring stored) {
+      return migration
+          .flatMap(MigrationPlan::newContent)
+          .or(() -> keyring.flatMap(KeyringPlan::newKeyring).map(stored.content()::with));
+    }
+  }
+
+  public static Plans plans(
+      ObservedState observed, MemberList memberList, boolean updating, OperatorSettings settings) {
+    var stored = observed.keys().stored();
+    var migration =
+        stored.flatMap(
+            secret ->
+                MigrationPlan.of(
+                    migrationSituation(
+                        secret.content(), observed, memberList, updating, settings.mountDelay())));
+    var keyring =
+        stored
+            .filter(secret -> migration.isEmpty())
+            .flatMap(KeyringSecret.StoredKeyring::keys)
+            .map(managed -> keyringPlan(managed, observed, memberList, settings));
+    return new Plans(migration, keyring);
+  }
+
+  private static MigrationPlan.Situation migrationSituation(
+      KeyringContent content,
+      ObservedState observed,
+      MemberList memberList,
+      boolean updating,
+      Duration mountDelay) {
+    var agents =
+        observed.pods().stream().map(AgentPod::node).collect(Collectors.toCollection(TreeSet::new));
+    return new MigrationPlan.Situation(
+        content,
+        observed.keys().goal(),
+        observed.keys().initialKeys(),
+        agents,
+        observed.encryptionAcknowledgements().confirmed(),
+        observed.encryptionAcknowledgements().refusals(),
+        outsiders(memberList, agents),
+        updating,
+        observed.now(),
+        mountDelay);
+  }
+
+  /** The commands for agents now. */
+  public static List<AgentCommand> commands(ObservedState observed, Plans plans) {
+    return plans.migration().filter(MigrationPlan::sendToAgents).isPresent()
+        ? observed
+            .keys()
+            .stored()
+            .map(stored -> EncryptionAcknowledgements.commands(stored.content(), observed.pods()))
+            .orElse(List.of())
+        : List.of();
+  }
+
+  private static List<String> outsiders(MemberList memberList, Collection<String> agents) {
+    return memberList.members().stream()
+        .filter(member -> !agents.contains(member.name()))
+        .filter(
+            member ->
+                member.status() == ObservedMemberStatus.ALIVE
+                    || member.status() == ObservedMemberStatus.LEAVING
+                    || (member.status() == ObservedMemberStatus.FAILED
+                        && Boolean.TRUE.equals(member.external())))
+        .map(ObservedMember::name)
+        .toList();
+  }
+
+  private static KeyringPlan keyringPlan(
+      ManagedKeyring managed,
+      ObservedState observed,
+      MemberList memberList,
+      OperatorSettings settings) {
+    return KeyringPlan.of(
+        new KeyringPlan.Situation(
+            managed,
+            observed.keyringObservation(),
+            memberList.alive(),
+            lastMemberChange(memberList),
+            memberList.failedExternalMembers(),
+            observed.now(),
+            settings.mountDelay(),
+            settings.keyPatience()));
+  }
+
+  private static Instant lastMemberChange(MemberList memberList) {
+    return memberList.members().stream()
+        .flatMap(member -> Optional.ofNullable(member.lastTransitionTime()).stream())
+        .max(Comparator.naturalOrder())
+        .orElse(Instant.EPOCH);
+  }
+
+  /** Waits for the API server only. */
+  public void apply(
+      ObservedState observed,
+      Plans plans,
+      MemberList memberList,
+      KeyringClient keyringClient,
+      KubernetesClient client) {
+    var keys = observed.keys();
+    var newContent = keys.desired().or(() -> keys.stored().flatMap(plans::newContent));
+    // An operation that was decided before the Secret changes must not be executed after it.
+    keyringClient.setNextOperation(
+        newContent.isPresent()
+            ? Optional.empty()
+            : plans.keyring().flatMap(KeyringPlan::operation));
+    newContent.ifPresent(content -> write(observed, content, client));
+    event(keys, plans)
+        .ifPresent(event -> membershipEventRecorder.record(observed.cluster(), event, client));
+    keyringClient.setPollRate(
+        pollRate(observed, plans, newContent.isPresent()), lastMemberChange(memberList));
+  }
+
+  private static void write(
+      ObservedState observed, KeyringContent content, KubernetesClient client) {
+    var version = observed.keys().stored().map(KeyringSecret.StoredKeyring::version).orElse("");
+    KeyringSecret.write(observed.cluster(), content, version, client);
+  }
+
+  private static Optional<KeyRotationEvent> event(KeyringState keys, Plans plans) {
+    return keys.desired().isPresent()
+        ? keys.stored()
+            .flatMap(stored -> keys.desired())
+            .flatMap(KeyringContent::keys)
+            .filter(next -> !next.isSettled())
+            .map(KeyRotationEvent::started)
+        : plans.event();
+  }
+
+  private static KeyringClient.PollRate pollRate(
+      ObservedState observed, Plans plans, boolean written) {
+    if (plans.migration().isPresent()) {
+      return KeyringClient.PollRate.OFF;
+    }
+    if (observed.keys().keysLost() || (written && observed.keys().goal() != Step.CLEAR)) {
+      return KeyringClient.PollRate.FAST;
+    }
+    return plans
+        .keyring()
+        .map(step -> step.isIdle() ? KeyringClient.PollRate.SLOW : KeyringClient.PollRate.FAST)
+        .orElse(KeyringClient.PollRate.OFF);
+  }
+}

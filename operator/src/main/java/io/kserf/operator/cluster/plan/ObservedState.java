@@ -1,0 +1,141 @@
+package io.kserf.operator.cluster.plan;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.kserf.operator.agents.KeyringObservation;
+import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.agents.connection.BlockedPath;
+import io.kserf.operator.certificates.CertificateRotation.CertificateState;
+import io.kserf.operator.cluster.members.NodeMetadata;
+import io.kserf.operator.cluster.workload.AgentCredentials;
+import io.kserf.operator.cluster.workload.AgentPod;
+import io.kserf.operator.cluster.workload.ClusterNode;
+import io.kserf.operator.cluster.workload.PodTemplateRevision;
+import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.encryption.KeyringState;
+import io.kserf.operator.membership.AgentView;
+import io.kserf.operator.membership.ClusterView;
+import io.kserf.operator.membership.RttEstimates;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The state of a cluster at one moment. All decisions follow from it.
+ *
+ * @param now in whole seconds, as Kubernetes writes times
+ * @param watchedSince when the operator began to connect to the agents
+ * @param nodes that take part, sorted by name
+ * @param pods of the agents, sorted by node
+ * @param reports the agents' status, one for each agent
+ * @param view the cluster as most of the asked agents see it
+ * @param disputed members about which the agents have disagreed for a while
+ * @param rttEstimates between members
+ * @param commandFailures failed commands to agents, a line each
+ * @param scriptProblems failures of the agents' event handler scripts
+ * @param blockedPaths broken network paths between members
+ * @param keys the Secrets that hold the keys
+ * @param encryptionAcknowledgements which agents have applied a change of the encryption stage
+ * @param keyringObservation the keys that members report
+ * @param certificates of agents and operator
+ * @param conflictingObjects objects of other owners with names that the cluster needs
+ * @param rejectedWrite why the API server rejects an object that the cluster should own
+ * @param outdatedCrds definitions of custom resources that are older than this operator
+ * @param knownMembers the members as they were last written to slices
+ */
+@RecordBuilder
+public record ObservedState(
+    SerfCluster cluster,
+    Instant now,
+    Instant watchedSince,
+    List<ClusterNode> nodes,
+    List<AgentPod> pods,
+    PodTemplateRevision template,
+    List<AgentReport> reports,
+    ClusterView view,
+    SortedSet<String> disputed,
+    RttEstimates rttEstimates,
+    List<String> commandFailures,
+    SortedMap<String, Problem> scriptProblems,
+    List<BlockedPath> blockedPaths,
+    AgentCredentials credentials,
+    KeyringState keys,
+    EncryptionAcknowledgements encryptionAcknowledgements,
+    KeyringObservation keyringObservation,
+    CertificateState certificates,
+    List<HasMetadata> conflictingObjects,
+    Optional<Problem> rejectedWrite,
+    Optional<Problem> portConflict,
+    Optional<Problem> outdatedCrds,
+    List<String> seeds,
+    Collection<ObservedMember> knownMembers) {
+
+  /** How long agents may take to answer before they count as unreachable. */
+  static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(8);
+
+  List<AgentView> views() {
+    return AgentReport.views(reports);
+  }
+
+  public Set<String> nodeNames() {
+    return nodes.stream().map(ClusterNode::name).collect(Collectors.toSet());
+  }
+
+  /** Whether agents have just begun to disagree. */
+  public boolean hasNewDisputes() {
+    return !disputed.containsAll(view.disputed());
+  }
+
+  public NodeMetadata nodeMetadata() {
+    return NodeMetadata.of(nodes, pods, rttEstimates);
+  }
+
+  Map<String, ClusterNode> nodesByName() {
+    return nodes.stream().collect(Collectors.toMap(ClusterNode::name, Function.identity()));
+  }
+
+  /** Names of the agents that answer. */
+  public List<String> answeringAgents() {
+    return reports.stream()
+        .filter(AgentReport::answers)
+        .map(report -> report.agent().name())
+        .sorted()
+        .toList();
+  }
+
+  /** Whether the operator has just begun to connect, so that missing answers mean nothing yet. */
+  public boolean isConnecting() {
+    return now.isBefore(watchedSince.plus(ANSWER_TIMEOUT));
+  }
+
+  /** Whether nothing is known of the members yet, and soon will be. */
+  public boolean isUndecided() {
+    return view.isUnknown() && isConnecting();
+  }
+
+  /** Whether no reconcile has applied this spec yet, so that objects and agents are as before. */
+  public boolean isSpecNew() {
+    return cluster.getStatus() == null
+        || !Objects.equals(
+            cluster.getStatus().observedGeneration(), cluster.getMetadata().getGeneration());
+  }
+
+  /** Whether the agent was tried and has not answered for too long. */
+  public boolean isUnresponsive(AgentReport report) {
+    // In a very large cluster an agent may not have been tried yet, which is no problem.
+    return !report.answers()
+        && report.problem() != null
+        && report.since().plus(ANSWER_TIMEOUT).isBefore(now);
+  }
+}

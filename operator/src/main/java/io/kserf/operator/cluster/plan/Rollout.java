@@ -1,0 +1,216 @@
+package io.kserf.operator.cluster.plan;
+
+import io.kserf.api.v1alpha1.cluster.UpdateStatus;
+import io.kserf.operator.cluster.workload.AgentPod;
+import io.kserf.operator.cluster.workload.ClusterNode;
+import io.kserf.operator.conditions.Durations;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How agents get a new image or new settings: which pods are deleted next, so that the DaemonSet
+ * creates them again. A pure function of what was observed.
+ *
+ * <p>A DaemonSet's own rolling update ignores zones and membership: it continues as soon as a pod
+ * is ready, even if its agent is not in the cluster. So the DaemonSet has the strategy {@code
+ * OnDelete}, and the operator deletes the pods: in one zone at a time, at most {@code
+ * maxUnavailable}, and the next ones only when each replaced agent is ready, answers the operator
+ * and is alive in the cluster. The update does not wait for nodes that Kubernetes reports as not
+ * ready.
+ *
+ * @param updated how many agents have the newest settings
+ * @param total how many agents there should be on the nodes that are ready
+ * @param podsToDelete names of the pods to delete now
+ * @param update empty if none is under way
+ */
+public record Rollout(
+    int updated, int total, List<String> podsToDelete, Optional<UpdateStatus> update) {
+  /** How far an agent is. Agents that do not work are replaced first, as that costs the least. */
+  private enum Stage {
+    /** It has the newest settings, is ready and alive in the cluster. */
+    UPDATED,
+    /** It is new or being replaced, and not yet ready and alive in the cluster. */
+    STARTING,
+    /** It is to be replaced, and its pod is not ready. */
+    NOT_READY,
+    /** It is to be replaced, and its pod is ready, but it is not alive in the cluster. */
+    NOT_IN_CLUSTER,
+    /** It is to be replaced, and works. */
+    OUTDATED;
+
+    boolean isToBeReplaced() {
+      return this == NOT_READY || this == NOT_IN_CLUSTER || this == OUTDATED;
+    }
+  }
+
+  private record AgentState(String node, String zone, Stage stage, String pod) {}
+
+  public Rollout {
+    podsToDelete = List.copyOf(podsToDelete);
+  }
+
+  static Rollout from(ObservedState observed) {
+    var agents = agentStates(observed);
+    var readyNodes = agents.stream().map(AgentState::node).collect(Collectors.toSet());
+    int updated =
+        (int)
+            observed.pods().stream()
+                .filter(pod -> readyNodes.contains(pod.node()) && isUpdated(pod, observed))
+                .count();
+    var lastUpdate =
+        Optional.ofNullable(observed.cluster().getStatus())
+            .flatMap(status -> Optional.ofNullable(status.update()));
+    if (!observed.template().seenByController() || observed.isConnecting()) {
+      return new Rollout(updated, agents.size(), List.of(), lastUpdate);
+    }
+    var starting = inStage(agents, Stage.STARTING);
+    boolean hasOutdatedAgents = agents.stream().anyMatch(agent -> agent.stage().isToBeReplaced());
+    if (!hasOutdatedAgents && (lastUpdate.isEmpty() || starting.isEmpty())) {
+      return new Rollout(updated, agents.size(), List.of(), Optional.empty());
+    }
+    var zone = nextZone(agents);
+    var waitingFor =
+        starting.stream().map(AgentState::node).sorted().limit(UpdateStatus.MAX_LISTED).toList();
+    var since =
+        lastUpdate
+            .filter(update -> update.waitingFor().equals(waitingFor) && !observed.isSpecNew())
+            .map(UpdateStatus::lastTransitionTime)
+            .orElse(observed.now());
+    return new Rollout(
+        updated,
+        agents.size(),
+        nextPods(agents, zone, observed),
+        Optional.of(
+            new UpdateStatus(
+                zone.isEmpty() ? null : zone, updated, agents.size(), waitingFor, since)));
+  }
+
+  /** Nothing is under way, and no agent is missing. */
+  public boolean isComplete() {
+    return update.isEmpty() && updated >= total;
+  }
+
+  /** Whether agents that were replaced take too long to come back. */
+  public boolean isOverdue(ObservedState observed) {
+    var timeout = Durations.parse(observed.cluster().getSpec().agent().update().timeout());
+    return update
+        .filter(status -> !status.waitingFor().isEmpty())
+        .flatMap(status -> Optional.ofNullable(status.lastTransitionTime()))
+        .filter(since -> since.plus(timeout).isBefore(observed.now()))
+        .isPresent();
+  }
+
+  /** The progress in one line. */
+  public String progress() {
+    var counted = "%d of %d agents run with the newest settings".formatted(updated, total);
+    return update
+        .map(
+            status ->
+                "%s; updating %s%s"
+                    .formatted(
+                        counted,
+                        Optional.ofNullable(status.zone())
+                            .map(zone -> "zone " + zone)
+                            .orElse("nodes without a zone"),
+                        status.waitingFor().isEmpty()
+                            ? ""
+                            : ", waiting for " + String.join(", ", status.waitingFor())))
+        .orElse(counted);
+  }
+
+  private static List<String> nextPods(
+      List<AgentState> agents, String zone, ObservedState observed) {
+    if (agents.stream()
+        .anyMatch(agent -> agent.stage() == Stage.STARTING && !agent.zone().equals(zone))) {
+      return List.of(); // One zone at a time: agents of another zone are not back yet.
+    }
+    int free = Math.max(0, maxUnavailable(observed) - inStage(agents, Stage.STARTING).size());
+    // Agents that do not work count as unavailable already, in every zone.
+    int notWorking =
+        inStage(agents, Stage.NOT_READY).size() + inStage(agents, Stage.NOT_IN_CLUSTER).size();
+    var candidates =
+        agents.stream()
+            .filter(agent -> agent.zone().equals(zone) && agent.stage().isToBeReplaced())
+            .sorted(Comparator.comparing(AgentState::stage).thenComparing(AgentState::node))
+            .toList();
+    return Stream.concat(
+            candidates.stream().filter(agent -> agent.stage() != Stage.OUTDATED),
+            inStage(candidates, Stage.OUTDATED).stream().limit(Math.max(0, free - notWorking)))
+        .limit(free)
+        .map(AgentState::pod)
+        .toList();
+  }
+
+  /** A zone whose update has begun comes first, then zones with agents that do not work. */
+  private static String nextZone(List<AgentState> agents) {
+    return agents.stream()
+        .filter(agent -> agent.stage() != Stage.UPDATED)
+        .min(Comparator.comparing(AgentState::stage).thenComparing(AgentState::zone))
+        .map(AgentState::zone)
+        .orElse("");
+  }
+
+  private static int maxUnavailable(ObservedState observed) {
+    var configured = observed.cluster().getSpec().agent().update().maxUnavailable();
+    if (configured.getStrVal() == null) {
+      return configured.getIntVal();
+    }
+    var percent = Integer.parseInt(configured.getStrVal().replace("%", ""));
+    return Math.max(1, Math.ceilDiv(observed.nodes().size() * percent, 100));
+  }
+
+  private static List<AgentState> agentStates(ObservedState observed) {
+    var pods =
+        observed.pods().stream().collect(Collectors.toMap(AgentPod::node, Function.identity()));
+    var inCluster = inCluster(observed);
+    return observed.nodes().stream()
+        .filter(ClusterNode::ready)
+        .map(
+            node ->
+                agentState(node, Optional.ofNullable(pods.get(node.name())), inCluster, observed))
+        .toList();
+  }
+
+  private static AgentState agentState(
+      ClusterNode node, Optional<AgentPod> pod, Set<String> inCluster, ObservedState observed) {
+    var stage =
+        pod.filter(current -> !current.deleting())
+            .map(
+                current -> {
+                  boolean alive = inCluster.contains(current.uid());
+                  if (isUpdated(current, observed)) {
+                    return current.ready() && alive ? Stage.UPDATED : Stage.STARTING;
+                  }
+                  return !current.ready()
+                      ? Stage.NOT_READY
+                      : alive ? Stage.OUTDATED : Stage.NOT_IN_CLUSTER;
+                })
+            .orElse(Stage.STARTING);
+    return new AgentState(node.name(), node.zone(), stage, pod.map(AgentPod::name).orElse(""));
+  }
+
+  /**
+   * UIDs of the pods whose agent answers and is alive in the cluster. The agent of an earlier pod
+   * on the same node does not count.
+   */
+  private static Set<String> inCluster(ObservedState observed) {
+    var view = observed.view();
+    return observed.reports().stream()
+        .filter(report -> report.answers() && view.isAlive(report.agent().name()))
+        .map(report -> report.agent().podUid())
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isUpdated(AgentPod pod, ObservedState observed) {
+    return !pod.deleting() && pod.templateId().equals(observed.template().id());
+  }
+
+  private static List<AgentState> inStage(List<AgentState> agents, Stage stage) {
+    return agents.stream().filter(agent -> agent.stage() == stage).toList();
+  }
+}

@@ -1,0 +1,79 @@
+package io.kserf.operator.cluster.status;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.agents.connection.HandlerStats;
+import io.kserf.operator.conditions.Listing;
+import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.kubernetes.ClusterCache;
+import io.kserf.operator.kubernetes.EventRecorder;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Reports the scripts of {@code spec.agent.handlers} that cannot run, or whose latest run failed.
+ * Thread-safe.
+ */
+public final class ScriptFailures {
+  private static final int MAX_LISTED_NODES = 3;
+
+  private final EventRecorder eventRecorder;
+
+  /** The keys of the problems for which an Event was recorded. */
+  private final ClusterCache<Set<String>> recorded = new ClusterCache<>();
+
+  public ScriptFailures(String instance) {
+    eventRecorder = new EventRecorder(instance);
+  }
+
+  /**
+   * The problems by script, or under the empty key for all scripts.
+   *
+   * @param agents by node
+   */
+  public static SortedMap<String, Problem> of(SortedMap<String, HandlerStats> agents) {
+    var problems = new TreeMap<String, Problem>();
+    if (agents.values().stream().anyMatch(HandlerStats::lacksShell)) {
+      problems.put(
+          "",
+          Problem.permanent(
+              "ScriptsUnusable",
+              "the scripts in spec.agent.handlers cannot run, because the agent's image has no /bin/sh: use a SerfHandler instead, or set spec.agent.image to an image with a shell"));
+      return problems;
+    }
+    var errors = new TreeMap<String, SortedMap<String, String>>();
+    agents.forEach(
+        (node, stats) ->
+            stats
+                .failures()
+                .forEach(
+                    (script, why) ->
+                        errors.computeIfAbsent(script, _ -> new TreeMap<>()).put(node, why)));
+    errors.forEach(
+        (script, byNode) ->
+            problems.put(
+                script,
+                Problem.temporary(
+                    "HandlerFailed",
+                    "the latest run of script '%s' failed on %s (%s): correct spec.agent.handlers"
+                        .formatted(
+                            script,
+                            Listing.ofFirst(MAX_LISTED_NODES, byNode.keySet(), ", "),
+                            byNode.firstEntry().getValue()))));
+    return problems;
+  }
+
+  /** Records an Event for each problem that is new. */
+  public void record(
+      SerfCluster cluster, SortedMap<String, Problem> problems, KubernetesClient client) {
+    var before = recorded.get(cluster).orElse(Set.of());
+    recorded.put(cluster, Set.copyOf(problems.keySet()));
+    problems.forEach(
+        (key, problem) -> {
+          if (!before.contains(key)) {
+            eventRecorder.record(cluster, problem.reason(), true, problem.message(), client);
+          }
+        });
+  }
+}

@@ -1,0 +1,50 @@
+package io.kserf.operator.cluster.status;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Limits how often each object is written: once per interval on average, with a burst after a
+ * pause. Changes until the next write are written together. Thread-safe; remembers only objects
+ * that were written lately.
+ */
+final class WriteRateLimiter {
+  private final long interval;
+  private final long burst;
+  private final LongSupplier nanoTime;
+
+  /**
+   * When the next write of an object would be due if all writes had kept the gap; by UID, guarded
+   * by this.
+   */
+  private final Map<String, Long> nextSlot = new HashMap<>();
+
+  /**
+   * @param burst how many writes may follow each other at once, at least 1
+   */
+  WriteRateLimiter(Duration interval, int burst, LongSupplier nanoTime) {
+    this.interval = interval.toNanos();
+    this.burst = (burst - 1) * this.interval;
+    this.nanoTime = nanoTime;
+  }
+
+  /** The time until the object may be written; zero if it may be written now. */
+  synchronized Duration waitingTime(HasMetadata object) {
+    long now = nanoTime.getAsLong();
+    nextSlot.values().removeIf(until -> until - now <= 0);
+    var until = nextSlot.get(object.getMetadata().getUid());
+    return until == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, until - now - burst));
+  }
+
+  /** Records a write. */
+  synchronized void recordWrite(HasMetadata object) {
+    long now = nanoTime.getAsLong();
+    nextSlot.merge(
+        object.getMetadata().getUid(),
+        now + interval,
+        (until, _) -> until - now <= 0 ? now + interval : until + interval);
+  }
+}

@@ -1,0 +1,325 @@
+package io.kserf.operator.cluster.workload;
+
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
+import io.fabric8.kubernetes.api.model.Toleration;
+import io.fabric8.kubernetes.api.model.TolerationBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
+import io.kserf.api.v1alpha1.cluster.Ports;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.encryption.EncryptionStage;
+import io.kserf.operator.encryption.GossipKeyring;
+import io.kserf.operator.kubernetes.Digest;
+import io.kserf.operator.kubernetes.Json;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The DaemonSet that runs one agent on the host network of every selected node, with minimal
+ * rights.
+ */
+final class AgentDaemonSet {
+  static final String RPC_PORT = "rpc";
+  static final String HTTP_PORT = "http";
+
+  /** With this flag an agent accepts only TLS on its RPC port. */
+  static final String RPC_TLS_FLAG = "-rpc-tls-cert";
+
+  /** In a folder of its own, as it is no configuration file. */
+  private static final String KEYRING_PATH = "keys/" + GossipKeyring.FILE;
+
+  private static final long USER = 65532;
+  private static final int OWNER_AND_GROUP_READ = 0440;
+
+  /** An agent waits 3 s at most for its leave; the rest is a margin. */
+  private static final long GRACE_SECONDS = 15;
+
+  private AgentDaemonSet() {}
+
+  static DaemonSet of(DesiredState desired) {
+    var cluster = desired.cluster();
+    var template = template(desired);
+    return new DaemonSetBuilder()
+        .withMetadata(ResourceNames.meta(cluster, ResourceNames.agents(cluster)))
+        .withNewSpec()
+        .withNewSelector()
+        .withMatchLabels(ResourceNames.selector(cluster))
+        .endSelector()
+        .withNewUpdateStrategy()
+        // See Rollout.
+        .withType("OnDelete")
+        .endUpdateStrategy()
+        .withTemplate(
+            new PodTemplateSpecBuilder(template)
+                .editMetadata()
+                .addToAnnotations(
+                    PodTemplateRevision.HASH_ANNOTATION,
+                    Digest.of(Json.write(template), AgentConfiguration.restartHash(desired)))
+                .endMetadata()
+                .build())
+        .endSpec()
+        .build();
+  }
+
+  private static PodTemplateSpec template(DesiredState desired) {
+    var cluster = desired.cluster();
+    var spec = cluster.getSpec();
+    return new PodTemplateSpecBuilder()
+        .withNewMetadata()
+        .withLabels(ResourceNames.labels(cluster))
+        .endMetadata()
+        .withNewSpec()
+        .withImagePullSecrets(
+            spec.agent().imagePullSecrets().stream()
+                .map(secret -> new LocalObjectReference(secret.name()))
+                .toList())
+        .withServiceAccountName(ResourceNames.agents(cluster))
+        .withAutomountServiceAccountToken(false)
+        .withHostNetwork(true)
+        .withDnsPolicy("ClusterFirstWithHostNet")
+        .withPriorityClassName(spec.agent().priorityClassName())
+        .withTerminationGracePeriodSeconds(GRACE_SECONDS)
+        .withNodeSelector(spec.nodes().selector().matchLabels())
+        .withAffinity(affinity(cluster))
+        .withTolerations(tolerations(cluster))
+        .withNewSecurityContext()
+        .withRunAsNonRoot(true)
+        .withRunAsUser(USER)
+        .withRunAsGroup(USER)
+        .withFsGroup(USER)
+        .withNewSeccompProfile()
+        .withType("RuntimeDefault")
+        .endSeccompProfile()
+        .endSecurityContext()
+        .withContainers(container(desired))
+        .withVolumes(volumes(desired))
+        .endSpec()
+        .build();
+  }
+
+  private static Container container(DesiredState desired) {
+    var spec = desired.cluster().getSpec();
+    return new ContainerBuilder()
+        .withName("agent")
+        .withImage(Optional.ofNullable(spec.agent().image()).orElse(desired.image()))
+        .withCommand("/opt/kserf/bin/kserf")
+        .withArgs(args(desired))
+        .withEnv(
+            downward("KSERF_NODE_NAME", "spec.nodeName"),
+            downward("KSERF_HOST_IP", "status.hostIP"))
+        .withPorts(ports(spec.ports()))
+        .withNewResources()
+        .withRequests(spec.agent().resources().requests())
+        .withLimits(spec.agent().resources().limits())
+        .endResources()
+        // A JVM starts within 2 s, but may take longer on a loaded node.
+        .withStartupProbe(probe("/q/health/live", 2, 30))
+        .withLivenessProbe(probe("/q/health/live", 10, 3))
+        .withReadinessProbe(probe("/q/health/ready", 5, 2))
+        // So that a pod's status says why its agent stopped.
+        .withTerminationMessagePolicy("FallbackToLogsOnError")
+        .withNewSecurityContext()
+        .withAllowPrivilegeEscalation(false)
+        .withReadOnlyRootFilesystem(true)
+        .withNewCapabilities()
+        .withDrop("ALL")
+        .endCapabilities()
+        .endSecurityContext()
+        .withVolumeMounts(mounts())
+        .build();
+  }
+
+  private static List<String> args(DesiredState desired) {
+    var ports = desired.cluster().getSpec().ports();
+    return List.of(
+        "agent",
+        "-config-dir",
+        "/etc/kserf/config",
+        "-config-dir",
+        "/etc/kserf/rpc",
+        "-config-dir",
+        "/etc/kserf/keyring",
+        "-keyring-file",
+        "/etc/kserf/keyring/" + KEYRING_PATH,
+        "-node",
+        "$(KSERF_NODE_NAME)",
+        "-bind",
+        onHostIp(ports.gossip()),
+        "-rpc-addr",
+        onHostIp(ports.rpc()),
+        "-http-addr",
+        onHostIp(ports.http()),
+        RPC_TLS_FLAG,
+        "/etc/kserf/rpc/" + AgentConfiguration.TLS_CERTIFICATE,
+        "-rpc-tls-key",
+        "/etc/kserf/rpc/" + AgentConfiguration.TLS_KEY,
+        "-rpc-tls-client-ca",
+        "/etc/kserf/rpc/" + AgentConfiguration.TLS_CA);
+  }
+
+  /** In brackets, which IPv6 needs and IPv4 allows: the kubelet inserts the bare address. */
+  private static String onHostIp(int port) {
+    return "[$(KSERF_HOST_IP)]:" + port;
+  }
+
+  private static EnvVar downward(String name, String field) {
+    return new EnvVarBuilder()
+        .withName(name)
+        .withNewValueFrom()
+        .withNewFieldRef()
+        // The API server's default. The reference is an atomic field: without this it would differ
+        // at each comparison, and be written again and again.
+        .withApiVersion("v1")
+        .withFieldPath(field)
+        .endFieldRef()
+        .endValueFrom()
+        .build();
+  }
+
+  private static List<ContainerPort> ports(Ports ports) {
+    return List.of(
+        port("gossip", ports.gossip(), "TCP"),
+        port("gossip-udp", ports.gossip(), "UDP"),
+        port(RPC_PORT, ports.rpc(), "TCP"),
+        port(HTTP_PORT, ports.http(), "TCP"));
+  }
+
+  private static ContainerPort port(String name, int number, String protocol) {
+    return new ContainerPortBuilder()
+        .withName(name)
+        .withContainerPort(number)
+        .withHostPort(number)
+        .withProtocol(protocol)
+        .build();
+  }
+
+  private static Probe probe(String path, int periodSeconds, int failures) {
+    return new ProbeBuilder()
+        .withNewHttpGet()
+        .withPath(path)
+        .withPort(new IntOrString(HTTP_PORT))
+        .endHttpGet()
+        .withPeriodSeconds(periodSeconds)
+        .withTimeoutSeconds(2)
+        .withFailureThreshold(failures)
+        .build();
+  }
+
+  private static List<Volume> volumes(DesiredState desired) {
+    var cluster = desired.cluster();
+    var volumes = new ArrayList<Volume>();
+    volumes.add(
+        new VolumeBuilder()
+            .withName("config")
+            .withNewConfigMap()
+            .withName(ResourceNames.config(cluster))
+            .endConfigMap()
+            .build());
+    volumes.add(secretVolume("rpc", ResourceNames.rpc(cluster)));
+    volumes.add(keyringVolume(ResourceNames.keyring(cluster)));
+    volumes.add(new VolumeBuilder().withName("tmp").withNewEmptyDir().endEmptyDir().build());
+    return volumes;
+  }
+
+  private static Volume secretVolume(String name, String secret) {
+    return new VolumeBuilder()
+        .withName(name)
+        .withNewSecret()
+        .withSecretName(secret)
+        .withDefaultMode(OWNER_AND_GROUP_READ)
+        .endSecret()
+        .build();
+  }
+
+  /**
+   * Without retired keys. Also mounted while gossip is not encrypted: if the Secret was deleted, an
+   * agent must not start at all, instead of starting without encryption.
+   */
+  private static Volume keyringVolume(String secret) {
+    return new VolumeBuilder(secretVolume("keyring", secret))
+        .editSecret()
+        .addNewItem()
+        .withKey(GossipKeyring.FILE)
+        .withPath(KEYRING_PATH)
+        .endItem()
+        .addNewItem()
+        .withKey(EncryptionStage.FILE)
+        .withPath(EncryptionStage.FILE)
+        .endItem()
+        .endSecret()
+        .build();
+  }
+
+  private static List<VolumeMount> mounts() {
+    var mounts = new ArrayList<VolumeMount>();
+    mounts.add(readOnlyMount("config", "/etc/kserf/config"));
+    mounts.add(readOnlyMount("rpc", "/etc/kserf/rpc"));
+    mounts.add(readOnlyMount("keyring", "/etc/kserf/keyring"));
+    mounts.add(new VolumeMountBuilder().withName("tmp").withMountPath("/tmp").build());
+    return mounts;
+  }
+
+  private static VolumeMount readOnlyMount(String volume, String path) {
+    return new VolumeMountBuilder().withName(volume).withMountPath(path).withReadOnly(true).build();
+  }
+
+  private static @Nullable Affinity affinity(SerfCluster cluster) {
+    var expressions = cluster.getSpec().nodes().selector().matchExpressions();
+    if (expressions.isEmpty()) {
+      return null;
+    }
+    var requirements =
+        expressions.stream()
+            .map(
+                expression ->
+                    new NodeSelectorRequirement(
+                        expression.key(), expression.operator().text(), expression.values()))
+            .toList();
+    return new AffinityBuilder()
+        .withNewNodeAffinity()
+        .withNewRequiredDuringSchedulingIgnoredDuringExecution()
+        .addNewNodeSelectorTerm()
+        .withMatchExpressions(requirements)
+        .endNodeSelectorTerm()
+        .endRequiredDuringSchedulingIgnoredDuringExecution()
+        .endNodeAffinity()
+        .build();
+  }
+
+  private static List<Toleration> tolerations(SerfCluster cluster) {
+    return cluster.getSpec().nodes().tolerations().stream()
+        .map(
+            toleration ->
+                new TolerationBuilder()
+                    .withKey(toleration.key())
+                    .withOperator(
+                        Optional.ofNullable(toleration.operator()).map(o -> o.text()).orElse(null))
+                    .withValue(toleration.value())
+                    .withEffect(
+                        Optional.ofNullable(toleration.effect()).map(e -> e.text()).orElse(null))
+                    .withTolerationSeconds(toleration.tolerationSeconds())
+                    .build())
+        .toList();
+  }
+}

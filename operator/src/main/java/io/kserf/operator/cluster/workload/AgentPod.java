@@ -1,0 +1,164 @@
+package io.kserf.operator.cluster.workload;
+
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.NodeAffinity;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.kserf.api.v1alpha1.cluster.Ports;
+import io.kserf.operator.agents.connection.AgentEndpoint;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pod of an agent.
+ *
+ * @param node the node's name, which is the agent's in the cluster
+ * @param address of the node; empty until the kubelet reports it
+ * @param tls whether its RPC port uses TLS: pods from before an update may not
+ * @param version the tag of its image; empty if that has none
+ * @param deleting whether it is being deleted
+ * @param templateId of the {@link PodTemplateRevision} that it was made from
+ * @param failure why the agent does not run: its last message before it stopped, or why its pod
+ *     cannot start; empty if it runs
+ */
+public record AgentPod(
+    String name,
+    String node,
+    Optional<String> address,
+    int rpcPort,
+    boolean tls,
+    String uid,
+    boolean deleting,
+    String templateId,
+    boolean ready,
+    Optional<String> version,
+    Optional<String> failure) {
+  /** The text after the last colon, unless that colon precedes a registry's port. */
+  private static final Pattern IMAGE_TAG = Pattern.compile("[^@]*:([^:@/]+)(@.*)?");
+
+  /**
+   * One pod per node, sorted by the node's name. If a node has several, one that is not being
+   * deleted.
+   */
+  public static List<AgentPod> onePerNode(Collection<AgentPod> pods) {
+    var preferred =
+        BinaryOperator.minBy(Comparator.comparing(AgentPod::deleting).thenComparing(AgentPod::uid));
+    return List.copyOf(
+        pods.stream()
+            .collect(Collectors.toMap(AgentPod::node, Function.identity(), preferred, TreeMap::new))
+            .values());
+  }
+
+  /** Empty if the pod is meant for no node. */
+  public static Optional<AgentPod> of(Pod pod) {
+    return node(pod).map(node -> of(pod, node));
+  }
+
+  /** Where it runs or, before the scheduler has placed it, where its DaemonSet wants it. */
+  private static Optional<String> node(Pod pod) {
+    return Optional.ofNullable(pod.getSpec().getNodeName())
+        .or(
+            () ->
+                Optional.ofNullable(pod.getSpec().getAffinity())
+                    .map(Affinity::getNodeAffinity)
+                    .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution)
+                    .stream()
+                    .flatMap(wanted -> wanted.getNodeSelectorTerms().stream())
+                    .flatMap(term -> term.getMatchFields().stream())
+                    .filter(field -> "metadata.name".equals(field.getKey()))
+                    .flatMap(field -> field.getValues().stream())
+                    .findFirst());
+  }
+
+  /** The agent's endpoint; empty while its address is not known. */
+  public Optional<AgentEndpoint> endpoint() {
+    return address.map(ip -> new AgentEndpoint(node, HostAndPort.of(ip, rpcPort), uid, tls));
+  }
+
+  private static AgentPod of(Pod pod, String node) {
+    var status = Optional.ofNullable(pod.getStatus());
+    return new AgentPod(
+        pod.getMetadata().getName(),
+        node,
+        status.map(known -> known.getHostIP()).filter(Predicate.not(String::isEmpty)),
+        rpcPort(pod),
+        pod.getSpec().getContainers().stream()
+            .anyMatch(container -> container.getArgs().contains(AgentDaemonSet.RPC_TLS_FLAG)),
+        pod.getMetadata().getUid(),
+        pod.getMetadata().getDeletionTimestamp() != null,
+        PodTemplateRevision.idOf(pod.getMetadata()),
+        status.stream()
+            .flatMap(known -> known.getConditions().stream())
+            .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus())),
+        pod.getSpec().getContainers().stream()
+            .map(Container::getImage)
+            .filter(Objects::nonNull)
+            .map(IMAGE_TAG::matcher)
+            .filter(Matcher::matches)
+            .map(image -> image.group(1))
+            .findFirst(),
+        status.stream()
+            .flatMap(known -> known.getContainerStatuses().stream())
+            .flatMap(container -> failure(container).stream())
+            .findFirst()
+            .or(() -> status.flatMap(AgentPod::schedulingFailure)));
+  }
+
+  /** Why the scheduler cannot place it. */
+  private static Optional<String> schedulingFailure(PodStatus status) {
+    return status.getConditions().stream()
+        .filter(c -> "PodScheduled".equals(c.getType()) && "False".equals(c.getStatus()))
+        .flatMap(c -> Optional.ofNullable(c.getMessage()).stream())
+        .findFirst();
+  }
+
+  private static int rpcPort(Pod pod) {
+    return pod.getSpec().getContainers().stream()
+        .flatMap(container -> container.getPorts().stream())
+        .filter(port -> AgentDaemonSet.RPC_PORT.equals(port.getName()))
+        .map(ContainerPort::getContainerPort)
+        .findFirst()
+        .orElse(Ports.DEFAULT.rpc());
+  }
+
+  private static Optional<String> failure(ContainerStatus container) {
+    var state = Optional.ofNullable(container.getState());
+    if (state.map(ContainerState::getRunning).isPresent()) {
+      // A container in a crash loop runs from time to time.
+      return Boolean.TRUE.equals(container.getReady())
+          ? Optional.empty()
+          : lastMessage(container.getLastState());
+    }
+    var waiting =
+        state
+            .map(ContainerState::getWaiting)
+            .filter(why -> why.getReason() != null && !"ContainerCreating".equals(why.getReason()))
+            .map(why -> why.getReason() + ": " + Optional.ofNullable(why.getMessage()).orElse(""));
+    return lastMessage(state.orElse(null))
+        .or(() -> lastMessage(container.getLastState()))
+        .or(() -> waiting);
+  }
+
+  private static Optional<String> lastMessage(@Nullable ContainerState state) {
+    return Optional.ofNullable(state)
+        .map(ContainerState::getTerminated)
+        .map(ended -> ended.getMessage())
+        .flatMap(text -> text.lines().filter(Predicate.not(String::isBlank)).reduce((a, b) -> b))
+        .map(String::strip);
+  }
+}

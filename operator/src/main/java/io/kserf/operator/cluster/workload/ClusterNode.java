@@ -1,0 +1,110 @@
+package io.kserf.operator.cluster.workload;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Taint;
+import io.kserf.api.v1alpha1.cluster.NodePlacement;
+import io.kserf.operator.kubernetes.TolerationMatcher;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a SerfCluster needs to know of a node.
+ *
+ * @param address the host IP of its pods: the first InternalIP or, without any, ExternalIP; empty
+ *     while it has none
+ * @param ready false if its condition Ready is False or Unknown
+ * @param runsPods false if it has no room for any pod, as a virtual node of Fargate
+ */
+public record ClusterNode(
+    String name,
+    Optional<String> address,
+    Map<String, String> labels,
+    List<Taint> taints,
+    boolean ready,
+    boolean runsPods) {
+  /** The taints that Kubernetes lets the pods of every DaemonSet on the host's network tolerate. */
+  private static final Set<String> TOLERATED_TAINTS =
+      Stream.of(
+              "not-ready",
+              "unreachable",
+              "disk-pressure",
+              "memory-pressure",
+              "pid-pressure",
+              "unschedulable",
+              "network-unavailable")
+          .map("node.kubernetes.io/"::concat)
+          .collect(Collectors.toUnmodifiableSet());
+
+  private static final List<String> CONTROL_PLANE_LABELS =
+      List.of(
+          "node-role.kubernetes.io/control-plane",
+          "node-role.kubernetes.io/controlplane", // RKE
+          "node-role.kubernetes.io/etcd",
+          "node-role.kubernetes.io/master",
+          "node.kubernetes.io/microk8s-controlplane");
+
+  public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+
+  /** Whether a node with these labels runs an API server, etcd or Kubernetes' controllers. */
+  public static boolean isControlPlane(Map<String, String> labels) {
+    return CONTROL_PLANE_LABELS.stream().anyMatch(labels::containsKey);
+  }
+
+  /** Empty if it has none. */
+  public String zone() {
+    return labels.getOrDefault(ZONE_LABEL, "");
+  }
+
+  /** The nodes that run an agent, sorted by name. */
+  public static List<ClusterNode> select(NodePlacement placement, Collection<ClusterNode> nodes) {
+    return nodes.stream()
+        .filter(ClusterNode::runsPods)
+        .filter(node -> placement.selector().matches(node.labels))
+        .filter(node -> node.taints.stream().allMatch(taint -> isTolerated(placement, taint)))
+        .sorted(Comparator.comparing(ClusterNode::name))
+        .toList();
+  }
+
+  public static ClusterNode of(Node node) {
+    var address =
+        Stream.of("InternalIP", "ExternalIP")
+            .flatMap(
+                type ->
+                    node.getStatus().getAddresses().stream()
+                        .filter(candidate -> type.equals(candidate.getType())))
+            .map(NodeAddress::getAddress)
+            .findFirst();
+    return new ClusterNode(
+        node.getMetadata().getName(),
+        address,
+        Map.copyOf(labelsOf(node)),
+        List.copyOf(node.getSpec().getTaints()),
+        isReady(node),
+        !new Quantity("0").equals(node.getStatus().getAllocatable().get("pods")));
+  }
+
+  /** A node without the condition Ready counts as ready. */
+  public static boolean isReady(Node node) {
+    return node.getStatus().getConditions().stream()
+        .filter(condition -> "Ready".equals(condition.getType()))
+        .allMatch(condition -> "True".equals(condition.getStatus()));
+  }
+
+  private static Map<String, String> labelsOf(Node node) {
+    return Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
+  }
+
+  private static boolean isTolerated(NodePlacement placement, Taint taint) {
+    return TOLERATED_TAINTS.contains(taint.getKey())
+        || TolerationMatcher.tolerates(
+            placement.tolerations(), taint.getKey(), taint.getValue(), taint.getEffect());
+  }
+}

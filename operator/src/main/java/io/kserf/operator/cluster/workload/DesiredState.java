@@ -1,0 +1,18 @@
+package io.kserf.operator.cluster.workload;
+
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.certificates.ClusterCertificates;
+import java.util.List;
+
+/**
+ * All inputs from which the owned objects are built.
+ *
+ * @param image of the agents where the SerfCluster names none
+ * @param seeds see {@link SeedList}
+ */
+public record DesiredState(
+    SerfCluster cluster,
+    String image,
+    AgentCredentials credentials,
+    ClusterCertificates certificates,
+    List<String> seeds) {}

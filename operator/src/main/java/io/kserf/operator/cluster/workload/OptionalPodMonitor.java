@@ -1,0 +1,88 @@
+package io.kserf.operator.cluster.workload;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates a PodMonitor for the agents' metrics if the Prometheus operator is installed. Its CRD may
+ * be added and removed at any time: the operator checks for it now and then, and watches
+ * PodMonitors only while it exists. Thread-safe.
+ */
+final class OptionalPodMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(OptionalPodMonitor.class);
+  private static final Duration CRD_CHECK_INTERVAL = Duration.ofSeconds(30);
+
+  private final Clock clock;
+  private final OwnedResource<PodMonitor> monitor =
+      new OwnedResource<>(PodMonitor.class, "monitor", ResourceNames::agents, PodMonitor::of);
+  private final AtomicBoolean checking = new AtomicBoolean();
+  private volatile Instant nextCheck = Instant.MIN;
+  private volatile boolean watched;
+
+  OptionalPodMonitor(Clock clock) {
+    this.clock = clock;
+  }
+
+  /** Writes the PodMonitor if it differs. Failures are only logged: the agents run without it. */
+  void apply(SerfCluster cluster, Context<SerfCluster> context) {
+    try {
+      monitor(context).ifPresent(kind -> kind.reconcile(cluster, context));
+    } catch (KubernetesClientException e) {
+      LOG.warn(
+          "SerfCluster {}: no PodMonitor: {}",
+          ResourceNames.pathOf(cluster),
+          ApiServerErrors.of(e));
+      nextCheck = Instant.MIN; // The CRD may have been removed since.
+    }
+  }
+
+  /**
+   * The PodMonitor to write, which is watched from now on; empty if its CRD is not installed. One
+   * thread checks this, while others use the last result.
+   *
+   * @throws RuntimeException if the API server does not respond
+   */
+  Optional<OwnedResource<PodMonitor>> monitor(Context<SerfCluster> context) {
+    if (!clock.instant().isBefore(nextCheck) && checking.compareAndSet(false, true)) {
+      try {
+        setWatched(isCrdInstalled(context.getClient()), context);
+        nextCheck = clock.instant().plus(CRD_CHECK_INTERVAL);
+      } finally {
+        checking.set(false);
+      }
+    }
+    return watched ? Optional.of(monitor) : Optional.empty();
+  }
+
+  private void setWatched(boolean isInstalled, Context<SerfCluster> context) {
+    var sources = context.eventSourceRetriever();
+    if (isInstalled && !watched) {
+      LOG.info("the CRD of PodMonitors is installed: Prometheus can scrape the agents' metrics");
+      monitor
+          .eventSource(sources.eventSourceContextForDynamicRegistration())
+          .ifPresent(sources::dynamicallyRegisterEventSource);
+    } else if (!isInstalled && watched) {
+      LOG.info("the CRD of PodMonitors is no longer installed");
+      sources.dynamicallyDeRegisterEventSource(monitor.name());
+    }
+    watched = isInstalled;
+  }
+
+  private static boolean isCrdInstalled(KubernetesClient client) {
+    return Optional.ofNullable(client.getApiResources(PodMonitor.GROUP + "/" + PodMonitor.VERSION))
+        .stream()
+        .flatMap(kinds -> kinds.getResources().stream())
+        .anyMatch(kind -> "PodMonitor".equals(kind.getKind()));
+  }
+}

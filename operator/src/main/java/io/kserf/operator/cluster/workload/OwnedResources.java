@@ -1,0 +1,113 @@
+package io.kserf.operator.cluster.workload;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceUtils;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.certificates.CertificateRotation;
+import io.kserf.operator.encryption.KeyringSecret;
+import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.kubernetes.SecretCache;
+import java.time.Clock;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The objects that the operator creates for a SerfCluster, in order. Changes by other clients are
+ * reverted: at once for watched objects, and with a later reconcile for Secrets, which the operator
+ * has no right to watch (see {@link SecretCache#write}). Objects of other owners are never changed.
+ *
+ * <p>Two Secrets change step by step, and are written before these objects: the keyring ({@link
+ * KeyringSecret}) and the certificates ({@link CertificateRotation}).
+ */
+public final class OwnedResources {
+  private final OwnedResource<ServiceAccount> account =
+      new OwnedResource<>(
+          ServiceAccount.class,
+          "account",
+          ResourceNames::agents,
+          AgentServiceAndAccount::serviceAccount);
+  private final OwnedResource<Service> service =
+      new OwnedResource<>(
+          Service.class, "service", ResourceNames::service, AgentServiceAndAccount::service);
+  private final OwnedResource<ConfigMap> config =
+      new OwnedResource<>(
+          ConfigMap.class, "config", ResourceNames::config, AgentConfiguration::configMap);
+  private final OwnedResource<DaemonSet> agents =
+      new OwnedResource<>(DaemonSet.class, "agents", ResourceNames::agents, AgentDaemonSet::of);
+  private final OptionalPodMonitor optionalPodMonitor;
+  private final SecretCache secrets;
+
+  public OwnedResources(SecretCache secrets, Clock clock) {
+    this.secrets = secrets;
+    this.optionalPodMonitor = new OptionalPodMonitor(clock);
+  }
+
+  /** Watches the created objects, so that changes by other clients are reverted. */
+  public List<EventSource<?, SerfCluster>> eventSources(EventSourceContext<SerfCluster> context) {
+    return EventSourceUtils.dependentEventSources(context, account, service, config, agents);
+  }
+
+  /** Objects of other owners with names that the cluster needs. */
+  public List<HasMetadata> conflictingObjects(SerfCluster cluster, Context<SerfCluster> context) {
+    return Stream.concat(
+            all(context).flatMap(resource -> resource.conflictingObject(cluster, context).stream()),
+            Stream.of(
+                    ResourceNames.rpc(cluster),
+                    ResourceNames.client(cluster),
+                    ResourceNames.reader(cluster),
+                    ResourceNames.certificates(cluster))
+                .flatMap(name -> secrets.conflicting(cluster, name, context.getClient()).stream()))
+        .toList();
+  }
+
+  /**
+   * Creates and corrects the objects. The DaemonSet comes last: if a pod's volumes are missing, its
+   * kubelet retries only after a minute or two.
+   *
+   * @param conflictingObjects that must not be touched
+   */
+  public void apply(
+      DesiredState desired, List<HasMetadata> conflictingObjects, Context<SerfCluster> context) {
+    var cluster = desired.cluster();
+    secrets.write(cluster, AgentConfiguration.rpcSecret(desired), context.getClient());
+    secrets.write(cluster, AgentConfiguration.clientSecret(desired), context.getClient());
+    secrets.write(cluster, AgentConfiguration.readerSecret(desired), context.getClient());
+    context.managedWorkflowAndDependentResourceContext().put(DesiredState.class, desired);
+    required()
+        .filter(
+            resource ->
+                conflictingObjects.stream()
+                    .noneMatch(object -> resource.hasKindAndNameOf(object, cluster)))
+        .filter(
+            resource ->
+                resource != agents
+                    || conflictingObjects.stream()
+                        .noneMatch(object -> isNeededByAgents(object, cluster)))
+        .forEach(resource -> resource.reconcile(cluster, context));
+    if (conflictingObjects.stream().noneMatch(PodMonitor.class::isInstance)) {
+      optionalPodMonitor.apply(cluster, context);
+    }
+  }
+
+  private Stream<OwnedResource<?>> all(Context<SerfCluster> context) {
+    return Stream.concat(required(), optionalPodMonitor.monitor(context).stream());
+  }
+
+  private Stream<OwnedResource<?>> required() {
+    return Stream.of(account, service, config, agents);
+  }
+
+  /** Without these no agent can run. */
+  private static boolean isNeededByAgents(HasMetadata object, SerfCluster cluster) {
+    return List.of("ServiceAccount", "ConfigMap", "Secret").contains(object.getKind())
+        && !List.of(ResourceNames.client(cluster), ResourceNames.reader(cluster))
+            .contains(ResourceNames.nameOf(object));
+  }
+}

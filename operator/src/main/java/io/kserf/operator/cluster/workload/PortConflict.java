@@ -1,0 +1,68 @@
+package io.kserf.operator.cluster.workload;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.kserf.api.v1alpha1.cluster.Ports;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds an older SerfCluster that uses the same ports on the same node. */
+public final class PortConflict {
+  private static final Comparator<SerfCluster> BY_AGE =
+      Comparator.comparing((SerfCluster cluster) -> createdAt(cluster))
+          .thenComparing(ResourceNames::pathOf);
+
+  private PortConflict() {}
+
+  /** The conflict; empty if there is none, or if the others are younger. */
+  public static Optional<Problem> of(
+      SerfCluster cluster, Stream<SerfCluster> all, Collection<ClusterNode> nodes) {
+    return all.filter(other -> BY_AGE.compare(other, cluster) < 0)
+        .filter(other -> other.getMetadata().getDeletionTimestamp() == null)
+        .filter(other -> other.getSpec().external() == null)
+        .sorted(BY_AGE)
+        .flatMap(other -> conflict(cluster, other, nodes).stream())
+        .findFirst();
+  }
+
+  private static Optional<Problem> conflict(
+      SerfCluster cluster, SerfCluster other, Collection<ClusterNode> nodes) {
+    var taken = ports(other.getSpec().ports());
+    var port =
+        ports(cluster.getSpec().ports()).stream().filter(taken::contains).sorted().findFirst();
+    if (port.isEmpty()) {
+      return Optional.empty();
+    }
+    var ourNodes = nodeNames(cluster, nodes);
+    return nodeNames(other, nodes).stream()
+        .filter(ourNodes::contains)
+        .sorted()
+        .findFirst()
+        .map(
+            node ->
+                Problem.permanent(
+                    "PortsTaken",
+                    "SerfCluster %s takes port %d on node %s already: change spec.ports, or let spec.nodes.selector choose other nodes"
+                        .formatted(ResourceNames.pathOf(other), port.get(), node)));
+  }
+
+  private static Set<Integer> ports(Ports ports) {
+    return Set.of(ports.gossip(), ports.rpc(), ports.http());
+  }
+
+  private static Set<String> nodeNames(SerfCluster cluster, Collection<ClusterNode> nodes) {
+    return ClusterNode.select(cluster.getSpec().nodes(), nodes).stream()
+        .map(ClusterNode::name)
+        .collect(Collectors.toSet());
+  }
+
+  private static String createdAt(HasMetadata object) {
+    return Optional.ofNullable(object.getMetadata().getCreationTimestamp()).orElse("");
+  }
+}

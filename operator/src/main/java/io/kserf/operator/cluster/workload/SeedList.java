@@ -1,0 +1,77 @@
+package io.kserf.operator.cluster.workload;
+
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
+import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
+import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What agents join when they start: nodes of different zones, and the external seeds. Nodes whose
+ * member is alive come first, and among them current seeds, so that the list changes only when it
+ * must. If too few are alive, others fill the list: in a partition they may be alive on the other
+ * side.
+ */
+public final class SeedList {
+  private SeedList() {}
+
+  /**
+   * @param nodes that take part
+   * @param known the members as they were last seen; a node whose member is none of them may be new
+   */
+  public static List<String> of(
+      SerfCluster cluster, Collection<ClusterNode> nodes, Collection<ObservedMember> known) {
+    var spec = cluster.getSpec();
+    var notAlive =
+        known.stream()
+            .filter(member -> member.status() != ObservedMemberStatus.ALIVE)
+            .map(ObservedMember::name)
+            .collect(Collectors.toSet());
+    var currentSeeds =
+        Optional.ofNullable(cluster.getStatus())
+            .map(SerfClusterStatus::seeds)
+            .map(Set::copyOf)
+            .orElse(Set.of());
+    var byIsCurrent =
+        nodes.stream()
+            .filter(node -> node.address().isPresent())
+            .sorted(Comparator.comparing(ClusterNode::name))
+            .collect(Collectors.partitioningBy(node -> currentSeeds.contains(address(node, spec))));
+    var candidates = Stream.of(true, false).map(byIsCurrent::get).flatMap(List::stream).toList();
+    var alive = candidates.stream().filter(node -> !notAlive.contains(node.name())).toList();
+    var others = candidates.stream().filter(node -> notAlive.contains(node.name())).toList();
+    var nodeSeeds =
+        Stream.concat(alternateZones(alive).stream(), alternateZones(others).stream())
+            .limit(spec.seeds().count())
+            // So that the order does not depend on the current seeds.
+            .sorted(Comparator.comparing(ClusterNode::name))
+            .map(node -> address(node, spec));
+    return Stream.concat(nodeSeeds, spec.seeds().external().stream()).distinct().toList();
+  }
+
+  /** Takes one node of each zone in turn. */
+  private static List<ClusterNode> alternateZones(List<ClusterNode> nodes) {
+    var zones = new TreeMap<String, Deque<ClusterNode>>();
+    nodes.forEach(node -> zones.computeIfAbsent(node.zone(), zone -> new ArrayDeque<>()).add(node));
+    var alternating = new ArrayList<ClusterNode>();
+    while (alternating.size() < nodes.size()) {
+      zones.values().forEach(zone -> Optional.ofNullable(zone.poll()).ifPresent(alternating::add));
+    }
+    return alternating;
+  }
+
+  private static String address(ClusterNode node, SerfClusterSpec spec) {
+    return HostAndPort.of(node.address().orElseThrow(), spec.ports().gossip());
+  }
+}

@@ -1,0 +1,24 @@
+package io.kserf.operator.config;
+
+import io.kserf.operator.agents.connection.AgentTimeouts;
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * What the reconcilers need of the operator's properties.
+ *
+ * @param agentImage of the agents where a SerfCluster names none
+ * @param instance the operator's name in Kubernetes Events
+ * @param resync how often a cluster is reconciled when nothing happens
+ * @param mountDelay how long a kubelet may take to bring a changed Secret to its pods
+ * @param keyPatience how long a key rotation may make no progress before it is rolled back
+ * @param namespaces the namespaces that the operator watches; all if empty
+ */
+public record OperatorSettings(
+    String agentImage,
+    String instance,
+    Duration resync,
+    Duration mountDelay,
+    Duration keyPatience,
+    Set<String> namespaces,
+    AgentTimeouts agentTimeouts) {}

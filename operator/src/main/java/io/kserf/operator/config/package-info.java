@@ -1,0 +1,5 @@
+/** The configuration of the operator. */
+@NullMarked
+package io.kserf.operator.config;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,157 @@
+package io.kserf.operator.kubernetes;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.members.SerfMemberSlice;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The names and labels of the objects that the operator owns. */
+public final class ResourceNames {
+  public static final String MANAGER = "kserf-operator";
+
+  /** The namespace where kubelets have their Leases. */
+  public static final String NODE_LEASES = "kube-node-lease";
+
+  public static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
+  public static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
+
+  /** Selects the objects that this operator owns, of all clusters. */
+  public static final String OWNED_SELECTOR = MANAGED_BY_LABEL + "=" + MANAGER;
+
+  private ResourceNames() {}
+
+  public static String agents(SerfCluster cluster) {
+    return nameOf(cluster) + "-agent";
+  }
+
+  public static String config(SerfCluster cluster) {
+    return nameOf(cluster) + "-config";
+  }
+
+  public static String keyring(SerfCluster cluster) {
+    return nameOf(cluster) + "-keyring";
+  }
+
+  public static String rpc(SerfCluster cluster) {
+    return nameOf(cluster) + "-rpc";
+  }
+
+  /** The Secret that users need to connect to the agents. */
+  public static String client(SerfCluster cluster) {
+    return nameOf(cluster) + "-client";
+  }
+
+  /** As {@link #client}, with a token that can only read. */
+  public static String reader(SerfCluster cluster) {
+    return nameOf(cluster) + "-reader";
+  }
+
+  public static String certificates(SerfCluster cluster) {
+    return nameOf(cluster) + "-certificates";
+  }
+
+  /** The name of cert-manager's Certificate and Secret for the agents. */
+  public static String agentTls(SerfCluster cluster) {
+    return nameOf(cluster) + "-agent-tls";
+  }
+
+  /** As {@link #agentTls}, for the operator's certificate. */
+  public static String operatorTls(SerfCluster cluster) {
+    return nameOf(cluster) + "-operator-tls";
+  }
+
+  public static String service(SerfCluster cluster) {
+    return nameOf(cluster);
+  }
+
+  public static String slice(SerfCluster cluster, int index) {
+    return nameOf(cluster) + "-" + index;
+  }
+
+  /** Selects a cluster's agents. It must never change, as a DaemonSet's selector cannot. */
+  public static Map<String, String> selector(SerfCluster cluster) {
+    return selector(nameOf(cluster));
+  }
+
+  /** As above, by the cluster's name. */
+  public static Map<String, String> selector(String cluster) {
+    return Map.of("app.kubernetes.io/name", "kserf-agent", INSTANCE_LABEL, cluster);
+  }
+
+  public static Map<String, String> labels(SerfCluster cluster) {
+    return Map.of(
+        "app.kubernetes.io/name",
+        "kserf-agent",
+        INSTANCE_LABEL,
+        nameOf(cluster),
+        "app.kubernetes.io/component",
+        "agent",
+        "app.kubernetes.io/part-of",
+        "kserf",
+        MANAGED_BY_LABEL,
+        MANAGER,
+        SerfMemberSlice.CLUSTER_LABEL,
+        nameOf(cluster));
+  }
+
+  public static ObjectMeta meta(SerfCluster cluster, String name) {
+    return new ObjectMetaBuilder()
+        .withName(name)
+        .withNamespace(cluster.getMetadata().getNamespace())
+        .withLabels(labels(cluster))
+        .build();
+  }
+
+  /** For an object that is deleted with its owner. */
+  public static OwnerReference ownerReferenceTo(HasMetadata owner) {
+    return new OwnerReferenceBuilder()
+        .withApiVersion(owner.getApiVersion())
+        .withKind(owner.getKind())
+        .withName(nameOf(owner))
+        .withUid(owner.getMetadata().getUid())
+        .withController(true)
+        .build();
+  }
+
+  /**
+   * Whether an object belongs to a cluster: by its owner or, if it has none, by its labels, as
+   * Kubernetes' own controllers do. So an object that has lost its owner is adopted.
+   */
+  public static boolean isOwnedBy(SerfCluster cluster, HasMetadata object) {
+    var owners = Optional.ofNullable(object.getMetadata().getOwnerReferences()).orElse(List.of());
+    var labels = Optional.ofNullable(object.getMetadata().getLabels()).orElse(Map.of());
+    return owners.isEmpty()
+        ? MANAGER.equals(labels.get(MANAGED_BY_LABEL))
+            && nameOf(cluster).equals(labels.get(INSTANCE_LABEL))
+        : owners.stream().anyMatch(owner -> owner.getUid().equals(cluster.getMetadata().getUid()));
+  }
+
+  /**
+   * Whether an object belonged to a deleted cluster of the same name. Kubernetes is about to delete
+   * it, so it must not be used.
+   */
+  public static boolean isLeftOver(SerfCluster cluster, HasMetadata object) {
+    return !isOwnedBy(cluster, object)
+        && object.getMetadata().getOwnerReferences().stream()
+            .anyMatch(
+                owner ->
+                    owner.getKind().equals(cluster.getKind())
+                        && owner.getName().equals(nameOf(cluster)));
+  }
+
+  public static String nameOf(HasMetadata object) {
+    return object.getMetadata().getName();
+  }
+
+  /** For messages: {@code namespace/name}, or the name alone if it is in no namespace. */
+  public static String pathOf(HasMetadata object) {
+    var namespace = object.getMetadata().getNamespace();
+    return namespace == null ? nameOf(object) : namespace + "/" + nameOf(object);
+  }
+}

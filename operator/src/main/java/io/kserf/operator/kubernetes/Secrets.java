@@ -1,0 +1,48 @@
+package io.kserf.operator.kubernetes;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads Secrets, and converts the texts in them. */
+public final class Secrets {
+  private Secrets() {}
+
+  /** Reads from the API server, not from a cache. */
+  public static Optional<Secret> read(SerfCluster cluster, String name, KubernetesClient client) {
+    var namespace = cluster.getMetadata().getNamespace();
+    return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get());
+  }
+
+  public static Optional<String> text(Secret secret, String key) {
+    return Optional.ofNullable(secret.getData()).map(data -> data.get(key)).map(Secrets::decoded);
+  }
+
+  /** The decoded texts, by key. */
+  public static Map<String, String> texts(Secret secret) {
+    var texts = new TreeMap<String, String>();
+    Optional.ofNullable(secret.getData())
+        .orElse(Map.of())
+        .forEach((key, value) -> texts.put(key, decoded(value)));
+    return texts;
+  }
+
+  private static String decoded(String value) {
+    return new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8);
+  }
+
+  /** Encodes texts for a Secret's {@code data}. */
+  public static Map<String, String> data(Map<String, String> texts) {
+    var data = new TreeMap<String, String>();
+    texts.forEach(
+        (key, text) ->
+            data.put(
+                key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+    return data;
+  }
+}

@@ -1,0 +1,160 @@
+package io.kserf.operator.kubernetes;
+
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.apiserver.UrgentRequests;
+import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Writes the status of the objects of one kind.
+ *
+ * @param <P> the kind
+ * @param <S> its status
+ */
+public final class StatusPatcher<P extends CustomResource<?, S>, S> {
+  /** How often a write is tried while other clients write the same object. */
+  private static final int ATTEMPTS = 10;
+
+  private final Supplier<P> newObject;
+  private final Clock clock;
+  private final boolean isUrgent;
+
+  /**
+   * @param newObject makes an object of the kind
+   */
+  public StatusPatcher(Supplier<P> newObject, Clock clock) {
+    this(newObject, clock, false);
+  }
+
+  private StatusPatcher(Supplier<P> newObject, Clock clock, boolean isUrgent) {
+    this.newObject = newObject;
+    this.clock = clock;
+    this.isUrgent = isUrgent;
+  }
+
+  /** The same for a kind whose writes are {@link UrgentRequests}. */
+  public StatusPatcher<P, S> urgent() {
+    return new StatusPatcher<>(newObject, clock, true);
+  }
+
+  /**
+   * Writes at once, but only if the status has not changed since the object was read: otherwise
+   * another operator is working on it. If anything else has changed, such as a label, it tries
+   * again.
+   *
+   * @throws KubernetesClientException if the status has changed, the object is gone, or all
+   *     attempts conflicted with other writes
+   */
+  public P patchIfUnchanged(P object, S status, Context<P> context) {
+    var current = object;
+    for (int attempt = 1; ; attempt++) {
+      var patch = patch(object, status);
+      patch.getMetadata().setResourceVersion(current.getMetadata().getResourceVersion());
+      try {
+        return serverSideApply(patch, context);
+      } catch (KubernetesClientException e) {
+        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == ATTEMPTS) {
+          throw e;
+        }
+        current = context.getClient().resource(object).get();
+        if (current == null || !hasSameStatus(current, object)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Goes through the SDK, so that its cache has the result and the write triggers no reconcile. */
+  private P serverSideApply(P patch, Context<P> context) {
+    var options =
+        new PatchContext.Builder()
+            .withPatchType(PatchType.SERVER_SIDE_APPLY)
+            .withFieldManager(context.getControllerConfiguration().fieldManager())
+            .withForce(true)
+            .build();
+    Supplier<P> request =
+        () -> context.getClient().resource(patch).subresource("status").patch(options);
+    return context
+        .resourceOperations()
+        .resourcePatch(
+            patch,
+            _ -> isUrgent ? UrgentRequests.send(request) : request.get(),
+            context.eventSourceRetriever().getControllerEventSource());
+  }
+
+  private static boolean hasSameStatus(CustomResource<?, ?> one, CustomResource<?, ?> other) {
+    return one.getMetadata().getUid().equals(other.getMetadata().getUid())
+        && one.getMetadata().getDeletionTimestamp() == null
+        && Objects.equals(one.getStatus(), other.getStatus());
+  }
+
+  /** Writes the status if it has changed, and schedules the next reconcile. */
+  public UpdateControl<P> write(P object, S status, Duration nextReconcileIn, Context<P> context) {
+    if (!status.equals(object.getStatus())) {
+      apply(object, status, context);
+    }
+    return UpdateControl.<P>noUpdate().rescheduleAfter(nextReconcileIn);
+  }
+
+  /**
+   * With an older definition of the kind, server-side apply refuses the whole status. A JSON patch
+   * loses only the fields that the definition lacks. It would overwrite another operator's changes,
+   * so {@link #patchIfUnchanged} does without.
+   */
+  private void apply(P object, S status, Context<P> context) {
+    try {
+      serverSideApply(patch(object, status), context);
+    } catch (KubernetesClientException e) {
+      if (!ApiServerErrors.isUnknownField(e)) {
+        throw e;
+      }
+      context
+          .resourceOperations()
+          .jsonPatchPrimaryStatus(
+              object,
+              current -> {
+                current.setStatus(status);
+                return current;
+              });
+    }
+  }
+
+  /**
+   * Deletes an object that has expired, or schedules its deletion.
+   *
+   * @param expiry empty if it is to be kept
+   */
+  public UpdateControl<P> deleteIfExpired(P object, Optional<Instant> expiry, Context<P> context) {
+    if (expiry.isEmpty()) {
+      return UpdateControl.noUpdate();
+    }
+    var left = Duration.between(clock.instant(), expiry.get());
+    if (left.isPositive()) {
+      return UpdateControl.<P>noUpdate().rescheduleAfter(left);
+    }
+    context.getClient().resource(object).delete();
+    return UpdateControl.noUpdate();
+  }
+
+  /** The API server rejects it if another object has taken the name. */
+  P patch(P object, S status) {
+    var patch = newObject.get();
+    patch.getMetadata().setUid(object.getMetadata().getUid());
+    patch.getMetadata().setName(object.getMetadata().getName());
+    patch.getMetadata().setNamespace(object.getMetadata().getNamespace());
+    patch.setSpec(null);
+    patch.setStatus(status);
+    return patch;
+  }
+}

@@ -1,0 +1,83 @@
+package io.kserf.operator.watches;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.operator.cluster.workload.AgentPod;
+import io.kserf.operator.cluster.workload.ClusterNode;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Watches of objects that the operator does not own: nodes, and the agents' pods. */
+public final class EventSources {
+  /** The page size of lists: thousands of objects at once do not fit into memory. */
+  public static final long PAGE_SIZE = 250;
+
+  private EventSources() {}
+
+  /** Heartbeats trigger nothing. */
+  public static EventSource<Node, SerfCluster> nodeSource(
+      NodeWatch nodes, EventSourceContext<SerfCluster> context) {
+    return nodes.eventSource(EventSources::isRelevantChange, context);
+  }
+
+  public static List<InformerEventSource<Pod, SerfCluster>> podSources(
+      EventSourceContext<SerfCluster> context) {
+    return OwnedObjectWatches.sources(
+        Pod.class, TrimmedItemStore::ofAgentPods, EventSources::clusterOf, context);
+  }
+
+  /** Every node there is. */
+  public static List<ClusterNode> nodes(NodeWatch nodes) {
+    return nodes.list().stream().map(TrimmedItemStore::clusterNode).toList();
+  }
+
+  /** The pods of a cluster's agents; not as a set, for which thousands of pods would be hashed. */
+  public static List<AgentPod> pods(SerfCluster cluster, Context<SerfCluster> context) {
+    var itself = Set.of(ResourceID.fromResource(cluster));
+    return OwnedObjectWatches.list(
+            Pod.class,
+            cluster.getMetadata().getNamespace(),
+            pod -> clusterOf(pod).equals(itself),
+            context)
+        .flatMap(pod -> TrimmedItemStore.agentPod(pod).stream())
+        .toList();
+  }
+
+  /** The watch of a type without a namespace. */
+  public static <R extends HasMetadata, P extends HasMetadata> InformerEventSource<R, P> of(
+      Class<R> type, Context<P> context) {
+    return (InformerEventSource<R, P>) context.eventSourceRetriever().getEventSourceFor(type);
+  }
+
+  /**
+   * Whether an object was deleted while it is reconciled. Event sources have already been notified,
+   * so the caller must close whatever it opens for the object afterwards.
+   */
+  public static <P extends HasMetadata> boolean isDeleted(P object, Context<P> context) {
+    return context
+        .getPrimaryCache()
+        .get(ResourceID.fromResource(object))
+        .filter(there -> there.getMetadata().getUid().equals(object.getMetadata().getUid()))
+        .isEmpty();
+  }
+
+  private static boolean isRelevantChange(Node updated, Node old) {
+    return !TrimmedItemStore.clusterNode(updated).equals(TrimmedItemStore.clusterNode(old));
+  }
+
+  private static Set<ResourceID> clusterOf(HasMetadata pod) {
+    return Optional.ofNullable(pod.getMetadata().getLabels())
+        .map(labels -> labels.get(ResourceNames.INSTANCE_LABEL))
+        .map(name -> Set.of(new ResourceID(name, pod.getMetadata().getNamespace())))
+        .orElse(Set.of());
+  }
+}

@@ -1,0 +1,153 @@
+package io.kserf.operator.watches;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.health.Status;
+import io.javaoperatorsdk.operator.processing.event.Event;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.EventSourceStartPriority;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operator's only watch of Nodes. The SDK would give each reconciler its own informer, and each
+ * would list, parse and store thousands of Nodes. Thread-safe.
+ */
+public final class NodeWatch {
+  private final TrimmedItemStore<Node> store;
+  private @Nullable Started started; // guarded by this
+
+  /**
+   * @param listed completes when the store has all Nodes
+   */
+  private record Started(SharedIndexInformer<Node> informer, CompletionStage<Void> listed) {}
+
+  /**
+   * @param store from {@link TrimmedItemStore#ofNodes}
+   */
+  public NodeWatch(TrimmedItemStore<Node> store) {
+    this.store = store;
+  }
+
+  /** All Nodes, trimmed. The list is complete once an event source has started. */
+  public List<Node> list() {
+    return store.values().toList();
+  }
+
+  /** A Node, trimmed; empty if there is none with this name. */
+  public Optional<Node> get(String name) {
+    return Optional.ofNullable(store.get(name));
+  }
+
+  /**
+   * An event source that triggers every object of the primary type if a Node is added or deleted,
+   * or has changed in a relevant way. It starts before the reconciler's other event sources, and
+   * waits until all Nodes are listed: a Node that is missing would count as deleted.
+   *
+   * @param isRelevant gets the new and the previous Node
+   */
+  public <P extends HasMetadata> EventSource<Node, P> eventSource(
+      BiPredicate<Node, Node> isRelevant, EventSourceContext<P> context) {
+    return new Source<>(isRelevant, context);
+  }
+
+  private synchronized Started start(KubernetesClient client) {
+    if (started == null) {
+      var informer =
+          client
+              .nodes()
+              .withLimit(EventSources.PAGE_SIZE)
+              .runnableInformer(0)
+              .itemStore(store)
+              .exceptionHandler((_, _) -> true); // It tries again, with pauses.
+      started = new Started(informer, informer.start());
+    }
+    return started;
+  }
+
+  private synchronized boolean isWatching() {
+    return started != null && started.informer().isWatching();
+  }
+
+  /** All event sources stop together, when the operator does. */
+  private synchronized void stop() {
+    if (started != null) {
+      started.informer().stop();
+    }
+  }
+
+  private final class Source<P extends HasMetadata> extends AbstractEventSource<Node, P>
+      implements ResourceEventHandler<Node> {
+    private final BiPredicate<Node, Node> isRelevant;
+    private final EventSourceContext<P> context;
+
+    Source(BiPredicate<Node, Node> isRelevant, EventSourceContext<P> context) {
+      super(Node.class, "nodes");
+      this.isRelevant = isRelevant;
+      this.context = context;
+      setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
+    }
+
+    @Override
+    public void start() {
+      super.start();
+      var watch = NodeWatch.this.start(context.getClient());
+      watch.listed().toCompletableFuture().join();
+      watch.informer().addEventHandler(this);
+    }
+
+    @Override
+    public void stop() {
+      super.stop();
+      NodeWatch.this.stop();
+    }
+
+    @Override
+    public Status getStatus() {
+      return isWatching() ? Status.HEALTHY : Status.UNHEALTHY;
+    }
+
+    @Override
+    public void onAdd(Node node) {
+      triggerAll();
+    }
+
+    @Override
+    public void onUpdate(Node previous, Node node) {
+      if (isRelevant.test(node, previous)) {
+        triggerAll();
+      }
+    }
+
+    @Override
+    public void onDelete(Node node, boolean isFinalStateUnknown) {
+      triggerAll();
+    }
+
+    private void triggerAll() {
+      if (isRunning()) {
+        context
+            .getPrimaryCache()
+            .list()
+            .forEach(
+                primary ->
+                    getEventHandler().handleEvent(new Event(ResourceID.fromResource(primary))));
+      }
+    }
+
+    @Override
+    public Set<Node> getSecondaryResources(P primary) {
+      return Set.of();
+    }
+  }
+}

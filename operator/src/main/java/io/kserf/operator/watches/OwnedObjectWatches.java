@@ -1,0 +1,98 @@
+package io.kserf.operator.watches;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Constants;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.source.SecondaryToPrimaryMapper;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Watches the objects of one type that have the operator's label, and keeps them trimmed.
+ *
+ * <p>An operator of several namespaces has one event source for each. A single source would give
+ * its store to the informers of all namespaces, and each would delete the objects of the others
+ * (findings/josdk-shared-item-store.sh).
+ */
+public final class OwnedObjectWatches {
+  private OwnedObjectWatches() {}
+
+  /** The event sources for the namespaces that the reconciler watches. */
+  public static <R extends HasMetadata, P extends HasMetadata>
+      List<InformerEventSource<R, P>> sources(
+          Class<R> type,
+          Supplier<TrimmedItemStore<R>> stores,
+          SecondaryToPrimaryMapper<R> primaries,
+          EventSourceContext<P> context) {
+    var namespaces = context.getControllerConfiguration().getEffectiveNamespaces();
+    return sources(type, namespaces, stores, primaries, context);
+  }
+
+  /**
+   * @param namespaces their names, or {@link Constants#WATCH_ALL_NAMESPACE_SET}
+   */
+  public static <R extends HasMetadata, P extends HasMetadata>
+      List<InformerEventSource<R, P>> sources(
+          Class<R> type,
+          Set<String> namespaces,
+          Supplier<TrimmedItemStore<R>> stores,
+          SecondaryToPrimaryMapper<R> primaries,
+          EventSourceContext<P> context) {
+    return namespaces.stream()
+        .map(
+            namespace ->
+                InformerEventSourceConfiguration.from(type, context.getPrimaryResourceClass())
+                    .withName(name(type, namespace))
+                    .withNamespaces(Set.of(namespace))
+                    .withLabelSelector(ResourceNames.OWNED_SELECTOR)
+                    .withSecondaryToPrimaryMapper(primaries)
+                    .withItemStore(stores.get())
+                    .withInformerListLimit(EventSources.PAGE_SIZE)
+                    .build())
+        .map(configuration -> new InformerEventSource<>(configuration, context))
+        .toList();
+  }
+
+  /** The matching objects of a namespace; none if it is not watched. */
+  static <R extends HasMetadata> Stream<R> list(
+      Class<R> type,
+      String namespace,
+      Predicate<R> matches,
+      Context<? extends HasMetadata> context) {
+    return sourceOf(type, namespace, context).stream()
+        .flatMap(source -> source.list(namespace, matches));
+  }
+
+  /**
+   * Writes an object by server-side apply. The watch has it at once, and triggers nothing for it.
+   */
+  public static <R extends HasMetadata, P extends HasMetadata> void apply(
+      Class<R> type, R object, Context<P> context) {
+    var source = sourceOf(type, object.getMetadata().getNamespace(), context).orElseThrow();
+    context.resourceOperations().serverSideApply(object, source);
+  }
+
+  private static <R extends HasMetadata, P extends HasMetadata>
+      Optional<InformerEventSource<R, P>> sourceOf(
+          Class<R> type, String namespace, Context<P> context) {
+    var names = List.of(name(type, namespace), name(type, Constants.WATCH_ALL_NAMESPACES));
+    return context.eventSourceRetriever().getEventSourcesFor(type).stream()
+        .filter(source -> names.contains(source.name()))
+        .map(source -> (InformerEventSource<R, P>) source)
+        .findFirst();
+  }
+
+  /** As the readiness probe shows it if the watch fails. */
+  private static String name(Class<?> type, String namespace) {
+    var plural = HasMetadata.getPlural(type);
+    return namespace.equals(Constants.WATCH_ALL_NAMESPACES) ? plural : plural + "." + namespace;
+  }
+}

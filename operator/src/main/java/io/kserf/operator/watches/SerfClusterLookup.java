@@ -1,0 +1,123 @@
+package io.kserf.operator.watches;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.kserf.api.v1alpha1.cluster.AllowedNamespaces;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.common.ClusterRef;
+import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
+import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.kserf.api.v1alpha1.members.SerfMemberSlice;
+import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the SerfCluster that another resource refers to, and its members. */
+public final class SerfClusterLookup {
+  /** The condition's reason if there is none. */
+  public static final String NOT_FOUND = "ClusterNotFound";
+
+  /** The condition's reason if it does not allow the namespace of the resource. */
+  public static final String NOT_ALLOWED = "NamespaceNotAllowed";
+
+  private SerfClusterLookup() {}
+
+  /** The result of {@link #of}. */
+  public sealed interface Result {}
+
+  /** The SerfCluster exists, and allows the namespace. */
+  public record Found(SerfCluster cluster) implements Result {}
+
+  /** The SerfCluster does not exist, or does not allow the namespace. */
+  public record Unusable(Problem problem) implements Result {}
+
+  /**
+   * Reads the SerfCluster that a resource in a namespace refers to, and checks its {@code
+   * spec.allowedNamespaces}.
+   */
+  public static Result of(HasMetadata referrer, ClusterRef reference, KubernetesClient client) {
+    var ref = reference.from(referrer);
+    var namespace = referrer.getMetadata().getNamespace();
+    var cluster = find(ref.namespace(), ref.name(), client);
+    if (cluster.isEmpty()) {
+      return new Unusable(notFound(ref.namespace(), ref.name()));
+    }
+    if (namespace.equals(ref.namespace())
+        || isAllowed(namespace, cluster.get().getSpec().allowedNamespaces(), client)) {
+      return new Found(cluster.get());
+    }
+    return new Unusable(
+        Problem.permanent(
+            NOT_ALLOWED,
+            "SerfCluster %s does not allow namespace %s: ask its administrator to set spec.allowedNamespaces.from to All or Selector"
+                .formatted(ResourceNames.pathOf(cluster.get()), namespace)));
+  }
+
+  private static boolean isAllowed(
+      String namespace, AllowedNamespaces allowed, KubernetesClient client) {
+    return switch (allowed.from()) {
+      case SAME -> false;
+      case ALL -> true;
+      case SELECTOR ->
+          client.namespaces().withName(namespace).get() instanceof Namespace found
+              && allowed.selector() != null
+              && allowed.selector().matches(found.getMetadata().getLabels());
+    };
+  }
+
+  /** Reads from the API server, as a watch may be a moment late. */
+  public static Optional<SerfCluster> find(String namespace, String name, KubernetesClient client) {
+    return Optional.ofNullable(
+        client.resources(SerfCluster.class).inNamespace(namespace).withName(name).get());
+  }
+
+  /** As {@link #find}. */
+  public static boolean isMissing(String namespace, String name, KubernetesClient client) {
+    return find(namespace, name, client).isEmpty();
+  }
+
+  /** The problem of a resource whose SerfCluster does not exist. */
+  public static Problem notFound(String namespace, String name) {
+    return Problem.temporary(
+        NOT_FOUND,
+        "there is no SerfCluster %s in namespace %s: if it is in another namespace, set spec.clusterRef.namespace (kubectl get serfclusters --all-namespaces lists them)"
+            .formatted(name, namespace));
+  }
+
+  /**
+   * The problem of a resource that needs agents; empty unless its SerfCluster is an external one.
+   *
+   * @param task for which agents are needed, and what to do
+   */
+  public static Optional<Problem> withoutAgents(SerfCluster cluster, String task) {
+    return cluster.getSpec().external() == null
+        ? Optional.empty()
+        : Optional.of(
+            Problem.permanent(
+                "ExternalCluster",
+                "SerfCluster %s has spec.external, and so no agents that could %s"
+                    .formatted(cluster.getMetadata().getName(), task)));
+  }
+
+  /** All members of a cluster, from its slices. */
+  public static List<ObservedMember> members(
+      String namespace, String name, Context<? extends HasMetadata> context) {
+    return OwnedObjectWatches.list(
+            SerfMemberSlice.class, namespace, slice -> name.equals(nameIn(slice)), context)
+        .flatMap(slice -> slice.getMembers().stream())
+        .toList();
+  }
+
+  /** The SerfCluster whose members a slice has. */
+  public static NamespacedClusterRef clusterOf(SerfMemberSlice slice) {
+    return new NamespacedClusterRef(slice.getMetadata().getNamespace(), nameIn(slice));
+  }
+
+  /** As above, its name. */
+  public static String nameIn(SerfMemberSlice slice) {
+    return slice.getMetadata().getLabels().getOrDefault(SerfMemberSlice.CLUSTER_LABEL, "");
+  }
+}

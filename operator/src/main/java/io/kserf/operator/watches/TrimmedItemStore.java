@@ -1,0 +1,187 @@
+package io.kserf.operator.watches;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeSpec;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import io.fabric8.kubernetes.client.informers.cache.ItemStore;
+import io.kserf.operator.cluster.workload.AgentPod;
+import io.kserf.operator.cluster.workload.ClusterNode;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps only what the operator uses of watched objects: thousands of full nodes and pods would fill
+ * its memory. An object from here must not be written back.
+ *
+ * <p>Objects are changed in place, as the informer passes the same object to its event handlers.
+ */
+public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<R> {
+  /** Of the annotations that the operator reads. Subdomains match, too: healing.kserf.io/. */
+  private static final String ANNOTATION_DOMAIN = "kserf.io/";
+
+  /** The additional property that holds a record with the essentials of spec and status. */
+  private static final String SUMMARY = "summary";
+
+  /** Sorted, so that readers who need the objects by name do not have to sort thousands. */
+  private final Map<String, R> byKey = new ConcurrentSkipListMap<>();
+
+  private final Consumer<R> trim;
+
+  private TrimmedItemStore(Consumer<R> trim) {
+    this.trim = trim;
+  }
+
+  @Override
+  public @Nullable R put(String key, R object) {
+    object.getMetadata().setManagedFields(List.of());
+    trim.accept(object);
+    return byKey.put(key, object);
+  }
+
+  @Override
+  public String getKey(R object) {
+    return Cache.metaNamespaceKeyFunc(object);
+  }
+
+  @Override
+  public @Nullable R get(String key) {
+    return byKey.get(key);
+  }
+
+  @Override
+  public @Nullable R remove(String key) {
+    return byKey.remove(key);
+  }
+
+  @Override
+  public Stream<String> keySet() {
+    return byKey.keySet().stream();
+  }
+
+  @Override
+  public Stream<R> values() {
+    return byKey.values().stream();
+  }
+
+  @Override
+  public int size() {
+    return byKey.size();
+  }
+
+  /** Keeps everything except managed fields, which are larger than the rest if lists are long. */
+  public static <R extends HasMetadata> TrimmedItemStore<R> withoutManagedFields() {
+    return new TrimmedItemStore<>(whole -> {});
+  }
+
+  /** Keeps name and spec. */
+  public static TrimmedItemStore<Lease> ofLeases() {
+    return new TrimmedItemStore<>(lease -> keepMetadata(lease, _ -> false, _ -> false));
+  }
+
+  /** Keeps the cluster's label and {@link #agentPod}. Spec and status become null. */
+  public static TrimmedItemStore<Pod> ofAgentPods() {
+    return new TrimmedItemStore<>(
+        pod -> {
+          pod.setAdditionalProperties(
+              AgentPod.of(pod).map(TrimmedItemStore::summary).orElse(Map.of()));
+          keepMetadata(pod, ResourceNames.INSTANCE_LABEL::equals, _ -> false);
+          pod.setSpec(null);
+          pod.setStatus(null);
+        });
+  }
+
+  /** What {@link AgentPod#of} returned for a pod of {@link #ofAgentPods} before it was trimmed. */
+  public static Optional<AgentPod> agentPod(Pod trimmed) {
+    return Optional.ofNullable((AgentPod) trimmed.getAdditionalProperties().get(SUMMARY));
+  }
+
+  /** Keeps only a summary of each pod, see {@link #summaryOf}. Spec and status become null. */
+  public static TrimmedItemStore<Pod> ofPods(Function<Pod, ? extends Record> summarize) {
+    return new TrimmedItemStore<>(
+        pod -> {
+          pod.setAdditionalProperties(summary(summarize.apply(pod)));
+          keepMetadata(pod, _ -> false, _ -> false);
+          pod.setSpec(null);
+          pod.setStatus(null);
+        });
+  }
+
+  /** The summary of a pod of {@link #ofPods}. */
+  public static <T extends Record> T summaryOf(Pod trimmed, Class<T> type) {
+    return type.cast(Objects.requireNonNull(trimmed.getAdditionalProperties().get(SUMMARY)));
+  }
+
+  /** What {@link ClusterNode#of} returned for a node of {@link #ofNodes}. */
+  public static ClusterNode clusterNode(Node trimmed) {
+    return (ClusterNode) Objects.requireNonNull(trimmed.getAdditionalProperties().get(SUMMARY));
+  }
+
+  private static Map<String, Object> summary(Record summary) {
+    return Map.of(SUMMARY, summary);
+  }
+
+  /**
+   * Keeps {@link #clusterNode}, labels, taints, IP addresses, Kserf's annotations, and whether a
+   * node is ready and schedulable.
+   *
+   * @param annotations further annotations to keep
+   * @param conditions types of further conditions to keep
+   */
+  public static TrimmedItemStore<Node> ofNodes(Set<String> annotations, Set<String> conditions) {
+    return new TrimmedItemStore<>(
+        node -> {
+          keepMetadata(
+              node,
+              _ -> true,
+              name -> name.contains(ANNOTATION_DOMAIN) || annotations.contains(name));
+          node.setAdditionalProperties(summary(ClusterNode.of(node)));
+          var spec = new NodeSpec();
+          spec.setTaints(List.copyOf(node.getSpec().getTaints()));
+          spec.setUnschedulable(node.getSpec().getUnschedulable());
+          node.setSpec(spec);
+          var status = new NodeStatus();
+          status.setAddresses(
+              node.getStatus().getAddresses().stream()
+                  .filter(address -> address.getType().endsWith("IP"))
+                  .toList());
+          status.setConditions(
+              node.getStatus().getConditions().stream()
+                  .filter(it -> "Ready".equals(it.getType()) || conditions.contains(it.getType()))
+                  .toList());
+          node.setStatus(status);
+        });
+  }
+
+  /** Keeps the labels and annotations with these names, and neither owners nor finalizers. */
+  private static void keepMetadata(
+      HasMetadata object, Predicate<String> labels, Predicate<String> annotations) {
+    var metadata = object.getMetadata();
+    metadata.setLabels(keep(labels, metadata.getLabels()));
+    metadata.setAnnotations(keep(annotations, metadata.getAnnotations()));
+    metadata.setOwnerReferences(List.of());
+    metadata.setFinalizers(List.of());
+    metadata.setAdditionalProperties(Map.of());
+  }
+
+  private static Map<String, String> keep(
+      Predicate<String> names, @Nullable Map<String, String> all) {
+    return Objects.requireNonNullElse(all, Map.<String, String>of()).entrySet().stream()
+        .filter(entry -> names.test(entry.getKey()))
+        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+}

@@ -1,0 +1,158 @@
+package io.kserf.operator.cluster.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kserf.operator.agents.connection.AgentEndpoint;
+import io.kserf.operator.watches.TrimmedItemStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AgentPodTest {
+  @Test
+  void anAgentsEndpointIsItsNodesAddressAndTheRpcPortOfItsPod() {
+    var pod = watched(pod("uid", p -> p)).orElseThrow();
+
+    assertThat(pod.endpoint()).contains(new AgentEndpoint("node-1", "10.0.0.1:8373", "uid", true));
+    assertThat(pod.ready()).isTrue();
+    assertThat(pod.failure()).isEmpty();
+  }
+
+  @Test
+  void anAgentFromBeforeCertificatesIsContactedWithoutTls() {
+    var pod =
+        pod("uid", p -> p.editSpec().editContainer(0).withArgs("agent").endContainer().endSpec());
+
+    assertThat(watched(pod).orElseThrow().tls()).isFalse();
+  }
+
+  @Test
+  void aPodWithoutAnAddressHasNoAgentYet() {
+    var pod = pod("uid", p -> p.editStatus().withHostIP(null).endStatus());
+
+    assertThat(watched(pod).orElseThrow().endpoint()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0} is {1}")
+  @CsvSource({
+    "ghcr.io/kserf/kserf:0.1.0, 0.1.0",
+    "registry:5000/kserf, ''",
+    "registry:5000/kserf:1.2, 1.2",
+    "kserf:1.2@sha256:0123456789abcdef, 1.2",
+    "kserf@sha256:0123456789abcdef, ''",
+  })
+  void anAgentsVersionIsTheTagOfItsImage(String image, String version) {
+    var pod =
+        pod("uid", p -> p.editSpec().editContainer(0).withImage(image).endContainer().endSpec());
+
+    assertThat(watched(pod).orElseThrow().version().orElse("")).isEqualTo(version);
+  }
+
+  @Test
+  void aPodWithoutANodeIsIgnored() {
+    assertThat(watched(pod("uid", p -> p.editSpec().withNodeName(null).endSpec()))).isEmpty();
+  }
+
+  @Test
+  void ofTwoPodsOnANodeTheOneThatStaysCounts() {
+    var going =
+        pod("a", p -> p.editMetadata().withDeletionTimestamp("2026-01-01T00:00:00Z").endMetadata());
+    var staying = pod("b", p -> p);
+
+    assertThat(
+            AgentPod.onePerNode(
+                List.of(watched(going).orElseThrow(), watched(staying).orElseThrow())))
+        .singleElement()
+        .extracting(AgentPod::uid)
+        .isEqualTo("b");
+  }
+
+  @Test
+  void aStoppedAgentsLastLineIsItsComplaint() {
+    var pod =
+        pod(
+            "uid",
+            p ->
+                p.editStatus()
+                    .editContainerStatus(0)
+                    .withNewState()
+                    .withNewWaiting("back-off 10s", "CrashLoopBackOff")
+                    .endState()
+                    .withNewLastState()
+                    .withNewTerminated()
+                    .withExitCode(1)
+                    .withMessage("starting\n==> bind: address already in use\n\n")
+                    .endTerminated()
+                    .endLastState()
+                    .endContainerStatus()
+                    .endStatus());
+
+    assertThat(watched(pod).orElseThrow().failure()).contains("==> bind: address already in use");
+  }
+
+  @Test
+  void aContainerThatIsBeingCreatedHasNoComplaint() {
+    assertThat(complaintWhileWaitingFor("ContainerCreating")).isEmpty();
+    assertThat(complaintWhileWaitingFor("ImagePullBackOff").toString())
+        .contains("ImagePullBackOff");
+  }
+
+  private static Optional<String> complaintWhileWaitingFor(String reason) {
+    var pod =
+        pod(
+            "uid",
+            p ->
+                p.editStatus()
+                    .editContainerStatus(0)
+                    .withNewState()
+                    .withNewWaiting("", reason)
+                    .endState()
+                    .endContainerStatus()
+                    .endStatus());
+    return watched(pod).orElseThrow().failure();
+  }
+
+  /** As the reconciler reads it. */
+  private static Optional<AgentPod> watched(Pod pod) {
+    TrimmedItemStore.ofAgentPods().put("here/pod", pod);
+    assertThat(pod.getSpec()).isNull();
+    return TrimmedItemStore.agentPod(pod);
+  }
+
+  private static Pod pod(String uid, UnaryOperator<PodBuilder> change) {
+    return change
+        .apply(
+            new PodBuilder()
+                .withNewMetadata()
+                .withUid(uid)
+                .endMetadata()
+                .withNewSpec()
+                .withNodeName("node-1")
+                .addNewContainer()
+                .withArgs("agent", "-rpc-tls-cert", "/etc/kserf/rpc/tls.crt")
+                .addNewPort()
+                .withName("rpc")
+                .withContainerPort(8373)
+                .endPort()
+                .endContainer()
+                .endSpec()
+                .withNewStatus()
+                .withHostIP("10.0.0.1")
+                .addNewCondition()
+                .withType("Ready")
+                .withStatus("True")
+                .endCondition()
+                .addNewContainerStatus()
+                .withNewState()
+                .withNewRunning("2026-01-01T00:00:00Z")
+                .endState()
+                .endContainerStatus()
+                .endStatus())
+        .build();
+  }
+}
