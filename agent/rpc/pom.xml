@@ -65,7 +65,7 @@
             </goals>
             <configuration>
               <includes>
-                <include>io/kserf/rpc/http/FakePod*</include>
+                <include>io/kserf/webhook/FakePod*</include>
                 <include>io/kserf/rpc/tls/Test*.class</include>
                 <include>io/kserf/rpc/NativeSafety*.class</include>
               </includes>

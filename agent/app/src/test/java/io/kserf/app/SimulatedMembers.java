@@ -1,7 +1,7 @@
 package io.kserf.app;
 
 import io.kserf.cli.ui.ClusterFeed;
-import io.kserf.rpc.RpcComparison;
+import io.kserf.rpc.protocol.RpcComparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

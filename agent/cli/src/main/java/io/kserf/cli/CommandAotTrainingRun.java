@@ -2,12 +2,12 @@ package io.kserf.cli;
 
 import io.kserf.cli.command.CommandConsole;
 import io.kserf.cli.terminal.ProcessInterrupts;
-import io.kserf.rpc.RpcCall;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcRequestReader;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequestReader;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -26,7 +26,19 @@ public final class CommandAotTrainingRun {
   private static final List<RpcMember> MEMBERS =
       List.of(
           new RpcMember(
-              "aot-training", LOOPBACK, 7946, Map.of("a", "b"), "alive", "", 1, 5, 2, 2, 5, 4));
+              "aot-training",
+              LOOPBACK,
+              7946,
+              Map.of("a", "b"),
+              "alive",
+              "",
+              1,
+              5,
+              2,
+              2,
+              5,
+              4,
+              false));
 
   private CommandAotTrainingRun() {}
 

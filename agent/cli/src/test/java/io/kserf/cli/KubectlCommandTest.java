@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.daemon.ProgramFile;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import io.kserf.rpc.tls.ServerTls;
 import io.kserf.rpc.tls.TestAuthority;
 import io.kserf.rpc.tls.TlsServer;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KubectlCommandTest {
   private static final RpcMember NODE =
       new RpcMember(
-          "node-1", new byte[] {10, 0, 0, 1}, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5);
+          "node-1", new byte[] {10, 0, 0, 1}, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5, false);
 
   private static final ScriptedAgent.Script LISTING =
       (call, out) ->

@@ -2,9 +2,9 @@ package io.kserf.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.cli.json.GoJson;
 import io.kserf.cli.terminal.Columns;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.json.GoJson;
+import io.kserf.rpc.protocol.RpcMember;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
@@ -75,6 +75,6 @@ class PrintingTest {
   }
 
   private static RpcMember member(byte[] addr) {
-    return new RpcMember("n", addr, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5);
+    return new RpcMember("n", addr, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5, false);
   }
 }

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcEvent;
 import io.kserf.rpc.RpcException;
-import io.kserf.rpc.RpcMember;
 import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.RpcQuery;
-import io.kserf.rpc.RpcQueryRecord;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcQueryRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;

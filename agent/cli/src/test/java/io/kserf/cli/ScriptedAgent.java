@@ -1,9 +1,9 @@
 package io.kserf.cli;
 
-import io.kserf.rpc.RpcCall;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcRequestReader;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequestReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

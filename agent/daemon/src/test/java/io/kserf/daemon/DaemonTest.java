@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +56,7 @@ class DaemonTest {
     var rpc = RpcOptions.of("unix:" + socket);
     try (var client = RpcClient.connect(rpc);
         var observer = RpcClient.connect(rpc)) {
-      var left = client.async().leave().toCompletableFuture();
+      var left = CompletableFuture.runAsync(client::leave, Thread::startVirtualThread);
       await().until(() -> !isAlive(observer));
 
       signals.add(new LifecycleSignal.Caught(UnixSignal.SIGINT));

@@ -1,5 +1,6 @@
 package io.kserf.rpc;
 
+import io.kserf.swim.Address;
 import io.kserf.swim.SocketError;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -7,7 +8,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -15,21 +21,62 @@ import org.jspecify.annotations.Nullable;
 final class Connector {
   private static final int MAX_PORT = 65_535;
 
+  private static final String UNIX_PREFIX = "unix:";
+
   private Connector() {}
 
   static Transport open(RpcOptions options) {
     String address = options.address();
-    if (address.startsWith(UnixTransport.PREFIX)) {
-      return UnixTransport.dial(address);
+    if (address.startsWith(UNIX_PREFIX)) {
+      return openUnix(address);
     }
-    var remoteAddress = RemoteAddress.of(address);
-    return options.tls().isPresent()
-        ? TlsTransport.dial(
-            address,
-            remoteAddress.isThisHost() ? "localhost" : remoteAddress.host(),
-            options.tls().get(),
-            () -> connect(remoteAddress, options.connectTimeout()))
-        : new TcpTransport(connect(remoteAddress, options.connectTimeout()));
+    var remote = RemoteAddress.of(address);
+    if (options.tls().isPresent()) {
+      String host = remote.isThisHost() ? "localhost" : remote.host();
+      return TlsTransport.dial(
+          address, host, options.tls().get(), () -> connect(remote, options.connectTimeout()));
+    }
+    Socket socket = connect(remote, options.connectTimeout());
+    try {
+      return new Transport(address, socket.getInputStream(), socket.getOutputStream(), socket);
+    } catch (IOException e) {
+      closeQuietly(socket);
+      throw RpcException.closedByAgent(address, e);
+    }
+  }
+
+  private static Transport openUnix(String address) {
+    String path = address.substring(UNIX_PREFIX.length());
+    SocketChannel channel = null;
+    try {
+      if (path.isEmpty()) {
+        throw new InvalidPathException(path, "missing path");
+      }
+      var socketAddress = UnixDomainSocketAddress.of(path);
+      channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+      // A blocking connect would hang if the agent does not accept connections. A non-blocking
+      // connect to a Unix socket succeeds or fails at once.
+      channel.configureBlocking(false);
+      channel.connect(socketAddress);
+      channel.configureBlocking(true);
+      return new Transport(
+          address, Channels.newInputStream(channel), Channels.newOutputStream(channel), channel);
+    } catch (InvalidPathException e) {
+      throw RpcException.failure(
+          "dial unix: address %s: %s".formatted(address, e.getReason()),
+          "use unix:/path for an agent with -rpc-socket=/path",
+          null);
+    } catch (IOException e) {
+      closeQuietly(channel);
+      String cause = SocketError.text(e);
+      String advice =
+          switch (SocketError.of(e)) {
+            case PERMISSION_DENIED -> "the socket's permissions say who may use it";
+            case TRY_AGAIN -> "the socket's backlog is full: the agent hangs or is overloaded";
+            default -> "is an agent running with -rpc-socket=%s?".formatted(path);
+          };
+      throw RpcException.failure("dial unix %s: connect: %s".formatted(path, cause), advice, e);
+    }
   }
 
   /**
@@ -63,7 +110,7 @@ final class Connector {
     try {
       candidates = InetAddress.getAllByName(remoteAddress.host());
     } catch (UnknownHostException e) {
-      throw RpcException.connection(
+      throw RpcException.failure(
           "dial tcp: lookup %s: no such host".formatted(remoteAddress.host()),
           "is the name right?",
           e);
@@ -92,7 +139,7 @@ final class Connector {
         String target =
             remoteAddress.host().isEmpty()
                 ? ":" + remoteAddress.port()
-                : hostPort(candidate, remoteAddress.port());
+                : Address.of(candidate.getAddress(), remoteAddress.port()).toString();
         failure = failure == null ? connectFailure(target, e) : failure;
       }
     }
@@ -113,10 +160,10 @@ final class Connector {
   private static RpcException connectFailure(String target, IOException e) {
     if (SocketError.of(e) == SocketError.RESET) {
       // The connection was accepted, and closed before the JDK noticed that it was open.
-      return RpcConnection.connectionClosed(e);
+      return RpcException.closedByAgent(target, e);
     }
     String cause = (e instanceof SocketTimeoutException ? "" : "connect: ") + SocketError.text(e);
-    return RpcException.connection(
+    return RpcException.failure(
         "dial tcp %s: %s".formatted(target, cause),
         "is an agent running with -rpc-addr=%s, and may this host reach it?".formatted(target),
         e);
@@ -136,22 +183,10 @@ final class Connector {
   }
 
   private static RpcException malformed(String why) {
-    return RpcException.connection(
+    return RpcException.failure(
         "dial tcp: " + why,
         "an RPC address is host:port, such as 127.0.0.1:7373, or unix:/path",
         null);
-  }
-
-  private static String hostPort(InetAddress ip, int port) {
-    String host = ip.getHostAddress();
-    return host.indexOf(':') >= 0
-        ? "[%s]:%d".formatted(compressIpv6(host), port)
-        : "%s:%d".formatted(host, port);
-  }
-
-  /** The JDK writes {@code 0:0:0:0:0:0:0:1} instead of {@code ::1}. */
-  private static String compressIpv6(String ipv6) {
-    return ipv6.replaceFirst("(^|:)(0(:|$)){2,}", "::");
   }
 
   static void closeQuietly(@Nullable AutoCloseable resource) {

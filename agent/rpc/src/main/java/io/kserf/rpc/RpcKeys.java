@@ -1,5 +1,6 @@
 package io.kserf.rpc;
 
+import io.kserf.rpc.protocol.RpcResponse;
 import java.util.Map;
 
 /**
@@ -24,6 +25,17 @@ public record RpcKeys(
     int numNodes,
     int numResp,
     int numErr) {
+  static RpcKeys of(String error, RpcResponse.Keys body) {
+    return new RpcKeys(
+        error,
+        body.keys() == null ? Map.of() : body.keys(),
+        body.primaryKeys(),
+        body.messages(),
+        body.numNodes(),
+        body.numResp(),
+        body.numErr());
+  }
+
   @Override
   public String toString() {
     return "RpcKeys[%d keys hidden, error '%s', %d of %d answered, %d failed]"

@@ -1,5 +1,6 @@
 package io.kserf.rpc;
 
+import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,5 +27,10 @@ public record RpcQuery(
     boolean event) {
   public static RpcQuery of(String name, byte[] payload) {
     return new RpcQuery(name, payload, List.of(), Map.of(), true, 0, Duration.ZERO, false);
+  }
+
+  RpcRequest toRequest() {
+    return new RpcRequest.Query(
+        name, payload, filterNodes, filterTags, requestAck, relayFactor, timeout, event);
   }
 }

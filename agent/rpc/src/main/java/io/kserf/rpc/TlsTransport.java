@@ -3,86 +3,59 @@ package io.kserf.rpc;
 import io.kserf.rpc.tls.TlsClient;
 import io.kserf.rpc.tls.TlsException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.Socket;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocket;
 
-/** TLS over TCP. */
-final class TlsTransport implements Transport {
-  private final String agent;
+/** TLS over TCP. This is a separate class so that a client without TLS loads no TLS code. */
+final class TlsTransport extends Transport {
   private final TlsClient tls;
-  private final Socket tcpSocket;
-  private final SSLSocket socket;
-  private volatile boolean closed;
+  private final SSLSocket tlsSocket;
 
-  private TlsTransport(String agent, TlsClient tls, Socket tcpSocket, SSLSocket socket) {
-    this.agent = agent;
+  private TlsTransport(String agent, TlsClient tls, Socket tcpSocket, SSLSocket tlsSocket)
+      throws IOException {
+    // Closing the TLS socket would send close_notify, and so wait for a blocked writer.
+    super(agent, tlsSocket.getInputStream(), tlsSocket.getOutputStream(), tcpSocket);
     this.tls = tls;
-    this.tcpSocket = tcpSocket;
-    this.socket = socket;
+    this.tlsSocket = tlsSocket;
   }
 
   /**
-   * @param host the host that is dialled
-   * @param dial connects; called after the files were read, so that their errors are reported first
+   * @param dial opens the TCP connection. It is called after the TLS files are read, so that
+   *     problems with the files are reported first.
    */
-  static TlsTransport dial(String agent, String host, TlsClient tls, Supplier<Socket> dial) {
+  static Transport dial(String agent, String host, TlsClient tls, Supplier<Socket> dial) {
+    Socket tcpSocket = null;
     try {
       tls.context();
-    } catch (TlsException e) {
-      throw toRpcException(e);
-    }
-    Socket tcpSocket = dial.get();
-    try {
+      tcpSocket = dial.get();
       return new TlsTransport(agent, tls, tcpSocket, tls.wrap(tcpSocket, host));
     } catch (TlsException e) {
       Connector.closeQuietly(tcpSocket);
       throw toRpcException(e);
     } catch (IOException e) {
       Connector.closeQuietly(tcpSocket);
-      throw RpcConnection.connectionClosed(e);
+      throw RpcException.closedByAgent(agent, e);
     }
   }
 
-  private static RpcException toRpcException(TlsException e) {
-    return RpcException.connection(e.reason(), e.advice(), e);
-  }
-
   @Override
-  public void open() throws IOException {
+  void handshake() {
     try {
-      socket.startHandshake();
+      tlsSocket.startHandshake();
     } catch (IOException e) {
-      if (closed) {
-        throw e; // This side has closed it, so it is no TLS failure.
-      }
       throw toRpcException(tls.explainHandshake(e, agent));
     }
   }
 
   @Override
-  public InputStream input() throws IOException {
-    return socket.getInputStream();
-  }
-
-  @Override
-  public OutputStream output() throws IOException {
-    return socket.getOutputStream();
-  }
-
-  @Override
-  public RpcException explain(IOException failure) {
+  RpcException explain(IOException failure) {
     return tls.explain(failure, agent)
         .map(TlsTransport::toRpcException)
-        .orElseGet(() -> RpcConnection.connectionClosed(failure));
+        .orElse(super.explain(failure));
   }
 
-  /** Sends no close_notify: that would wait for a writer that is stuck. */
-  @Override
-  public void close() {
-    closed = true;
-    Connector.closeQuietly(tcpSocket);
+  private static RpcException toRpcException(TlsException e) {
+    return RpcException.failure(e.reason(), e.advice(), e);
   }
 }

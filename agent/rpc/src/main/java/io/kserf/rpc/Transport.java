@@ -1,29 +1,45 @@
 package io.kserf.rpc;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * A connection to an agent: TCP, TLS or a Unix domain socket. One thread may read while another
+ * The streams of a TCP or Unix socket connection to an agent. One thread may read while another
  * writes.
  */
-interface Transport {
-  /**
-   * Called before the first byte is sent, for instance for a handshake. Blocks until the agent has
-   * answered.
-   */
-  default void open() throws IOException {}
+sealed class Transport permits TlsTransport {
+  final String agent;
+  private final InputStream input;
+  private final OutputStream output;
+  private final Closeable socket;
 
-  InputStream input() throws IOException;
-
-  OutputStream output() throws IOException;
-
-  /** Converts the exception of a failed {@link #open}, read or write into one for the caller. */
-  default RpcException explain(IOException failure) {
-    return RpcConnection.connectionClosed(failure);
+  Transport(String agent, InputStream input, OutputStream output, Closeable socket) {
+    this.agent = agent;
+    this.input = input;
+    this.output = output;
+    this.socket = socket;
   }
 
-  /** Any thread may call. Does not block. Reads and writes fail then, also pending ones. */
-  void close();
+  /** Prepares the connection for the first request. May block until the agent answers. */
+  void handshake() {}
+
+  InputStream input() {
+    return input;
+  }
+
+  OutputStream output() {
+    return output;
+  }
+
+  /** Converts the exception of a failed read or write into an exception for the caller. */
+  RpcException explain(IOException failure) {
+    return RpcException.closedByAgent(agent, failure);
+  }
+
+  /** Closes the socket without blocking. Pending reads and writes fail. */
+  void close() {
+    Connector.closeQuietly(socket);
+  }
 }

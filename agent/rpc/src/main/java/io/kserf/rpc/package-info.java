@@ -1,3 +1,4 @@
+/** The client for Serf's RPC protocol. Start with {@link io.kserf.rpc.RpcClient}. */
 @NullMarked
 package io.kserf.rpc;
 

@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcQueryRecord;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,10 +65,11 @@ class AsyncRpcTest {
                   }
                 });
         var client = connect(agent)) {
-      var async = client.async();
+
       List<CompletionStage<Optional<RpcCoordinate>>> stages = new ArrayList<>();
       for (int i = 0; i < calls; i++) {
-        stages.add(async.coordinate(String.valueOf(i)));
+        String node = String.valueOf(i);
+        stages.add(client.async(c -> c.coordinate(node)));
       }
       for (int i = 0; i < calls; i++) {
         assertThat(get(stages.get(i)).orElseThrow().height()).isEqualTo(i);
@@ -74,9 +82,10 @@ class AsyncRpcTest {
     try (var agent = agent((call, out) -> {});
         var client = connect(agent)) {
       for (int i = 0; i < RpcConnection.MAX_EXCHANGES; i++) {
-        assertThat(client.async().stats().toCompletableFuture()).isNotDone();
+        assertThat(client.within(Duration.ofMinutes(1)).async(RpcClient::stats)).isNotDone();
       }
-      assertThatThrownBy(() -> get(client.async().stats()))
+      await().until(() -> requests.size() == RpcConnection.MAX_EXCHANGES);
+      assertThatThrownBy(() -> get(client.async(RpcClient::stats)))
           .hasRootCauseInstanceOf(RpcException.class)
           .hasMessageContaining("has 1024 unanswered requests");
     }
@@ -94,10 +103,10 @@ class AsyncRpcTest {
                   out.write(RpcEncoder.response(call.seq(), "", at(1)));
                 });
         var client = connect(agent)) {
-      assertThatThrownBy(() -> get(client.async().within(Duration.ofMillis(100)).stats()))
+      assertThatThrownBy(() -> get(client.within(Duration.ofMillis(100)).async(RpcClient::stats)))
           .hasCauseInstanceOf(RpcException.class)
           .hasMessageContaining("did not answer 'stats' within 0.1 s");
-      assertThat(get(client.async().coordinate("a"))).isPresent();
+      assertThat(client.coordinate("a")).isPresent();
     }
   }
 
@@ -107,8 +116,7 @@ class AsyncRpcTest {
         var client = connect(agent)) {
       CompletionStage<Double> chained =
           client
-              .async()
-              .coordinate("a")
+              .async(c -> c.coordinate("a"))
               .thenApply(first -> client.coordinate("b").orElseThrow().height());
       assertThat(get(chained)).isEqualTo(7);
     }
@@ -118,12 +126,12 @@ class AsyncRpcTest {
   void refusalsAndLostConnectionsFailTheStage() throws Exception {
     try (var agent = agent((call, out) -> out.write(RpcEncoder.response(call.seq(), "no")))) {
       var client = connect(agent);
-      assertThatThrownBy(() -> get(client.async().forceLeave("x", false)))
+      assertThatThrownBy(() -> get(client.async(RpcClient::stats)))
           .cause()
           .isInstanceOfSatisfying(RpcException.class, e -> assertThat(e.refused()).isTrue())
           .hasMessage("no");
       client.close();
-      assertThatThrownBy(() -> get(client.async().members()))
+      assertThatThrownBy(() -> get(client.async(RpcClient::members)))
           .cause()
           .hasMessageStartingWith("client closed");
     }
@@ -243,7 +251,7 @@ class AsyncRpcTest {
                 (call, out) -> {
                   out.write(RpcEncoder.response(call.seq(), ""));
                   if (call.request() instanceof RpcRequest.StreamEvents) {
-                    for (int i = 0; i < SubscriberQueue.CAPACITY + 10; i++) {
+                    for (int i = 0; i < StreamPublisher.CAPACITY + 10; i++) {
                       out.write(RpcEncoder.response(call.seq(), "", user("e" + i)));
                     }
                   }

@@ -4,6 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequestReader;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -89,8 +94,7 @@ class BrokenAgentTest {
           .hasMessageStartingWith(
               "agent %s did not answer 'join' within 0.2 s".formatted(agent.address()));
       // A busy machine may take longer than the timeout of the first call.
-      var next = client.async().within(LONG).join(List.of("127.0.0.3"), false);
-      assertThat(next.toCompletableFuture().get(1, TimeUnit.MINUTES)).isEqualTo(1);
+      assertThat(client.within(LONG).join(List.of("127.0.0.3"), false)).isEqualTo(1);
     }
   }
 
@@ -157,7 +161,11 @@ class BrokenAgentTest {
         var client = connect(agent.address(), LONG, LONG)) {
       var closed = new CompletableFuture<Void>();
       client.onClosed(() -> closed.complete(null));
-      assertThatThrownBy(client::stats).hasMessageStartingWith("client closed");
+      assertThatThrownBy(client::stats)
+          .isInstanceOfSatisfying(
+              RpcException.class, e -> assertThat(e.connectionClosed()).isTrue())
+          .hasMessageStartingWith(
+              "client closed (agent %s closed the connection; check its log", agent.address());
       closed.get(1, TimeUnit.MINUTES);
       assertThatThrownBy(client::members).hasMessageStartingWith("client closed");
     }

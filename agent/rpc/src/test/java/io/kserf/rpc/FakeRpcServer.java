@@ -2,6 +2,11 @@ package io.kserf.rpc;
 
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.rpc.protocol.MalformedRpcException;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequestReader;
 import io.kserf.rpc.tls.TlsServer;
 import java.io.IOException;
 import java.io.InputStream;

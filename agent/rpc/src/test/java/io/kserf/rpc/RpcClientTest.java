@@ -4,6 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcQueryRecord;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -36,7 +44,8 @@ class RpcClientTest {
           2,
           2,
           5,
-          5);
+          5,
+          false);
 
   @Test
   void theKeyIsGivenRightAfterTheHandshake() throws IOException {
@@ -112,9 +121,9 @@ class RpcClientTest {
 
   @Test
   void aPartlyFailedKeyOperationIsAnOutcomeAndNoException() throws IOException {
-    var changed = new RpcResponse.KeysChanged(Map.of("b", "no keyring"), 1, 2, 2);
+    var changed = new RpcResponse.Keys(null, Map.of(), Map.of("b", "no keyring"), 1, 2, 2);
     var listed =
-        new RpcResponse.KeysListed(
+        new RpcResponse.Keys(
             Map.of("k", 1, "l", 1), Map.of("k", 1), Map.of("b", "no keyring"), 1, 2, 2);
     try (var agent =
             FakeRpcServer.answering(
@@ -137,7 +146,7 @@ class RpcClientTest {
                   1));
       assertThat(client.gatherKeys().keys()).isEqualTo(Map.of("k", 1, "l", 1));
       assertThat(client.gatherKeys().primaryKeys()).isEqualTo(Map.of("k", 1));
-      assertThatThrownBy(client::listKeys).hasMessage("1/2 nodes reported failure");
+      assertThat(client.gatherKeys().error()).isEqualTo("1/2 nodes reported failure");
     }
   }
 

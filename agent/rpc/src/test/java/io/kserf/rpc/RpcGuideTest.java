@@ -4,6 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcQueryRecord;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import io.kserf.rpc.tls.ClientTls;
 import io.kserf.rpc.tls.ServerTls;
 import io.kserf.rpc.tls.TestAuthority;
@@ -18,12 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -38,34 +44,12 @@ class RpcGuideTest {
   private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
   private static final RpcMember WEB =
       new RpcMember(
-          "web1", new byte[] {10, 0, 0, 1}, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5);
+          "web1", new byte[] {10, 0, 0, 1}, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5, false);
 
   private final BlockingQueue<RpcRequest> requests = new LinkedBlockingQueue<>();
   private final List<String> seen = new CopyOnWriteArrayList<>();
 
   @TempDir Path temporary;
-
-  /** Requests all events. */
-  private record NewsSubscriber(Consumer<RpcStreamEvent> consumer)
-      implements Flow.Subscriber<RpcStreamEvent> {
-    @Override
-    public void onSubscribe(Flow.Subscription subscription) {
-      subscription.request(Long.MAX_VALUE);
-    }
-
-    @Override
-    public void onNext(RpcStreamEvent event) {
-      consumer.accept(event);
-    }
-
-    @Override
-    public void onError(Throwable cause) {
-      throw new AssertionError(cause);
-    }
-
-    @Override
-    public void onComplete() {}
-  }
 
   private void show(List<RpcMember> members) {
     members.forEach(member -> seen.add(member.name()));
@@ -142,12 +126,12 @@ class RpcGuideTest {
     try (var agent = FakeRpcServer.answering(this::answer);
         var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
       // The guide's text, from here:
-      List<CompletionStage<Optional<RpcCoordinate>>> places =
-          names.stream().map(name -> client.async().coordinate(name)).toList();
-      CompletionStage<Integer> reached =
-          client.async().within(Duration.ofSeconds(60)).join(List.of("10.0.0.9"), false);
+      List<CompletableFuture<Optional<RpcCoordinate>>> coordinates =
+          names.stream().map(name -> client.async(c -> c.coordinate(name))).toList();
+      CompletableFuture<Integer> reached =
+          client.within(Duration.ofSeconds(60)).async(c -> c.join(List.of("10.0.0.9"), false));
       // To here.
-      assertThat(places).hasSize(2);
+      assertThat(coordinates).hasSize(2);
       assertThat(reached.toCompletableFuture().get(1, TimeUnit.MINUTES)).isEqualTo(1);
       Collected<RpcQueryRecord> subscriber = Collected.subscriber();
       Collected<RpcEvent> records = Collected.subscriber();
@@ -166,20 +150,14 @@ class RpcGuideTest {
       String address = agent.address();
       String otherAddress = agent.address();
       // The guide's text, from here:
-      try (ReconnectingRpcClient link =
-          ReconnectingRpcClient.open(RpcOptions.of(address), RpcOptions.of(otherAddress))) {
-        link.watch("raw:member-join,member-failed")
-            .subscribe(
-                new NewsSubscriber(
-                    event -> {
-                      switch (event) {
-                        case RpcStreamEvent.Resubscribed _ -> show(link.members());
-                        case RpcStreamEvent.Received(RpcEvent.Members change, _) ->
-                            System.out.println(change.event());
-                        case RpcStreamEvent.Received _ -> {}
-                      }
-                    }));
-        link.userEvent("deploy", "v43".getBytes(UTF_8), true);
+      var agents = ReconnectOptions.of(RpcOptions.of(address), RpcOptions.of(otherAddress));
+      RpcReconnector.Listener onConnected =
+          client -> {
+            client.stream("raw:member-join,member-failed", System.out::println);
+            show(client.members());
+          };
+      try (var reconnector = RpcReconnector.start(agents, onConnected)) {
+        reconnector.client().userEvent("deploy", "v43".getBytes(UTF_8), true);
         // ...
         // Not in the guide:
         await().untilAsserted(() -> assertThat(seen).containsExactly("web1"));

@@ -3,6 +3,8 @@ package io.kserf.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcRequestReader;
 import io.kserf.rpc.tls.ClientTls;
 import io.kserf.rpc.tls.ServerTls;
 import io.kserf.rpc.tls.TestAuthority;

@@ -3,6 +3,9 @@ package io.kserf.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.StandardProtocolFamily;
@@ -137,7 +140,7 @@ class UnixTransportTest {
       assertThat(first.isConnected() && second.isConnected()).isTrue();
       assertFailure(
           "unix:" + socket,
-          "dial unix %s: connect: resource temporarily unavailable (too many wait"
+          "dial unix %s: connect: resource temporarily unavailable (the socket's backlog is full"
               .formatted(socket));
     }
   }

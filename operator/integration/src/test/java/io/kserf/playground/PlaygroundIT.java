@@ -12,9 +12,9 @@ import io.kserf.binaries.Browser;
 import io.kserf.binaries.Repository;
 import io.kserf.operator.fixtures.DocumentedCommands;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcEvent;
-import io.kserf.rpc.RpcMember;
 import io.kserf.rpc.RpcQuery;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,12 +165,12 @@ class PlaygroundIT {
         var withoutToken = RpcClient.connect(options.withAuthKey(""));
         var administrator = RpcClient.connect(fullOptions)) {
       assertThat(reader.members()).extracting(RpcMember::name).contains("node-1", "node-3");
-      assertThatThrownBy(reader::listKeys).hasMessageContaining("Permission denied");
+      assertThat(reader.gatherKeys().error()).contains("Permission denied");
       assertThatThrownBy(() -> reader.userEvent("deploy", new byte[0], false))
           .hasMessageContaining("Permission denied");
       assertThatThrownBy(() -> reader.query(RpcQuery.of("load", new byte[0]), _ -> {}))
           .hasMessageContaining("Permission denied");
-      assertThatThrownBy(withoutToken::listKeys).hasMessageContaining("Authentication required");
+      assertThatThrownBy(withoutToken::gatherKeys).hasMessageContaining("Authentication required");
 
       // A key is distributed by a query, which must appear neither in the stream nor in the log.
       var events = new CopyOnWriteArrayList<RpcEvent>();

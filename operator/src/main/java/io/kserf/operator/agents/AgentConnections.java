@@ -12,7 +12,6 @@ import io.kserf.operator.agents.connection.TlsFiles;
 import io.kserf.operator.membership.DisagreementTracker;
 import io.kserf.operator.membership.Partitions;
 import io.kserf.operator.membership.RttEstimates;
-import io.kserf.rpc.RpcCalls;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcKeys;
@@ -85,7 +84,7 @@ public final class AgentConnections implements AutoCloseable {
 
   /** Sends further requests after each poll that an agent has answered. May block. */
   interface PollListener {
-    void onPoll(String agent, RpcCalls calls, HandlerStats stats);
+    void onPoll(String agent, RpcClient calls, HandlerStats stats);
   }
 
   /**

@@ -5,7 +5,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.agents.connection.AgentTimeouts;
 import io.kserf.operator.kubernetes.PerClusterEventSource;
-import io.kserf.rpc.RpcCalls;
+import io.kserf.rpc.RpcClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
     /**
      * @param hasEndpoints whether the agent delivers events to any pods
      */
-    void onPoll(ResourceID cluster, String agent, RpcCalls calls, boolean hasEndpoints);
+    void onPoll(ResourceID cluster, String agent, RpcClient calls, boolean hasEndpoints);
   }
 
   public AgentEventSource(AgentTimeouts timeouts) {

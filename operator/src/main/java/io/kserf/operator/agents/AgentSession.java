@@ -3,7 +3,7 @@ package io.kserf.operator.agents;
 import io.kserf.operator.agents.connection.AgentConnection;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.kserf.operator.agents;
 
-import io.kserf.rpc.RpcPortProbe;
+import io.kserf.rpc.protocol.RpcPortProbe;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

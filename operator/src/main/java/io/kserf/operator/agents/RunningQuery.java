@@ -1,8 +1,8 @@
 package io.kserf.operator.agents;
 
-import io.kserf.rpc.HandlerSync;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcQueryRecord;
+import io.kserf.rpc.protocol.HandlerSync;
+import io.kserf.rpc.protocol.RpcQueryRecord;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;

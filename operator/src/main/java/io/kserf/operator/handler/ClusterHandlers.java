@@ -2,9 +2,9 @@ package io.kserf.operator.handler;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.operator.agents.connection.AgentReport;
-import io.kserf.rpc.HandlerSync;
 import io.kserf.rpc.RpcException;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.HandlerSync;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

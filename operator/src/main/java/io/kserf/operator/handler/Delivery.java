@@ -2,7 +2,7 @@ package io.kserf.operator.handler;
 
 import io.kserf.api.v1alpha1.messages.HandlerResults;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
-import io.kserf.rpc.HandlerSync;
+import io.kserf.rpc.protocol.HandlerSync;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.handler.SerfHandler;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.leadership.Leadership;
-import io.kserf.rpc.RpcCalls;
+import io.kserf.rpc.RpcClient;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,7 +130,7 @@ public final class HandlerRegistry {
     }
   }
 
-  private void onPoll(ResourceID id, String agent, RpcCalls calls, boolean hasEndpoints) {
+  private void onPoll(ResourceID id, String agent, RpcClient calls, boolean hasEndpoints) {
     var cluster = new NamespacedClusterRef(id.getNamespace().orElseThrow(), id.getName());
     if (leadership.leads() && (synchronizing.contains(cluster) || ifLoaded(cluster).isPresent())) {
       of(cluster).synchronize(agent, hasEndpoints, calls::syncHandlers);

@@ -5,7 +5,7 @@ import io.kserf.api.v1alpha1.handler.SerfHandler;
 import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.kubernetes.Digest;
-import io.kserf.rpc.HandlerSync;
+import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.serf.HandlerFilter;
 import io.netty.util.NetUtil;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.kserf.operator.membership;
 
-import io.kserf.rpc.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcCoordinate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,17 +2,17 @@ package io.kserf.operator.agents;
 
 import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.agents.connection.RpcCredentials;
-import io.kserf.rpc.HandlerSync;
-import io.kserf.rpc.RpcCall;
-import io.kserf.rpc.RpcCoordinate;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcEvent;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.RpcPortProbe;
-import io.kserf.rpc.RpcQueryRecord;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcRequestReader;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.HandlerSync;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcPortProbe;
+import io.kserf.rpc.protocol.RpcQueryRecord;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequestReader;
+import io.kserf.rpc.protocol.RpcResponse;
 import io.kserf.rpc.tls.TlsServer;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -121,7 +121,8 @@ public final class FakeAgent implements AutoCloseable {
   }
 
   public static RpcMember member(String name, String status, Map<String, String> tags) {
-    return new RpcMember(name, new byte[] {10, 0, 0, 1}, 7946, tags, status, "", 1, 5, 2, 2, 5, 4);
+    return new RpcMember(
+        name, new byte[] {10, 0, 0, 1}, 7946, tags, status, "", 1, 5, 2, 2, 5, 4, false);
   }
 
   public AgentEndpoint agent() {
@@ -436,7 +437,7 @@ public final class FakeAgent implements AutoCloseable {
     }
   }
 
-  private static byte[] changed(long seq, RpcResponse.KeysChanged outcome) {
+  private static byte[] changed(long seq, RpcResponse.Keys outcome) {
     var error =
         outcome.numErr() == 0
             ? ""
@@ -454,9 +455,9 @@ public final class FakeAgent implements AutoCloseable {
         ? RpcEncoder.response(
             seq,
             "1/1 nodes reported failure",
-            new RpcResponse.KeysListed(
+            new RpcResponse.Keys(
                 Map.of(), Map.of(), Map.of(name, "encryption not enabled"), 1, 1, 1))
-        : RpcEncoder.response(seq, "", new RpcResponse.KeysListed(held, held, Map.of(), 0, 1, 1));
+        : RpcEncoder.response(seq, "", new RpcResponse.Keys(held, held, Map.of(), 0, 1, 1));
   }
 
   private void event(Client client, long seq) throws IOException {

@@ -1,8 +1,8 @@
 package io.kserf.operator.agents;
 
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -127,18 +127,18 @@ public final class FakeKeys {
     return Optional.empty();
   }
 
-  synchronized RpcResponse.KeysListed list() {
+  synchronized RpcResponse.Keys list() {
     var holders = new HashMap<String, Integer>();
     var users = new HashMap<String, Integer>();
     for (var ring : rings.values()) {
       ring.forEach(key -> holders.merge(key, 1, Integer::sum));
       ring.stream().limit(1).forEach(key -> users.merge(key, 1, Integer::sum));
     }
-    return new RpcResponse.KeysListed(holders, users, Map.of(), 0, rings.size(), rings.size());
+    return new RpcResponse.Keys(holders, users, Map.of(), 0, rings.size(), rings.size());
   }
 
   /** Executes an operation on all members. */
-  synchronized RpcResponse.KeysChanged execute(KeyOperation operation) {
+  synchronized RpcResponse.Keys execute(KeyOperation operation) {
     var words = new HashMap<String, String>();
     rings.forEach(
         (member, ring) -> {
@@ -150,6 +150,6 @@ public final class FakeKeys {
             checkChangedMembers();
           }
         });
-    return new RpcResponse.KeysChanged(words, words.size(), rings.size(), rings.size());
+    return new RpcResponse.Keys(null, Map.of(), words, words.size(), rings.size(), rings.size());
   }
 }

@@ -9,7 +9,7 @@ import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.LabelSelector;
 import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
 import io.kserf.operator.agents.connection.AgentReport;
-import io.kserf.rpc.HandlerSync;
+import io.kserf.rpc.protocol.HandlerSync;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.kserf.operator.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.rpc.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcCoordinate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kserf.cli.command;
 
+import io.kserf.cli.json.GoJson;
 import io.kserf.daemon.flags.CompletionCandidates;
-import io.kserf.rpc.json.GoJson;
 import java.util.function.Supplier;
 
 /** {@code -format}: text for people, or JSON. */

@@ -2,8 +2,8 @@ package io.kserf.cli.doctor;
 
 import io.kserf.cli.command.CommandConsole;
 import io.kserf.cli.doctor.Finding.Verdict;
+import io.kserf.cli.json.GoJson;
 import io.kserf.cli.terminal.Terminal;
-import io.kserf.rpc.json.GoJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

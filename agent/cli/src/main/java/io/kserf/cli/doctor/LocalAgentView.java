@@ -1,6 +1,6 @@
 package io.kserf.cli.doctor;
 
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import io.kserf.swim.Address;
 import java.util.List;
 import java.util.Map;

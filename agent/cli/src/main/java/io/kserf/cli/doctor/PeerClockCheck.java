@@ -4,7 +4,7 @@ import static io.kserf.cli.doctor.Finding.fail;
 import static io.kserf.cli.doctor.Finding.ok;
 import static io.kserf.cli.doctor.Finding.warn;
 
-import io.kserf.rpc.http.HttpTarget;
+import io.kserf.webhook.HttpTarget;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

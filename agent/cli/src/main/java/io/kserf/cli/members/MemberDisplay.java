@@ -1,6 +1,6 @@
 package io.kserf.cli.members;
 
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import java.util.List;
 
 /** How {@code members -watch} shows the members that match its filters. */

@@ -2,8 +2,8 @@ package io.kserf.cli.members;
 
 import io.kserf.cli.terminal.Interrupts;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcEvent;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

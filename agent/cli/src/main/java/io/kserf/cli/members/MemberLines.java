@@ -2,7 +2,7 @@ package io.kserf.cli.members;
 
 import io.kserf.cli.members.MemberEventQueue.MemberEvent;
 import io.kserf.cli.terminal.Terminal;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import java.io.PrintStream;
 import java.time.Clock;
 import java.time.format.DateTimeFormatter;

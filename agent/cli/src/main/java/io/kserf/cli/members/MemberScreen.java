@@ -3,7 +3,7 @@ package io.kserf.cli.members;
 import io.kserf.cli.members.MemberEventQueue.MemberEvent;
 import io.kserf.cli.terminal.Columns;
 import io.kserf.cli.terminal.Terminal;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;

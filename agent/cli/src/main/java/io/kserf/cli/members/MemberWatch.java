@@ -3,7 +3,7 @@ package io.kserf.cli.members;
 import io.kserf.cli.command.CommandConsole;
 import io.kserf.cli.command.CommandException;
 import io.kserf.rpc.RpcException;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;

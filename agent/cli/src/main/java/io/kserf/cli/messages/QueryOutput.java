@@ -2,8 +2,8 @@ package io.kserf.cli.messages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kserf.rpc.RpcQueryRecord;
-import io.kserf.rpc.json.GoJson;
+import io.kserf.cli.json.GoJson;
+import io.kserf.rpc.protocol.RpcQueryRecord;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kserf.cli.messages;
 import io.kserf.cli.terminal.Interrupts;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcQuery;
-import io.kserf.rpc.RpcQueryRecord;
+import io.kserf.rpc.protocol.RpcQueryRecord;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;

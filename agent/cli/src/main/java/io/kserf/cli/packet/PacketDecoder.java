@@ -2,8 +2,8 @@ package io.kserf.cli.packet;
 
 import io.kserf.cli.command.CommandConsole;
 import io.kserf.cli.command.CommandException;
+import io.kserf.cli.json.GoJson;
 import io.kserf.cli.packet.HexLines.InvalidLineException;
-import io.kserf.rpc.json.GoJson;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.SwimException;

@@ -2,11 +2,11 @@ package io.kserf.cli.ui;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kserf.rpc.RpcComparison;
-import io.kserf.rpc.RpcCoordinate;
-import io.kserf.rpc.RpcEvent;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.json.MemberJson;
+import io.kserf.cli.json.MemberJson;
+import io.kserf.rpc.protocol.RpcComparison;
+import io.kserf.rpc.protocol.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.kserf.cli.ui;
 
-import io.kserf.rpc.RpcEvent;
+import io.kserf.rpc.protocol.RpcEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

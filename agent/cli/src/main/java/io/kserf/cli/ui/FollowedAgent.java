@@ -1,9 +1,9 @@
 package io.kserf.cli.ui;
 
-import io.kserf.rpc.RpcComparison;
-import io.kserf.rpc.RpcCoordinate;
-import io.kserf.rpc.RpcEvent;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcComparison;
+import io.kserf.rpc.protocol.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

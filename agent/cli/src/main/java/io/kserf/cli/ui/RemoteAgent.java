@@ -1,12 +1,12 @@
 package io.kserf.cli.ui;
 
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcComparison;
-import io.kserf.rpc.RpcCoordinate;
-import io.kserf.rpc.RpcEvent;
 import io.kserf.rpc.RpcException;
-import io.kserf.rpc.RpcMember;
 import io.kserf.rpc.RpcOptions;
+import io.kserf.rpc.protocol.RpcComparison;
+import io.kserf.rpc.protocol.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -64,7 +64,7 @@ public final class RemoteAgent implements FollowedAgent {
   @Override
   public List<Optional<RpcCoordinate>> coordinates(List<String> names) {
     List<CompletableFuture<Optional<RpcCoordinate>>> answers =
-        names.stream().map(name -> client.async().coordinate(name).toCompletableFuture()).toList();
+        names.stream().map(name -> client.async(c -> c.coordinate(name))).toList();
     try {
       return answers.stream().map(CompletableFuture::join).toList();
     } catch (CompletionException e) {

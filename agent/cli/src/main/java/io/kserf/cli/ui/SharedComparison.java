@@ -1,6 +1,6 @@
 package io.kserf.cli.ui;
 
-import io.kserf.rpc.RpcComparison;
+import io.kserf.rpc.protocol.RpcComparison;
 import java.time.Duration;
 import java.util.function.Supplier;
 

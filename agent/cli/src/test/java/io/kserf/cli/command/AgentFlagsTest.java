@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.cli.CliRunner;
 import io.kserf.cli.ScriptedAgent;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import io.kserf.rpc.tls.ClientTls;
 import io.kserf.rpc.tls.TestAuthority;
 import io.kserf.rpc.tls.TlsClient;
@@ -39,7 +39,8 @@ class AgentFlagsTest {
           2,
           2,
           5,
-          5);
+          5,
+          false);
 
   private static final ScriptedAgent.Script LISTING =
       (call, out) ->

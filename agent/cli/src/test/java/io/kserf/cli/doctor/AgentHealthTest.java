@@ -3,7 +3,7 @@ package io.kserf.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.cli.doctor.Finding.Verdict;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import io.kserf.swim.Address;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ class AgentHealthTest {
 
   private static RpcMember member(String name, String status) {
     byte[] ip = {10, 0, 0, 1};
-    return new RpcMember(name, ip, 7946, Map.of(), status, "", 1, 5, 2, 2, 5, 5);
+    return new RpcMember(name, ip, 7946, Map.of(), status, "", 1, 5, 2, 2, 5, 5, false);
   }
 
   private static List<String> complaints(LocalAgentView agent) {

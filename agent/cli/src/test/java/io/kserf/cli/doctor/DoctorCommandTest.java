@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.cli.CliRunner;
 import io.kserf.cli.ScriptedAgent;
 import io.kserf.daemon.Loopback;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,7 +39,7 @@ class DoctorCommandTest {
 
   private static RpcMember member(String name) {
     byte[] elsewhere = {10, 99, 99, 99};
-    return new RpcMember(name, elsewhere, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5);
+    return new RpcMember(name, elsewhere, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5, false);
   }
 
   private static CliRunner run(Map<String, String> environment, int exit, String... words) {

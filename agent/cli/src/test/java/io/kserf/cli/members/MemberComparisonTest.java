@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.cli.FixedTerminal;
 import io.kserf.cli.command.CommandConsole;
 import io.kserf.cli.command.CommandException;
-import io.kserf.rpc.RpcComparison;
+import io.kserf.rpc.protocol.RpcComparison;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.cli.members.MemberEventQueue.MemberEvent;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Clock;
@@ -31,7 +31,7 @@ class MemberLinesTest {
 
   private static RpcMember member(String name, String status, Map<String, String> tags) {
     byte[] addr = {10, 0, 0, 1};
-    return new RpcMember(name, addr, 7946, tags, status, "", 1, 5, 2, 2, 5, 5);
+    return new RpcMember(name, addr, 7946, tags, status, "", 1, 5, 2, 2, 5, 5, false);
   }
 
   private static RpcMember member(String name, String status) {

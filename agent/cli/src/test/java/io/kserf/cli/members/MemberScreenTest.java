@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.cli.FixedTerminal;
 import io.kserf.cli.terminal.Terminal;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -17,7 +17,7 @@ class MemberScreenTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   private static RpcMember member(String name, String status) {
-    return new RpcMember(name, new byte[4], 7946, Map.of(), status, "", 1, 5, 2, 2, 5, 5);
+    return new RpcMember(name, new byte[4], 7946, Map.of(), status, "", 1, 5, 2, 2, 5, 5, false);
   }
 
   /** What is drawn, with {@code ~} for each end of a line. */

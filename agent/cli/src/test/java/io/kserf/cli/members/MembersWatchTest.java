@@ -7,12 +7,12 @@ import io.kserf.cli.CliRunner;
 import io.kserf.cli.FixedTerminal;
 import io.kserf.cli.ScriptedAgent;
 import io.kserf.cli.terminal.Terminal;
-import io.kserf.rpc.RpcCall;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcEvent;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -34,7 +34,8 @@ class MembersWatchTest {
 
   private static RpcMember web(String status) {
     byte[] addr = {127, 0, 77, 2};
-    return new RpcMember("web", addr, 7946, Map.of("role", "web"), status, "", 1, 5, 2, 2, 5, 5);
+    return new RpcMember(
+        "web", addr, 7946, Map.of("role", "web"), status, "", 1, 5, 2, 2, 5, 5, false);
   }
 
   private void answer(RpcCall call, OutputStream out) throws IOException {

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.cli.CliRunner;
 import io.kserf.cli.ScriptedAgent;
-import io.kserf.rpc.RpcCall;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcEvent;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -24,7 +24,19 @@ import org.junit.jupiter.api.Timeout;
 class MonitorTest {
   private static final RpcMember MEMBER =
       new RpcMember(
-          "gb", new byte[] {127, 0, 77, 2}, 7946, Map.of("x", "é"), "alive", "", 1, 5, 2, 2, 5, 5);
+          "gb",
+          new byte[] {127, 0, 77, 2},
+          7946,
+          Map.of("x", "é"),
+          "alive",
+          "",
+          1,
+          5,
+          2,
+          2,
+          5,
+          5,
+          false);
 
   private static final String OUTPUT =
       """

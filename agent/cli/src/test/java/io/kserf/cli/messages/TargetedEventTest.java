@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.cli.CliRunner;
 import io.kserf.cli.ScriptedAgent;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.RpcQueryRecord;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcQueryRecord;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +42,7 @@ class TargetedEventTest {
   }
 
   private static RpcMember member(String name) {
-    return new RpcMember(name, new byte[4], 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5);
+    return new RpcMember(name, new byte[4], 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5, false);
   }
 
   private static RpcQueryRecord ack(String from) {

@@ -3,10 +3,10 @@ package io.kserf.cli.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.cli.ScriptedAgent;
-import io.kserf.rpc.RpcEncoder;
 import io.kserf.rpc.RpcOptions;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;

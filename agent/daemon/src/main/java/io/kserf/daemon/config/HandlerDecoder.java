@@ -3,7 +3,7 @@ package io.kserf.daemon.config;
 import io.kserf.daemon.handler.Action;
 import io.kserf.daemon.handler.EventHandler;
 import io.kserf.daemon.handler.HookHeaders;
-import io.kserf.rpc.http.HttpTarget;
+import io.kserf.webhook.HttpTarget;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

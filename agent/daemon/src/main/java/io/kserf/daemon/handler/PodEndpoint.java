@@ -1,9 +1,9 @@
 package io.kserf.daemon.handler;
 
-import io.kserf.rpc.HandlerSync;
-import io.kserf.rpc.http.WebhookSignature;
+import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.HandlerFilter;
+import io.kserf.webhook.WebhookSignature;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package io.kserf.daemon.handler;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.kserf.rpc.HandlerSync;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.HandlerSync;
+import io.kserf.rpc.protocol.RpcRequest;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;

@@ -1,6 +1,6 @@
 package io.kserf.daemon.handler;
 
-import io.kserf.rpc.HandlerSync;
+import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.swim.msgpack.GoString;
 import java.security.MessageDigest;

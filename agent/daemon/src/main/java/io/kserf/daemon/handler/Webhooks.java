@@ -1,9 +1,9 @@
 package io.kserf.daemon.handler;
 
-import io.kserf.rpc.http.HttpTarget;
 import io.kserf.rpc.tls.ClientTls;
 import io.kserf.rpc.tls.TlsClient;
 import io.kserf.rpc.tls.TlsException;
+import io.kserf.webhook.HttpTarget;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;

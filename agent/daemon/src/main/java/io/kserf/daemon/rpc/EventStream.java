@@ -1,6 +1,6 @@
 package io.kserf.daemon.rpc;
 
-import io.kserf.rpc.RpcEncoder;
+import io.kserf.rpc.protocol.RpcEncoder;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.HandlerFilter;
 import io.kserf.swim.Log;

@@ -1,8 +1,8 @@
 package io.kserf.daemon.rpc;
 
 import io.kserf.node.Serf;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcResponse;
 import io.kserf.serf.KeyResult;
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Log;
@@ -51,15 +51,12 @@ record KeyCommandReply(String error, RpcResponse body) {
   private static KeyCommandReply of(RpcRequest request, KeyResult result) {
     return new KeyCommandReply(
         result.error(),
-        request instanceof RpcRequest.ListKeys
-            ? new RpcResponse.KeysListed(
-                result.keys(),
-                result.primaryKeys(),
-                result.messages(),
-                result.numErrors(),
-                result.numNodes(),
-                result.numResponses())
-            : new RpcResponse.KeysChanged(
-                result.messages(), result.numErrors(), result.numNodes(), result.numResponses()));
+        new RpcResponse.Keys(
+            request instanceof RpcRequest.ListKeys ? result.keys() : null,
+            result.primaryKeys(),
+            result.messages(),
+            result.numErrors(),
+            result.numNodes(),
+            result.numResponses()));
   }
 }

@@ -1,8 +1,8 @@
 package io.kserf.daemon.rpc;
 
 import io.kserf.daemon.log.LogLine;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcResponse;
 import java.util.function.Consumer;
 
 /**

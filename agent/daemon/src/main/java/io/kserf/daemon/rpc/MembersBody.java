@@ -1,7 +1,7 @@
 package io.kserf.daemon.rpc;
 
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcResponse;
 import io.kserf.serf.SerfMember;
 import java.lang.ref.SoftReference;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.kserf.daemon.rpc;
 
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequest;
 
 /** What a client may do. */
 enum Permission {

@@ -1,6 +1,6 @@
 package io.kserf.daemon.rpc;
 
-import io.kserf.rpc.RpcPortProbe;
+import io.kserf.rpc.protocol.RpcPortProbe;
 import io.kserf.serf.SerfMember;
 import io.kserf.swim.SocketError;
 import java.io.Closeable;

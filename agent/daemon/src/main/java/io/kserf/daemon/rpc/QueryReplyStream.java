@@ -1,8 +1,8 @@
 package io.kserf.daemon.rpc;
 
 import io.kserf.node.QueryReply;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcQueryRecord;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcQueryRecord;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Flow;

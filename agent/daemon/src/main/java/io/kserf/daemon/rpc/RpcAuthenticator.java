@@ -1,6 +1,6 @@
 package io.kserf.daemon.rpc;
 
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequest;
 
 /**
  * Checks what a connection must send before its commands are executed: the handshake, and a token

@@ -1,6 +1,6 @@
 package io.kserf.daemon.rpc;
 
-import io.kserf.rpc.RpcEvent;
+import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.serf.ClusterEvent;
 import java.util.function.ToLongFunction;
 

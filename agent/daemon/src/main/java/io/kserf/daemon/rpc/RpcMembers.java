@@ -2,10 +2,10 @@ package io.kserf.daemon.rpc;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.kserf.rpc.RpcComparison;
-import io.kserf.rpc.RpcCoordinate;
-import io.kserf.rpc.RpcMember;
-import io.kserf.rpc.RpcRequest.MembersFiltered;
+import io.kserf.rpc.protocol.RpcComparison;
+import io.kserf.rpc.protocol.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcRequest.MembersFiltered;
 import io.kserf.serf.BoundedRegex;
 import io.kserf.serf.Coordinate;
 import io.kserf.serf.SerfMember;

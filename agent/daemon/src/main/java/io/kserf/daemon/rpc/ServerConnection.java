@@ -1,8 +1,8 @@
 package io.kserf.daemon.rpc;
 
-import io.kserf.rpc.MalformedRpcException;
-import io.kserf.rpc.RpcCall;
-import io.kserf.rpc.RpcRequestReader;
+import io.kserf.rpc.protocol.MalformedRpcException;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcRequestReader;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.Telemetry;

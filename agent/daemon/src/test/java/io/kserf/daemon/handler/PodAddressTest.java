@@ -2,7 +2,7 @@ package io.kserf.daemon.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.rpc.http.FakePod;
+import io.kserf.webhook.FakePod;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;

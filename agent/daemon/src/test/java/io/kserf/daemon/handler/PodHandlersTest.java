@@ -3,12 +3,12 @@ package io.kserf.daemon.handler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.rpc.HandlerSync;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.http.FakePod;
-import io.kserf.rpc.http.WebhookSignature;
+import io.kserf.rpc.protocol.HandlerSync;
+import io.kserf.rpc.protocol.RpcRequest;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.swim.Telemetry;
+import io.kserf.webhook.FakePod;
+import io.kserf.webhook.WebhookSignature;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,9 +3,9 @@ package io.kserf.daemon.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.rpc.RpcCall;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

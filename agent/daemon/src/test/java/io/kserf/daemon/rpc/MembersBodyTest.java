@@ -2,8 +2,8 @@ package io.kserf.daemon.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcResponse;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcResponse;
 import io.kserf.serf.FailureCause;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfMember;

@@ -5,7 +5,7 @@ import static io.kserf.serf.MemberStatus.FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.rpc.RpcPortProbe;
+import io.kserf.rpc.protocol.RpcPortProbe;
 import io.kserf.serf.FailureCause;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfMember;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcEvent;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcOptions;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,7 +140,7 @@ class ReadTokenTest {
   void ourClientReportsTheRefusalAndStaysConnected() {
     try (var reader = client("read")) {
       assertThatThrownBy(() -> reader.join(List.of("127.0.0.1:1"), false)).hasMessage(DENIED);
-      assertThatThrownBy(reader::listKeys).isInstanceOf(RpcException.class).hasMessage(DENIED);
+      assertThat(reader.gatherKeys().error()).isEqualTo(DENIED);
       assertThatThrownBy(() -> reader.tags(Map.of("a", "1"), List.of())).hasMessage(DENIED);
       assertThatThrownBy(reader::leave).hasMessage(DENIED);
       assertThat(reader.members()).hasSize(1);

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.daemon.rpc.RpcServer.RpcTimeouts;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcEvent;
 import io.kserf.rpc.RpcOptions;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcRequest;
 import io.kserf.serf.QueryParams;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.kserf.daemon.rpc;
 
-import io.kserf.rpc.RpcCall;
-import io.kserf.rpc.RpcRequest;
-import io.kserf.rpc.RpcRequestReader;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequestReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

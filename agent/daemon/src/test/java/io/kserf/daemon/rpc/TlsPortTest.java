@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.daemon.agent.AgentException;
 import io.kserf.daemon.rpc.RpcServer.RpcTimeouts;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequest;
 import io.kserf.rpc.tls.ClientTls;
 import io.kserf.rpc.tls.ServerTls;
 import io.kserf.rpc.tls.TestAuthority;

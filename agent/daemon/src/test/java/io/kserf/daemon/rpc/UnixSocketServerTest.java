@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.daemon.agent.AgentException;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

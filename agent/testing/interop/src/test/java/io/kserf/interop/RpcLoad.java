@@ -1,8 +1,8 @@
 package io.kserf.interop;
 
-import io.kserf.rpc.RpcCall;
-import io.kserf.rpc.RpcEncoder;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -198,7 +198,9 @@ class Soak {
     await("the new key at all, and no other")
         .atMost(MixedCluster.SOON)
         .ignoreException(RpcException.class) // This is a query as well, and may miss a member.
-        .until(() -> member.listKeys().equals(Map.of(fresh, all.size())));
+        .until(
+            member::gatherKeys,
+            keys -> keys.error().isEmpty() && keys.keys().equals(Map.of(fresh, all.size())));
   }
 
   /** A key command is a query, too, so it is repeated until all members have carried it out. */

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toSet;
 
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcEvent;
-import io.kserf.rpc.RpcMember;
 import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.RpcQuery;
-import io.kserf.rpc.RpcQueryRecord;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcQueryRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

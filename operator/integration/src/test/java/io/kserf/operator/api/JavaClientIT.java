@@ -14,7 +14,7 @@ import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Phase;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Response;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.OperatorFixture;
-import io.kserf.rpc.RpcQueryRecord;
+import io.kserf.rpc.protocol.RpcQueryRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -12,7 +12,7 @@ import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.RunningOperator;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.ManyNodes;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

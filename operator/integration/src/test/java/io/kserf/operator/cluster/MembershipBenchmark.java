@@ -19,7 +19,7 @@ import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.MeasuredOperator;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.ManyNodes;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -275,7 +275,8 @@ public class MembershipBenchmark {
           2,
           2,
           5,
-          4);
+          4,
+          false);
     }
   }
 

@@ -12,7 +12,7 @@ import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

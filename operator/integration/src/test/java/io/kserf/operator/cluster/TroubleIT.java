@@ -12,7 +12,7 @@ import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.OperatorFixture;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -329,7 +329,7 @@ class TroubleIT {
   }
 
   private static RpcMember at(String name, byte[] address) {
-    return new RpcMember(name, address, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 4);
+    return new RpcMember(name, address, 7946, Map.of(), "alive", "", 1, 5, 2, 2, 5, 4, false);
   }
 
   private void secret(String keyring) {

@@ -15,7 +15,7 @@ import io.kserf.operator.fixtures.EncryptedCluster;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.kubernetes.Json;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

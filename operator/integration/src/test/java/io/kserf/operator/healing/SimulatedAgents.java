@@ -10,7 +10,7 @@ import io.kserf.operator.agents.connection.AgentTimeouts;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.MemberObservation;
-import io.kserf.rpc.RpcPortProbe;
+import io.kserf.rpc.protocol.RpcPortProbe;
 import io.kserf.serf.SerfMember;
 import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.time.Duration;

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.kserf.operator.agents.FakeAgent;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import io.kserf.rpc.tls.ServerTls;
 import io.kserf.rpc.tls.TlsServer;
 import java.io.IOException;

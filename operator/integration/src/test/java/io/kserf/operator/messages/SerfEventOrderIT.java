@@ -12,7 +12,7 @@ import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

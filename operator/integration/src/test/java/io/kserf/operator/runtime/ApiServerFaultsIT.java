@@ -15,7 +15,7 @@ import io.kserf.operator.fixtures.RunningOperator;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.FaultyProxy;
 import io.kserf.operator.kube.SharedApiServer;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

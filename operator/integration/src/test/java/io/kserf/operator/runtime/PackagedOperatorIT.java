@@ -15,7 +15,7 @@ import io.kserf.operator.fixtures.EncryptedCluster;
 import io.kserf.operator.fixtures.MetricsGuide;
 import io.kserf.operator.fixtures.PackagedOperator;
 import io.kserf.operator.kube.ApiServer;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.kserf.api.v1alpha1.service.SerfServiceStatus;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.OperatorFixture;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcMember;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,7 +119,8 @@ class SerfServiceIT {
     var six = InetAddress.ofLiteral("fd00:1::2").getAddress();
     agent.sees(
         web("web1", 1, "alive"),
-        new RpcMember("web2", six, 7946, Map.of("role", "web"), "alive", "", 1, 5, 2, 2, 5, 4));
+        new RpcMember(
+            "web2", six, 7946, Map.of("role", "web"), "alive", "", 1, 5, 2, 2, 5, 4, false));
 
     fixture.create("SerfService", "web", WEB);
 
@@ -321,7 +322,7 @@ class SerfServiceIT {
 
   private static RpcMember member(String name, int host, String status, Map<String, String> tags) {
     var ip = new byte[] {10, 1, (byte) (host / 256), (byte) host};
-    return new RpcMember(name, ip, 7946, tags, status, "", 1, 5, 2, 2, 5, 4);
+    return new RpcMember(name, ip, 7946, tags, status, "", 1, 5, 2, 2, 5, 4, false);
   }
 
   private static RpcMember web(String name, int host, String status) {

@@ -1,14 +1,12 @@
 package io.kserf.operator.agents.connection;
 
 import io.kserf.rpc.ReconnectOptions;
-import io.kserf.rpc.ReconnectingRpcClient;
-import io.kserf.rpc.RpcCalls;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcCoordinate;
-import io.kserf.rpc.RpcEvent;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcOptions;
-import io.kserf.rpc.RpcStreamEvent;
+import io.kserf.rpc.RpcReconnector;
+import io.kserf.rpc.protocol.RpcCoordinate;
+import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.rpc.tls.TlsClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,8 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Flow;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -62,13 +58,14 @@ public final class AgentConnection implements AutoCloseable {
   private Instant pathsReadAt = Instant.MIN; // used by the thread only
 
   /** Null while the agent is polled. */
-  private volatile @Nullable ReconnectingRpcClient client;
+  private volatile @Nullable RpcReconnector reconnector;
 
-  private volatile boolean isConnected;
+  /** Null while the agent is polled or disconnected. */
+  private volatile @Nullable RpcClient client;
 
   /** Sends further requests after each poll that the agent has answered. */
   public interface PollListener {
-    void onPoll(RpcCalls calls, HandlerStats stats);
+    void onPoll(RpcClient calls, HandlerStats stats);
   }
 
   private AgentConnection(
@@ -149,7 +146,7 @@ public final class AgentConnection implements AutoCloseable {
   /** The agent may be back: if the last attempt to connect has failed, ends the pause after it. */
   public void reconnectNow() {
     if (report.problem() != null) {
-      Optional.ofNullable(client).ifPresent(ReconnectingRpcClient::reconnectNow);
+      Optional.ofNullable(reconnector).ifPresent(RpcReconnector::reconnectNow);
       wakeSignal.signal();
     }
   }
@@ -161,7 +158,7 @@ public final class AgentConnection implements AutoCloseable {
    */
   public void verifyAlive() {
     var current = client;
-    boolean mayAnswer = report.answers() || current == null && !wasPolled;
+    boolean mayAnswer = report.answers() || reconnector == null && !wasPolled;
     if (!mayAnswer || !isBeingVerified.compareAndSet(false, true)) {
       return;
     }
@@ -169,9 +166,8 @@ public final class AgentConnection implements AutoCloseable {
       Thread.ofVirtual().name("verify-" + agent.name()).start(this::verifyOnNewConnection);
     } else {
       current
-          .async()
           .within(timeouts.verifyAlive())
-          .stats()
+          .async(RpcClient::stats)
           .whenComplete(
               (stats, failure) -> {
                 isBeingVerified.set(false);
@@ -197,13 +193,13 @@ public final class AgentConnection implements AutoCloseable {
   private static Optional<RpcException> timeoutIn(@Nullable Throwable failure) {
     return failure instanceof CompletionException
             && failure.getCause() instanceof RpcException reason
-            && reason.getCause() instanceof TimeoutException
+            && reason.timedOut()
         ? Optional.of(reason)
         : Optional.empty();
   }
 
-  private void giveUp(ReconnectingRpcClient silent, RpcException why) {
-    silent.reconnect(why);
+  private void giveUp(RpcClient silent, RpcException why) {
+    silent.close(why);
     markUnreachable(why);
   }
 
@@ -214,7 +210,7 @@ public final class AgentConnection implements AutoCloseable {
    */
   public Optional<RpcCoordinate> coordinate(String member) {
     var current = client;
-    return current == null || !isConnected ? Optional.empty() : current.coordinate(member);
+    return current == null ? Optional.empty() : current.coordinate(member);
   }
 
   /**
@@ -292,25 +288,24 @@ public final class AgentConnection implements AutoCloseable {
   private void stayConnected() throws InterruptedException {
     var reconnect =
         ReconnectOptions.of(options).withPauses(timeouts.backoffMin(), timeouts.backoffMax());
-    EventSubscriber events = null;
+    RpcClient streaming = null;
+    RpcClient.Subscription events = null;
     connectionPolicy.answering.awaitTurn();
-    try (var connecting = ReconnectingRpcClient.open(reconnect, new ConnectionListener())) {
-      client = connecting;
+    try (var connecting = RpcReconnector.start(reconnect, new ConnectionListener())) {
+      reconnector = connecting;
       while (!closed && shouldStayConnected()) {
         boolean observing = observer;
-        if (observing && (events == null || events.isOver)) {
-          if (events != null) {
-            Thread.sleep(timeouts.backoffMin()); // The agent refused it, or events were lost.
+        var current = client;
+        if (current != null) {
+          if (observing && (events == null || streaming != current)) {
+            // Subscribes before the first request, so that no change after its response is missed.
+            events = subscribe(current);
+            streaming = current;
+          } else if (!observing && events != null) {
+            events.stop();
+            events = null;
           }
-          // Subscribes before the first request, so that no change after its response is missed.
-          events = new EventSubscriber();
-          connecting.watch("raw:*,member-unreachable,member-reachable").subscribe(events);
-        } else if (!observing && events != null) {
-          events.cancel();
-          events = null;
-        }
-        if (isConnected) {
-          ask(connecting, observing, connecting::reconnect);
+          ask(current, observing, current::close);
         }
         var refresh = timeouts.refresh();
         if (wakeSignal.await(refresh)) {
@@ -318,8 +313,29 @@ public final class AgentConnection implements AutoCloseable {
         }
       }
     } finally {
+      reconnector = null;
       client = null;
-      isConnected = false;
+    }
+  }
+
+  /** Returns null if the agent refuses the stream or does not answer. */
+  private RpcClient.@Nullable Subscription subscribe(RpcClient current) {
+    try {
+      var events = current.stream("raw:*,member-unreachable,member-reachable", this::onEvent);
+      memberListFetcher.onSubscribed();
+      return events;
+    } catch (RpcException e) {
+      if (!e.refused()) {
+        current.close(e);
+      }
+      return null;
+    }
+  }
+
+  private void onEvent(RpcEvent event) {
+    if (event instanceof RpcEvent.Members members) {
+      memberListFetcher.invalidate(members);
+      wakeSignal.signal();
     }
   }
 
@@ -345,7 +361,7 @@ public final class AgentConnection implements AutoCloseable {
    * @param giveUp closes the connection, as the agent does not answer on it
    * @return whether it has answered
    */
-  private boolean ask(RpcCalls calls, boolean observing, Consumer<RpcException> giveUp) {
+  private boolean ask(RpcClient calls, boolean observing, Consumer<RpcException> giveUp) {
     try {
       var stats = calls.stats();
       // All agents of a cluster have the same credentials, and a new node may get the address of a
@@ -370,7 +386,7 @@ public final class AgentConnection implements AutoCloseable {
       return true;
     } catch (RpcException e) {
       // Closes the connection only after a timeout. After other errors it may be a new one already.
-      if (e.getCause() instanceof TimeoutException) {
+      if (e.timedOut()) {
         giveUp.accept(e);
       }
       markUnreachable(e);
@@ -409,65 +425,17 @@ public final class AgentConnection implements AutoCloseable {
     }
   }
 
-  private final class ConnectionListener implements ReconnectingRpcClient.Listener {
+  private final class ConnectionListener implements RpcReconnector.Listener {
     @Override
-    public void connected(String address) {
-      isConnected = true;
+    public void connected(RpcClient connected) {
+      client = connected;
       wakeSignal.signal();
     }
 
     @Override
-    public void unconnected(RpcException why) {
-      isConnected = false;
-      AgentConnection.this.markUnreachable(why);
-    }
-  }
-
-  /** Receives an observer's events. */
-  private final class EventSubscriber implements Flow.Subscriber<RpcStreamEvent> {
-    private volatile Flow.@Nullable Subscription subscription;
-    private volatile boolean isOver;
-
-    @Override
-    public void onSubscribe(Flow.Subscription opened) {
-      subscription = opened;
-      if (isOver) {
-        opened.cancel();
-      } else {
-        opened.request(Long.MAX_VALUE);
-      }
-    }
-
-    void cancel() {
-      isOver = true;
-      Optional.ofNullable(subscription).ifPresent(Flow.Subscription::cancel);
-    }
-
-    @Override
-    public void onNext(RpcStreamEvent event) {
-      switch (event) {
-        case RpcStreamEvent.Resubscribed _ -> {
-          memberListFetcher.onSubscribed();
-          wakeSignal.signal();
-        }
-        case RpcStreamEvent.Received(RpcEvent.Members members, _) -> {
-          memberListFetcher.invalidate(members);
-          wakeSignal.signal();
-        }
-
-        case RpcStreamEvent.Received _ -> {}
-      }
-    }
-
-    @Override
-    public void onError(Throwable cause) {
-      isOver = true;
-      wakeSignal.signal();
-    }
-
-    @Override
-    public void onComplete() {
-      isOver = true;
+    public void disconnected(RpcException why) {
+      client = null;
+      markUnreachable(why);
     }
   }
 

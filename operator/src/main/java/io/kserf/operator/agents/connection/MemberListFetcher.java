@@ -6,10 +6,10 @@ import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.members.ProtocolVersions;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.MemberObservation;
-import io.kserf.rpc.RpcCalls;
-import io.kserf.rpc.RpcEvent;
+import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
-import io.kserf.rpc.RpcMember;
+import io.kserf.rpc.protocol.RpcEvent;
+import io.kserf.rpc.protocol.RpcMember;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -69,7 +69,7 @@ final class MemberListFetcher {
    * @param previous the previous result
    * @throws RpcException if the agent does not answer
    */
-  AgentView fetch(RpcCalls client, Optional<AgentView> previous) {
+  AgentView fetch(RpcClient client, Optional<AgentView> previous) {
     // Taken before the request: events from now on count for the next one.
     var names = Set.copyOf(changed);
     changed.removeAll(names);

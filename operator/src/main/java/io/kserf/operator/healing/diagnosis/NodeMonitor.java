@@ -15,7 +15,7 @@ import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.membership.AgentView;
-import io.kserf.rpc.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.WebhookSecret;
-import io.kserf.rpc.http.WebhookSignature;
+import io.kserf.webhook.WebhookSignature;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -1,0 +1,32 @@
+package io.kserf.cli.json;
+
+import io.kserf.rpc.protocol.RpcMember;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A member as {@code serf members -format=json} prints it. */
+public final class MemberJson {
+  private MemberJson() {}
+
+  /** For {@link GoJson}. The map is new, so that the caller may add fields. */
+  public static Map<String, Object> of(RpcMember m) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("name", m.name());
+    json.put("addr", m.address());
+    json.put("port", m.port());
+    json.put("tags", new TreeMap<>(m.tags()));
+    json.put("status", m.status());
+    if (!m.failureCause().isEmpty()) {
+      json.put("failureCause", m.failureCause());
+    }
+    if (m.isUnreachable()) {
+      json.put("unreachable", true);
+    }
+    json.put(
+        "protocol",
+        new TreeMap<>(
+            Map.of("min", m.delegateMin(), "max", m.delegateMax(), "version", m.delegateCur())));
+    return json;
+  }
+}

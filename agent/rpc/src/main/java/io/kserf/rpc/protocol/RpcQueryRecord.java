@@ -1,0 +1,12 @@
+package io.kserf.rpc.protocol;
+
+/** A record of a running query: an answer, or its end. */
+public sealed interface RpcQueryRecord extends RpcResponse {
+  /** A node has received the query. */
+  record Ack(String from) implements RpcQueryRecord {}
+
+  record Response(String from, byte[] payload) implements RpcQueryRecord {}
+
+  /** The query's deadline has passed; nothing follows. */
+  record Done() implements RpcQueryRecord {}
+}

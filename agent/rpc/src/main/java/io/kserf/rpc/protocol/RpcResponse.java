@@ -1,0 +1,77 @@
+package io.kserf.rpc.protocol;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of a response or record. Every message of an agent is a header (error text and sequence
+ * number), and for some commands one of these.
+ */
+public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQueryRecord {
+  /** A body that answers a request once. */
+  sealed interface Body extends RpcResponse
+      permits Joined,
+          MemberList,
+          Keys,
+          Stats,
+          Coordinate,
+          PortProbed,
+          Sent,
+          ViewsCompared,
+          LogLine,
+          HandlerSync.Report {}
+
+  /**
+   * To {@link RpcRequest.Join}, also beside an error.
+   *
+   * @param num members contacted
+   */
+  record Joined(int num) implements Body {}
+
+  /** To {@link RpcRequest.Members} and {@link RpcRequest.MembersFiltered}. */
+  record MemberList(List<RpcMember> members) implements Body {}
+
+  /**
+   * The response to every key command, even if the command failed.
+   *
+   * @param keys for {@link RpcRequest.ListKeys}, the number of nodes that have each base64 key;
+   *     null for other commands, as on the wire
+   * @param primaryKeys the number of nodes that encrypt with each key; HashiCorp's agents do not
+   *     send it
+   * @param messages what individual nodes reported, by node name
+   */
+  record Keys(
+      @Nullable Map<String, Integer> keys,
+      Map<String, Integer> primaryKeys,
+      Map<String, String> messages,
+      int numErr,
+      int numNodes,
+      int numResp)
+      implements Body {}
+
+  /**
+   * @param sections by section, then by key
+   */
+  record Stats(Map<String, Map<String, String>> sections) implements Body {}
+
+  /** Empty for a node whose coordinate the agent does not know. */
+  record Coordinate(Optional<RpcCoordinate> coordinate) implements Body {}
+
+  /** To {@link RpcRequest.ProbePort}. */
+  record PortProbed(RpcPortProbe probe) implements Body {}
+
+  /** To {@link RpcRequest.LamportTime}; 0 if the connection has sent nothing. */
+  record Sent(long lamportTime) implements Body {}
+
+  /** To {@link RpcRequest.CompareViews}. */
+  record ViewsCompared(RpcComparison comparison) implements Body {}
+
+  /**
+   * A record of {@link RpcRequest.Monitor}.
+   *
+   * @param log without line end
+   */
+  record LogLine(String log) implements Body {}
+}
