@@ -27,7 +27,7 @@
     <connection>scm:git:https://github.com/kserf/kserf.git</connection>
   </scm>
 
-  <!-- What others wait for comes first: Maven builds two modules at a time, in this order. -->
+  <!-- Maven builds two modules at a time, in this order, so modules that others depend on come first. -->
   <modules>
     <module>deploy/binaries</module>
     <module>agent/swim</module>
@@ -55,70 +55,39 @@
   </modules>
 
   <properties>
-    <!-- The version of all that is built. deploy/release/set-version changes it here and in the manifests. -->
+    <!-- The version of every artifact. deploy/release/set-version changes it here and in the manifests. -->
     <revision>0.1.0-SNAPSHOT</revision>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <!-- Whether the build of the agent leaves out agent/bin/kserf-aot, which takes some seconds. -->
+    <!-- Skips building the AOT caches with agent/bin/kserf-aot, which takes a few seconds. -->
     <kserf.aot.skip>false</kserf.aot.skip>
 
     <quarkus.version>3.33.2</quarkus.version>
-    <quarkus-operator-sdk.version>7.7.3</quarkus-operator-sdk.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-cloud.version>2026.0.0</spring-cloud.version>
     <spring-retry.version>2.0.12</spring-retry.version>
-    <msgpack.version>0.9.12</msgpack.version>
-    <re2j.version>1.8</re2j.version>
-    <jspecify.version>1.0.0</jspecify.version>
     <record-builder.version>52</record-builder.version>
-    <error-prone.version>2.52.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <!-- Not 1.10: it prints text into each test log that has nothing to do with the tests. -->
-    <jqwik.version>1.9.3</jqwik.version>
-    <archunit.version>1.5.0</archunit.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <selenium.version>4.55.0</selenium.version>
-    <assertj.version>3.27.7</assertj.version>
-    <jazzer.version>0.30.0</jazzer.version>
     <helm-java.version>0.0.21</helm-java.version>
 
-    <compiler-plugin.version>3.14.1</compiler-plugin.version>
-    <jar-plugin.version>3.5.0</jar-plugin.version>
     <surefire.version>3.5.6</surefire.version>
-    <exec-plugin.version>3.6.2</exec-plugin.version>
-    <enforcer.version>3.7.0</enforcer.version>
     <dependency-plugin.version>3.9.0</dependency-plugin.version>
     <flatten.mode>resolveCiFriendliesOnly</flatten.mode>
-    <flatten-plugin.version>1.10.1</flatten-plugin.version>
-    <jandex.version>3.5.3</jandex.version>
-    <spotless.version>3.11.0</spotless.version>
-    <google-java-format.version>1.35.0</google-java-format.version>
 
     <!-- Quarkus adds the options that its modules' tests need. -->
     <argLine/>
-    <!-- The JVMs of tests are short-lived, and spend most of their time loading and compiling classes. -->
+    <!-- Test JVMs are short-lived and spend most of their time loading and compiling classes. -->
     <test.jvm.options>
       -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
     </test.jvm.options>
-    <!-- Tests in virtual time need the second compiler. With less inlining it takes a third of the time, and they end sooner. -->
-    <test.virtual-time.options>
-      -XX:+UseSerialGC -Xmn64m -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5
-      -XX:LoopUnrollLimit=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
-    </test.virtual-time.options>
-    <!-- The agents of tests are short-lived, too: with this they compile less. Profiles that measure agents clear it. -->
+    <!-- Agents that tests start are short-lived too, so they compile less. agent/bin/kserf-bench clears this property. -->
     <test.agent.options>
       -XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000
       -XX:Tier0InvokeNotifyFreqLog=7 -XX:-AOTReplayTraining
     </test.agent.options>
-
-    <!-- Fuzz tests: replay what was found; the profile fuzz looks for more. -->
-    <fuzz.hooks>false</fuzz.hooks>
-    <fuzz.time>1m</fuzz.time>
-    <fuzz.tests>*FuzzTest</fuzz.tests>
 
     <!-- Where tests find the launcher, the binaries script and the manifests. -->
     <kserf.root>${maven.multiModuleProjectDirectory}</kserf.root>
@@ -136,7 +105,7 @@
       <dependency>
         <groupId>io.quarkiverse.operatorsdk</groupId>
         <artifactId>quarkus-operator-sdk-bom</artifactId>
-        <version>${quarkus-operator-sdk.version}</version>
+        <version>7.7.3</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -209,12 +178,12 @@
       <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
-        <version>${jspecify.version}</version>
+        <version>1.0.0</version>
       </dependency>
       <dependency>
         <groupId>org.msgpack</groupId>
         <artifactId>msgpack-core</artifactId>
-        <version>${msgpack.version}</version>
+        <version>0.9.12</version>
       </dependency>
       <dependency>
         <groupId>io.soabase.record-builder</groupId>
@@ -224,39 +193,40 @@
       <dependency>
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
-        <version>${re2j.version}</version>
+        <version>1.8</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-jdk14</artifactId>
-        <version>${slf4j.version}</version>
+        <version>2.0.17</version>
       </dependency>
       <dependency>
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
-        <version>${selenium.version}</version>
+        <version>4.55.0</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
-        <version>${assertj.version}</version>
+        <version>3.27.7</version>
       </dependency>
       <dependency>
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
+        <!-- Version 1.10 prints unrelated text into every test log. -->
+        <version>1.9.3</version>
         <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
-        <version>${archunit.version}</version>
+        <version>1.5.0</version>
         <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>com.code-intelligence</groupId>
         <artifactId>jazzer-junit</artifactId>
-        <version>${jazzer.version}</version>
+        <version>0.30.0</version>
         <scope>test</scope>
       </dependency>
     </dependencies>
@@ -285,24 +255,22 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>${exec-plugin.version}</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>${compiler-plugin.version}</version>
+          <version>3.14.1</version>
           <configuration>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <!-- Linking string concatenation at run time would cost the command line a tenth of its start. -->
+              <!-- Linking string concatenation at run time would add 10% to the start time of the commands. -->
               <arg>-XDstringConcat=inline</arg>
               <arg>-Xlint:all,-classfile,-processing,-serial,-requires-automatic,-exports</arg>
               <arg>-Xdoclint:all,-missing</arg>
-              <!-- Only these checks: the others took a fifth of all compiling. Most are for libraries that Kserf does not use. -->
+              <!-- Only these checks are enabled. The others took a fifth of the compile time, and most are for libraries that Kserf does not use. -->
               <arg>
                 -Xplugin:ErrorProne -XepDisableAllChecks -XepExcludedPaths:.*/generated-.*/.*
                 -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.kserf -XepOpt:NullAway:JSpecifyMode=true
@@ -320,20 +288,17 @@
               <path>
                 <groupId>com.google.errorprone</groupId>
                 <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
+                <version>2.52.0</version>
               </path>
               <path>
                 <groupId>com.uber.nullaway</groupId>
                 <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
+                <version>0.14.3</version>
               </path>
             </annotationProcessorPaths>
           </configuration>
           <executions>
-            <!--
-              NullAway's contract is for production code: tests may pass what must be refused. What matters in them is an assertion that asserts
-              nothing.
-            -->
+            <!-- Tests may pass null on purpose, so they are checked only for assertions that assert nothing. -->
             <execution>
               <id>default-testCompile</id>
               <configuration>
@@ -348,12 +313,10 @@
           </executions>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>${jar-plugin.version}</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
@@ -362,30 +325,9 @@
             <systemPropertyVariables>
               <kserf.root>${kserf.root}</kserf.root>
               <kserf.aot.skip>${kserf.aot.skip}</kserf.aot.skip>
-              <jazzer.hooks>${fuzz.hooks}</jazzer.hooks>
+              <jazzer.hooks>false</jazzer.hooks>
             </systemPropertyVariables>
           </configuration>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <version>${surefire.version}</version>
-          <configuration>
-            <trimStackTrace>true</trimStackTrace>
-            <argLine>@{argLine} ${test.jvm.options}</argLine>
-            <systemPropertyVariables>
-              <kserf.root>${kserf.root}</kserf.root>
-              <kserf.aot.skip>${kserf.aot.skip}</kserf.aot.skip>
-            </systemPropertyVariables>
-          </configuration>
-          <executions>
-            <execution>
-              <goals>
-                <goal>integration-test</goal>
-                <goal>verify</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>io.quarkus.platform</groupId>
@@ -403,7 +345,7 @@
         <plugin>
           <groupId>io.smallrye</groupId>
           <artifactId>jandex-maven-plugin</artifactId>
-          <version>${jandex.version}</version>
+          <version>3.5.3</version>
           <executions>
             <execution>
               <id>make-index</id>
@@ -417,9 +359,8 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>${enforcer.version}</version>
+        <version>3.7.0</version>
         <executions>
           <execution>
             <goals>
@@ -431,9 +372,6 @@
                   <version>[25,)</version>
                   <message>Kserf builds with a JDK 25 or newer. Run ./mvnw, which finds one among the installed JDKs, or set JAVA_HOME.</message>
                 </requireJavaVersion>
-                <requireMavenVersion>
-                  <version>[3.9,)</version>
-                </requireMavenVersion>
               </rules>
             </configuration>
           </execution>
@@ -443,7 +381,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>${flatten-plugin.version}</version>
+        <version>1.10.1</version>
         <configuration>
           <flattenMode>${flatten.mode}</flattenMode>
           <outputDirectory>${project.build.directory}</outputDirectory>
@@ -458,31 +396,38 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <version>${surefire.version}</version>
+        <configuration>
+          <trimStackTrace>true</trimStackTrace>
+          <argLine>@{argLine} ${test.jvm.options}</argLine>
+          <systemPropertyVariables>
+            <kserf.root>${kserf.root}</kserf.root>
+            <kserf.aot.skip>${kserf.aot.skip}</kserf.aot.skip>
+          </systemPropertyVariables>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>${spotless.version}</version>
+        <version>3.11.0</version>
         <configuration>
           <java>
             <googleJavaFormat>
-              <version>${google-java-format.version}</version>
+              <version>1.35.0</version>
             </googleJavaFormat>
           </java>
         </configuration>
         <executions>
           <execution>
-            <phase>verify</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -495,8 +440,8 @@
   <profiles>
     <!--
       Publishes the libraries on Maven Central, signed with the key in MAVEN_GPG_KEY:
-      ./mvnw -Pcentral -pl agent/swim,agent/serf,agent/rpc,agent/node,agent/spectator,agent/integrations/discovery,agent/integrations/stork,agent/integrations/spring deploy -DskipTests [-Dcentral.skip=true]
-      With central.skip, all is made and signed, and nothing uploaded.
+      ./mvnw -Pcentral -pl agent/swim,agent/serf,agent/rpc,agent/node,... deploy -DskipTests [-Dcentral.skip=true]
+      With central.skip, the artifacts are built and signed but not uploaded.
     -->
     <profile>
       <id>central</id>
@@ -507,7 +452,6 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
             <version>3.4.0</version>
             <executions>
@@ -519,7 +463,6 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <configuration>
@@ -534,7 +477,6 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-gpg-plugin</artifactId>
             <version>3.2.8</version>
             <configuration>
@@ -562,361 +504,7 @@
       </build>
     </profile>
     <!--
-      Looks for inputs that break a decoder, each fuzz test in a JVM of its own:
-      ./mvnw -Pfuzz -pl agent/swim,agent/serf,agent/rpc -am test [-Dfuzz.time=10m] [-Dfuzz.tests=LzwFuzzTest]
-      Finds go to src/test/resources, from where the normal build replays them.
-    -->
-    <profile>
-      <id>fuzz</id>
-      <properties>
-        <fuzz.hooks>true</fuzz.hooks>
-        <test>${fuzz.tests}</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <reuseForks>false</reuseForks>
-              <argLine>-XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true -XX:-PrintWarnings</argLine>
-              <environmentVariables>
-                <JAZZER_FUZZ>1</JAZZER_FUZZ>
-                <JAZZER_MAX_DURATION>${fuzz.time}</JAZZER_MAX_DURATION>
-                <JAZZER_INSTRUMENT>io.kserf.**</JAZZER_INSTRUMENT>
-              </environmentVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      Thousands of embedded members in one process; prints what they cost:
-      ./mvnw -Pmany-members -pl agent/node -am test [-Dmany.clusters=20] [-Dmany.members=100]
-    -->
-    <profile>
-      <id>many-members</id>
-      <properties>
-        <test>ManyMembersBenchmark</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <many.clusters>20</many.clusters>
-        <many.members>100</many.members>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <argLine>-XX:+UseSerialGC -Xmx8g --enable-native-access=ALL-UNNAMED</argLine>
-              <systemPropertyVariables>
-                <many.clusters>${many.clusters}</many.clusters>
-                <many.members>${many.members}</many.members>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      What the web page of a large cluster costs the browser:
-      ./mvnw -Pweb-page -pl agent/app -am test [-Dpage.members=5000]
-    -->
-    <profile>
-      <id>web-page</id>
-      <properties>
-        <test>WebPageBenchmark</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <page.members>5000</page.members>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <page.members>${page.members}</page.members>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      The matrix of faults with random seeds, which the names of the tests contain, and with large clusters:
-      ./mvnw -Pmatrix -pl agent/testing/simulation -am test [-Dmatrix.seeds=1000-1019] [-Dmatrix.nodes=1000]
-    -->
-    <profile>
-      <id>matrix</id>
-      <properties>
-        <test>MatrixTest,ChaosTest</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <test.virtual-time.options>
-          -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xmx5g -Xmn2g
-          --enable-native-access=ALL-UNNAMED -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.default=concurrent
-        </test.virtual-time.options>
-        <matrix.seeds>random</matrix.seeds>
-        <matrix.nodes>1000</matrix.nodes>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <kserf.matrix.seeds>${matrix.seeds}</kserf.matrix.seeds>
-                <kserf.matrix.nodes>${matrix.nodes}</kserf.matrix.nodes>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      Figures of clusters of agents, HashiCorp's beside ours, in an hour; see docs/performance.md. agent/bin/kserf-bench serf runs it.
-    -->
-    <profile>
-      <id>cluster-benchmark</id>
-      <properties>
-        <test.agent.options/>
-        <cluster.sizes>10,50</cluster.sizes>
-        <cluster.runs>3</cluster.runs>
-        <cluster.window>30</cluster.window>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>true</skipTests>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/SideBySideBenchmark.java</include>
-                <include>**/FailureBenchmark.java</include>
-                <include>**/ComparisonBenchmark.java</include>
-              </includes>
-              <systemPropertyVariables>
-                <cluster.sizes>${cluster.sizes}</cluster.sizes>
-                <cluster.runs>${cluster.runs}</cluster.runs>
-                <cluster.window>${cluster.window}</cluster.window>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      Figures of one agent, HashiCorp's beside ours: RPC, start, memory. In a few minutes; see docs/performance.md:
-      ./mvnw -Pagent-benchmark -pl agent/testing/interop -am verify
-    -->
-    <profile>
-      <id>agent-benchmark</id>
-      <properties>
-        <test.agent.options/>
-        <rpc.window>5</rpc.window>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>true</skipTests>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/RpcBenchmark.java</include>
-                <include>**/StartBenchmark.java</include>
-              </includes>
-              <systemPropertyVariables>
-                <rpc.window>${rpc.window}</rpc.window>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      How soon a member's change is in the API server, and what the operator needs for it; see docs/performance.md:
-      ./mvnw -Poperator-benchmark -pl operator/integration -am verify [-Dmembership.sizes=100,5000] [-Dmembership.changes=25]
-        [-Dmembership.baseline=/another/checkout/operator]
-    -->
-    <profile>
-      <id>operator-benchmark</id>
-      <properties>
-        <membership.sizes>100,5000</membership.sizes>
-        <membership.changes>25</membership.changes>
-        <membership.warmup>30</membership.warmup>
-        <membership.baseline/>
-        <membership.limit>384m</membership.limit>
-        <membership.options/>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>true</skipTests>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <argLine>-Xmx4g</argLine>
-              <includes>
-                <include>**/MembershipBenchmark.java</include>
-                <include>**/ManyNodesBenchmark.java</include>
-              </includes>
-              <systemPropertyVariables>
-                <membership.sizes>${membership.sizes}</membership.sizes>
-                <membership.changes>${membership.changes}</membership.changes>
-                <membership.warmup>${membership.warmup}</membership.warmup>
-                <membership.baseline>${membership.baseline}</membership.baseline>
-                <membership.limit>${membership.limit}</membership.limit>
-                <membership.options>${membership.options}</membership.options>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      Healing under every fault, with the real engine in virtual time, and the table of docs/healing-matrix.md:
-      ./mvnw -Phealing -pl operator/integration -am test [-Dhealing.seeds=1-1000]
-    -->
-    <profile>
-      <id>healing</id>
-      <properties>
-        <test>HealingMatrixIT</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <healing.seeds>1-1000</healing.seeds>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <healing.seeds>${healing.seeds}</healing.seeds>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      How soon a node that is lost is repaired: in virtual time, and what the operator itself needs at a real API server:
-      ./mvnw -Phealing-benchmark -pl operator/integration -am verify [-Dhealing.runs=200] [-Dhealing.count=20]
-    -->
-    <profile>
-      <id>healing-benchmark</id>
-      <properties>
-        <healing.runs>200</healing.runs>
-        <healing.count>20</healing.count>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>true</skipTests>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/Healing*Benchmark.java</include>
-              </includes>
-              <systemPropertyVariables>
-                <healing.runs>${healing.runs}</healing.runs>
-                <healing.count>${healing.count}</healing.count>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      What a crash costs the clients of a service, with different settings; see docs/discovery.md:
-      ./mvnw -Pdiscovery-benchmark -pl agent/integrations/examples/quarkus,agent/integrations/examples/spring -am test
-    -->
-    <profile>
-      <id>discovery-benchmark</id>
-      <properties>
-        <test>*DiscoveryBenchmark</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <discovery.usual>true</discovery.usual>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      A mixed cluster at steady work for an hour, with restarts and new keys:
-      ./mvnw -Psoak -pl agent/testing/interop -am verify [-Dsoak.minutes=60]
-    -->
-    <profile>
-      <id>soak</id>
-      <properties>
-        <test.agent.options/>
-        <soak.minutes>60</soak.minutes>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>true</skipTests>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/Soak.java</include>
-              </includes>
-              <!-- Both compilers, as in an agent: with the first alone, encryption takes ten times as long. -->
-              <argLine>--enable-native-access=ALL-UNNAMED</argLine>
-              <systemPropertyVariables>
-                <soak.minutes>${soak.minutes}</soak.minutes>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!--
-      Container images of agent and operator in deploy/images/target, built from the Dockerfile and tested; see docs/images.md:
+      Builds the container images from the Dockerfile into deploy/images/target and tests them; see docs/images.md:
       ./mvnw -Pimages -pl deploy/images -am verify
     -->
     <profile>
@@ -926,9 +514,9 @@
       </modules>
     </profile>
     <!--
-      The agent as packages for Debian and Fedora, with its own Java, in deploy/packages/target; see docs/packages.md:
+      Builds Debian and Fedora packages of the agent, with a Java runtime, into deploy/packages/target; see docs/packages.md:
       ./mvnw -Ppackages -pl deploy/packages -am package
-      With verify, tried on a new Debian; without tests of other modules.
+      With verify, the package is tested on a fresh Debian system. The tests of other modules are skipped.
     -->
     <profile>
       <id>packages</id>
@@ -941,9 +529,9 @@
       </modules>
     </profile>
     <!--
-      Kserf on a real cluster, whose nodes lose power and links, with the images of this build and no other tests:
+      Tests the images of this build on a real cluster whose nodes lose power and links, and skips all other tests:
       ./mvnw -Pe2e -pl deploy/e2e -am verify [-De2e=k3s] [-De2e=kubeconfig]
-      Needs Linux and root, or another cluster: see deploy/e2e/README.md.
+      This needs Linux and root, or an existing cluster: see deploy/e2e/README.md.
     -->
     <profile>
       <id>e2e</id>
@@ -955,40 +543,6 @@
         <module>deploy/images</module>
         <module>deploy/e2e</module>
       </modules>
-    </profile>
-    <!--
-      How soon the pods of a dead control plane node leave the EndpointSlices, with Kserf and with Kubernetes alone, on that cluster:
-      ./mvnw -Pcontrol-plane -pl deploy/e2e -am verify [-Dcontrol-plane.cuts=10] [-Dcontrol-plane.baseline=5]
-    -->
-    <profile>
-      <id>control-plane</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <kserf.aot.skip>true</kserf.aot.skip>
-        <control-plane.cuts>10</control-plane.cuts>
-        <control-plane.baseline>5</control-plane.baseline>
-      </properties>
-      <modules>
-        <module>deploy/images</module>
-        <module>deploy/e2e</module>
-      </modules>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/ControlPlaneBenchmark.java</include>
-              </includes>
-              <systemPropertyVariables>
-                <control-plane.cuts>${control-plane.cuts}</control-plane.cuts>
-                <control-plane.baseline>${control-plane.baseline}</control-plane.baseline>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * the members see each other:
  *
  * <pre>{@code
- * ./mvnw -Pmany-members -pl agent/node -am test [-Dmany.clusters=20] [-Dmany.members=100]
+ * agent/bin/kserf-bench many-members [-Dmany.clusters=20] [-Dmany.members=100]
  * }</pre>
  */
 class ManyMembersBenchmark {

@@ -1,8 +1,5 @@
 package io.kserf.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.binaries.Repository;
@@ -15,14 +12,16 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * How soon the pods of a dead control plane node leave the EndpointSlices: first with Kubernetes
- * alone, then with Kserf on the same cluster. Run it with {@code -Pcontrol-plane}.
+ * alone, then with Kserf on the same cluster. Run it with {@code kserf-bench control-plane}.
  */
 final class ControlPlaneBenchmark {
-  private static final int CUTS = Integer.getInteger("control-plane.cuts");
-  private static final int BASELINE_CUTS = Integer.getInteger("control-plane.baseline");
+  private static final int CUTS = Integer.getInteger("control-plane.cuts", 10);
+  private static final int BASELINE_CUTS = Integer.getInteger("control-plane.baseline", 5);
 
   /** What the dead node leads, of etcd, the controller-manager, the scheduler and the operators. */
   private enum Role {
