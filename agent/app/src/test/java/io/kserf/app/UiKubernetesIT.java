@@ -152,7 +152,7 @@ class UiKubernetesIT {
             json.replace("\"AgentDown\"", "\"NodeDown\", \"blockedBy\": \"Storm\"")
                 .replace(
                     "its kubelet has renewed the node's Lease since its agent failed",
-                    "6 of 23 nodes are unhealthy, and at most 5 may be")
+                    "6 of 23 nodes are unhealthy, and the limit is 5")
                 .replace(
                     "\"HealingAllowed\", \"status\": \"True\"",
                     "\"HealingAllowed\", \"status\": \"False\"")
@@ -175,7 +175,7 @@ class UiKubernetesIT {
               .containsExactly(
                   " web15 is not healed: too many nodes are unhealthy",
                   "The member failed.",
-                  "6 of 23 nodes are unhealthy, and at most 5 may be");
+                  "6 of 23 nodes are unhealthy, and the limit is 5");
 
           assertThat(Browser.texts(browser, "#clusters li"))
               .last()

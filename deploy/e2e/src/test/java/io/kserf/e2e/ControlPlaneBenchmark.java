@@ -1,5 +1,8 @@
 package io.kserf.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.binaries.Repository;
@@ -12,8 +15,6 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * How soon the pods of a dead control plane node leave the EndpointSlices: first with Kubernetes

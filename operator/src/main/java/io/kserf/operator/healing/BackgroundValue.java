@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A value that takes requests to compute, which may hang in an admission webhook. It is computed on
- * a thread of its own, and the last result counts meanwhile. Thread-safe.
+ * A value whose computation sends requests that may hang in an admission webhook. The value is
+ * computed on its own thread, and the previous result is used meanwhile. Thread-safe.
  */
 final class BackgroundValue<T> {
   private static final Logger LOG = LoggerFactory.getLogger(BackgroundValue.class);
@@ -27,7 +27,7 @@ final class BackgroundValue<T> {
   private boolean isRunning;
 
   /**
-   * @param changed is called, on any thread, when there is another value
+   * @param changed is called, on any thread, when the value has changed
    */
   BackgroundValue(InstantSource clock, Runnable changed) {
     this.clock = clock;

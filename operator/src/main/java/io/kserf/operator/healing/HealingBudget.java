@@ -44,7 +44,7 @@ final class HealingBudget {
   record Blocker(BlockedBy rule, String message) {}
 
   /**
-   * @param healings of all policies, also those that are over
+   * @param healings the healings of all policies, including finished ones
    */
   HealingBudget(
       SerfHealingPolicy policy, List<NodeHealth> nodes, List<SerfHealing> healings, Instant now) {
@@ -80,13 +80,16 @@ final class HealingBudget {
         : Math.max(1, Math.ceilDiv(selected * Integer.parseInt(text.replace("%", "")), 100));
   }
 
-  /** Whether more nodes are unhealthy than the limit allows. A user must decide then. */
+  /**
+   * Whether more nodes are unhealthy than the limit allows. In that case a user must decide what to
+   * do.
+   */
   boolean isStorm() {
     return unhealthy > maxUnhealthy();
   }
 
   String summary() {
-    return "%d of %d nodes are unhealthy, and at most %d may be"
+    return "%d of %d nodes are unhealthy, and the limit is %d"
         .formatted(unhealthy, selected, maxUnhealthy());
   }
 
@@ -95,7 +98,7 @@ final class HealingBudget {
     healings.add(healing);
   }
 
-  /** What prevents the next step of a node's healing. */
+  /** Returns the rule that prevents the next step of a node's healing, if any. */
   Optional<Blocker> continuationBlocker(NodeHealth node) {
     if (NodeExemption.isPaused(policy) || NodeExemption.isPaused(node.node())) {
       return blocker(
@@ -113,13 +116,13 @@ final class HealingBudget {
     return limits.maxUnhealthyPerZone() != null && inZone > limits.maxUnhealthyPerZone()
         ? blocker(
             BlockedBy.ZONE_LIMIT,
-            "%d nodes of zone '%s' are unhealthy, and at most %d may be"
+            "%d nodes of zone '%s' are unhealthy, and the limit is %d"
                 .formatted(inZone, node.zone(), limits.maxUnhealthyPerZone()))
         : Optional.empty();
   }
 
   /**
-   * What prevents the start of a healing.
+   * Returns the rule that prevents the start of a healing, if any.
    *
    * @param lastHealed when the node's last healing ended
    */
@@ -152,7 +155,7 @@ final class HealingBudget {
             other ->
                 blocker(
                     BlockedBy.CONTROL_PLANE,
-                    "control plane nodes are healed one at a time, and SerfHealing %s is not over"
+                    "control plane nodes are healed one at a time, and SerfHealing %s has not finished"
                         .formatted(ResourceNames.nameOf(other))));
   }
 
@@ -163,7 +166,7 @@ final class HealingBudget {
         ? Optional.empty()
         : blocker(
             BlockedBy.START_RATE,
-            "%d healings started within a minute, and at most %d may"
+            "%d healings started within the last minute, and the limit is %d"
                 .formatted(started, limits.maxStartsPerMinute()));
   }
 
@@ -172,7 +175,7 @@ final class HealingBudget {
     return left.isPositive()
         ? blocker(
             BlockedBy.COOLDOWN,
-            "it was healed a short while ago, and is left alone for %d s more"
+            "the node was healed recently, and its cooldown lasts for %d s more"
                 .formatted(left.toSeconds()))
         : Optional.empty();
   }

@@ -20,8 +20,8 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * Records what healing does as Kubernetes Events, each also on the node, and as metrics.
- * Thread-safe.
+ * Records the progress of healing as metrics and as Kubernetes Events. Each Event is also recorded
+ * on the node. Thread-safe.
  */
 final class HealingEventRecorder {
   private final EventRecorder eventRecorder;
@@ -35,7 +35,7 @@ final class HealingEventRecorder {
     return metrics;
   }
 
-  /** Records how {@code after} differs from the status that the healing has. */
+  /** Records the differences between the healing's current status and {@code after}. */
   void recordChanges(
       SerfHealing healing, SerfHealingStatus after, Instant now, KubernetesClient client) {
     var before = HealingPlanner.statusOf(healing);
@@ -86,7 +86,7 @@ final class HealingEventRecorder {
     }
   }
 
-  /** Records how {@code after} differs from the status that the policy has. */
+  /** Records the differences between the policy's current status and {@code after}. */
   void recordChanges(
       SerfHealingPolicy policy,
       SerfHealingPolicyStatus after,
@@ -117,7 +117,7 @@ final class HealingEventRecorder {
             node,
             "PodsReleased",
             false,
-            "its kubelet decides again whether its pods are ready",
+            "the kubelet decides again whether the node's pods are ready",
             client);
       }
       for (var pending : after.pendingNodes()) {

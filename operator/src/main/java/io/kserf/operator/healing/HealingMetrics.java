@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Healings as metrics, which docs/metrics.md describes. All counters exist before they count:
- * Prometheus sees no increase if the first value is 1.
+ * The healing metrics, which docs/metrics.md describes. Every counter is registered before its
+ * first increment, because Prometheus sees no increase if the first sample is 1.
  */
 final class HealingMetrics {
 
@@ -51,7 +51,7 @@ final class HealingMetrics {
     }
   }
 
-  /** Makes the counters of a policy's steps. */
+  /** Registers the counters of a policy's steps. */
   void register(List<HealingStep> steps) {
     for (var step : steps) {
       counter("refused", step.title());
@@ -63,7 +63,7 @@ final class HealingMetrics {
     counter(result, reason).increment();
   }
 
-  /** Records a time if the healing starts, or finishes its last step, with the new status. */
+  /** Records a duration if the new status starts the healing or finishes its last step. */
   void recordTimes(SerfHealing healing, SerfHealingStatus after, Instant now) {
     var spec = healing.getSpec();
     var before = HealingPlanner.statusOf(healing).steps();

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class HealingPlanner {
-  /** Between two checks of something that triggers no reconciliation. */
+  /** The polling interval for changes that trigger no reconciliation. */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration RESYNC = Duration.ofSeconds(30);
@@ -60,7 +60,7 @@ final class HealingPlanner {
   private final SerfHealingStatusBuilder status;
   private final Instant now;
 
-  /** What the policy says about the node of a healing. */
+  /** The policy's conclusion about the node of a healing. */
   sealed interface Verdict {}
 
   /** The policy has no recent diagnosis. */
@@ -70,14 +70,14 @@ final class HealingPlanner {
   record Ended(HealingOutcome outcome) implements Verdict {}
 
   /**
-   * @param policy as it is now
+   * @param policy the current spec of the policy
    * @param observedAt when the evidence was collected
    */
   record Diagnosed(
       SerfHealingPolicySpec policy, NodeHealth node, Optional<Blocker> blocker, Instant observedAt)
       implements Verdict {}
 
-  /** What is done with a step. */
+  /** The operations on a step. */
   enum Operation {
     EXECUTE,
     UNDO,
@@ -85,11 +85,11 @@ final class HealingPlanner {
     CANCEL
   }
 
-  /** An attempt at a step. The status of its decision must be written first. */
+  /** An attempt at a step. The decision's status must be written before the attempt starts. */
   record Action(Operation operation, int step) {}
 
   /**
-   * @param nextIn when to decide again if nothing changes; without meaning if there is an action
+   * @param nextIn when to decide again if nothing changes; ignored if there is an action
    */
   record Decision(SerfHealingStatus status, Optional<Action> action, Duration nextIn) {}
 
@@ -195,14 +195,14 @@ final class HealingPlanner {
                   hasFailures
                       ? "StepsFailed"
                       : healing.getSpec().mode() == Mode.OBSERVE ? "Observed" : "Healed",
-                  "no step is left; the steps are undone when the node is back");
+                  "all steps have run, and will be undone when the node is back");
       return new Decision(build(null, conditions), Optional.empty(), RESYNC);
     }
     if (node.diagnosis() != Diagnosis.NODE_DOWN) {
       return waitFor("NotDown", node.finding().evidence(), RESYNC);
     }
     if (healing.getSpec().mode() == Mode.ENFORCE && verdict.policy().mode() == Mode.OBSERVE) {
-      return blocked(new Blocker(BlockedBy.OBSERVING, "the policy only observes now"));
+      return blocked(new Blocker(BlockedBy.OBSERVING, "the policy is now in Observe mode"));
     }
     return verdict.blocker().map(this::blocked).orElseGet(() -> advance(next.getAsInt(), verdict));
   }
@@ -218,7 +218,8 @@ final class HealingPlanner {
             .map(Durations::parse)
             .max(Comparator.naturalOrder())
             .orElse(Duration.ZERO);
-    // The evidence itself must be that late: the node may have come back since it was collected.
+    // The delay is compared with the time of the evidence, because the node may have come back
+    // since then.
     if (!node.isAwayFor(after, verdict.observedAt())) {
       var left = Duration.between(now, node.awaySince().orElse(now).plus(after));
       return waitFor(
@@ -230,7 +231,7 @@ final class HealingPlanner {
     if (step.isIrreversible() && !node.finding().isCertain()) {
       return waitFor(
           "Waiting",
-          "step %s cannot be undone, and waits in case answers are only late"
+          "step %s cannot be undone, so it waits in case the node's answers are only delayed"
               .formatted(step.title()),
           POLL_INTERVAL);
     }
@@ -256,7 +257,7 @@ final class HealingPlanner {
                     skip(
                         i,
                         StepState.PENDING,
-                        "it is repeated, because the machine may have been turned on since"))
+                        "the fence is repeated, because the machine may have been turned on since"))
             .orElseGet(
                 () ->
                     skip(
@@ -267,7 +268,9 @@ final class HealingPlanner {
     }
     if (verdict.observedAt().plus(StepRequest.OUTDATED_AFTER).isBefore(now)) {
       return waitFor(
-          "InsufficientData", "the evidence is old, and is being collected again", POLL_INTERVAL);
+          "InsufficientData",
+          "the evidence is outdated, and is being collected again",
+          POLL_INTERVAL);
     }
     if (progress.get(index).state() != StepState.RUNNING || hasTimedOutWhileHeld(index)) {
       progress.set(
@@ -279,8 +282,8 @@ final class HealingPlanner {
   }
 
   /**
-   * A fence or an eviction can be repeated, so it starts again if a limit or missing evidence has
-   * used up its time.
+   * A fence or an eviction can safely be repeated. It starts again if its timeout passed while a
+   * limit or missing evidence was blocking it.
    */
   private boolean hasTimedOutWhileHeld(int index) {
     var step = steps.get(index);
@@ -328,8 +331,8 @@ final class HealingPlanner {
   }
 
   /**
-   * The decision after an attempt at a step. The healing must have the status with which the
-   * attempt started.
+   * Returns the decision that follows an attempt at a step. The healing must have the status with
+   * which the attempt started.
    */
   Decision after(Action action, StepOutcome outcome) {
     int index = action.step();
@@ -349,7 +352,7 @@ final class HealingPlanner {
         && !(outcome instanceof StepOutcome.Postponed)
         && elapsed.compareTo(timeout) >= 0) {
       state = state == StepState.REVERTING ? StepState.REVERTED : StepState.FAILED;
-      detail = "given up after %d s: %s".formatted(timeout.toSeconds(), detail);
+      detail = "timed out after %d s: %s".formatted(timeout.toSeconds(), detail);
     }
     if (state == StepState.FAILED
         && steps.get(index).fence() instanceof HealingStep.Fence fence
@@ -384,7 +387,7 @@ final class HealingPlanner {
                 untilTimeout.isPositive() ? Math.min(pause, untilTimeout.toMillis() + 1) : pause));
   }
 
-  /** Takes back the start of the first step, because another control plane node is being healed. */
+  /** Withdraws the start of the first step, because another control plane node is being healed. */
   Decision yieldTo(Blocker blocker, Duration pause) {
     progress.replaceAll(step -> new StepStatus(step.name(), StepState.PENDING, null, null, null));
     return new Decision(blocked(blocker).status(), Optional.empty(), pause);
@@ -428,8 +431,7 @@ final class HealingPlanner {
     var message =
         switch (outcome) {
           case RECOVERED -> "the node is back, and the steps are undone";
-          case RELEASED ->
-              "the policy no longer covers the node in this way, and the steps are undone";
+          case RELEASED -> "the policy no longer applies to the node, and the steps are undone";
           case NODE_GONE -> "the Node was deleted";
         };
     status.outcome(outcome).completionTime(now);
@@ -471,7 +473,7 @@ final class HealingPlanner {
     };
   }
 
-  /** Includes steps that have started or failed, because they may be done in part. */
+  /** Includes running and failed steps, because they may have had a partial effect. */
   private static boolean isToBeUndone(StepStatus step) {
     return switch (step.state()) {
       case RUNNING, DONE, FAILED, REVERTING -> true;

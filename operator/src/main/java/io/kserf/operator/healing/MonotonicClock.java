@@ -10,11 +10,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.LongSupplier;
 
 /**
- * A clock for measuring ages. When the system clock is set, this one adjusts gradually: else all
- * Leases would be overdue at once, or no failure would last long enough. Thread-safe.
+ * A clock for measuring ages. When the system clock is set, this clock adjusts gradually. Otherwise
+ * all Leases could become overdue at once, or no failure would last long enough. Thread-safe.
  */
 public final class MonotonicClock extends Clock {
-  /** While it adjusts, it runs at most 1 % too fast or too slow. */
+  /** While the clock adjusts, it runs at most 1% too fast or too slow. */
   private static final int ADJUSTMENT_DIVISOR = 100;
 
   private final InstantSource systemClock;
@@ -23,8 +23,8 @@ public final class MonotonicClock extends Clock {
   private long lastNanoTime; // guarded by this
 
   /**
-   * @param systemClock the clock that it follows
-   * @param nanoTime monotonic
+   * @param systemClock the clock to follow
+   * @param nanoTime a monotonic time source in nanoseconds
    */
   public MonotonicClock(InstantSource systemClock, LongSupplier nanoTime) {
     this.systemClock = systemClock;

@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks in the background what one policy needs beside the nodes: its SerfCluster, the operator's
- * permissions, and what its steps use. So a slow API server does not delay a diagnosis.
+ * Checks the prerequisites of one policy: its SerfCluster, the operator's permissions, and the
+ * objects that its steps use. The checks run in the background, so that a slow API server does not
+ * delay a diagnosis.
  */
 final class PolicyChecks {
   private final KubernetesClient client;
@@ -31,7 +32,7 @@ final class PolicyChecks {
   private final BackgroundValue<List<String>> stepProblems;
 
   /**
-   * @param changed is called, on any thread, when a check has another result
+   * @param changed is called, on any thread, when the result of a check has changed
    */
   PolicyChecks(KubernetesClient client, Clock clock, Runnable changed) {
     this.client = client;
@@ -43,8 +44,8 @@ final class PolicyChecks {
   }
 
   /**
-   * Why the policy cannot be applied; empty if it can. A step that is refused before the
-   * permissions are known reports that itself.
+   * Returns why the policy cannot be applied, or empty if it can. If a step is refused before the
+   * permissions have been checked, the step reports that itself.
    */
   Optional<Problem> problem(SerfHealingPolicy policy) {
     var spec = policy.getSpec();
@@ -139,7 +140,7 @@ final class PolicyChecks {
             tag ->
                 Problem.permanent(
                     "AddressTagMissing",
-                    "no member has its own address in the tag %s, so no node could be healed: add this label to spec.nodeLabelsAsTags of SerfCluster %s"
+                    "no member has an address in the tag %s, so no node could be healed: add this label to spec.nodeLabelsAsTags of SerfCluster %s"
                         .formatted(tag, ResourceNames.nameOf(cluster))));
   }
 }

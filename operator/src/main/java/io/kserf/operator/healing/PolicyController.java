@@ -35,22 +35,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies one SerfHealingPolicy: has its nodes diagnosed, has their pods marked, and decides which
- * nodes get a SerfHealing. The caller creates and deletes these objects. For one thread at a time.
+ * Applies one SerfHealingPolicy: it requests the diagnosis of the nodes and the marking of their
+ * pods, and decides which nodes get a SerfHealing. The caller creates and deletes those objects.
+ * Not thread-safe.
  */
 final class PolicyController {
-  /** The SDK's name for the finalizer of SerfHealings. Setting it at once saves a write. */
+  /**
+   * The SDK's name for the finalizer of SerfHealings. Setting the finalizer at creation saves a
+   * write.
+   */
   static final String FINALIZER = "serfhealings.kserf.io/finalizer";
 
-  /** How many finished healings are kept, beside those that still count for the limits. */
+  /**
+   * The number of finished healings to keep, in addition to those that still count towards the
+   * limits.
+   */
   private static final int HISTORY_SIZE = 20;
 
   /** How long the watch may take to show a healing that was created. */
   private static final Duration WATCH_DELAY = Duration.ofSeconds(30);
 
   /**
-   * Leases and passing time trigger nothing, so nodes are polled: most often while a step may soon
-   * be due.
+   * Lease renewals and the passing of time trigger no reconciliation, so nodes are polled. Polling
+   * is fastest while a step may soon be due.
    */
   private static final Duration URGENT_POLL = Duration.ofMillis(500);
 
@@ -76,10 +83,10 @@ final class PolicyController {
   /**
    * The result of one pass.
    *
-   * @param verdicts for the healings, by the UID of their nodes
-   * @param waiting the nodes that may be down and get no healing now, with what blocks those that
-   *     are down
-   * @param active how many healings are not over, including those to create
+   * @param verdicts the verdict for each healing, by the UID of its node
+   * @param waiting the nodes that may be down but get no healing now, each with the rule that
+   *     blocks it, if any
+   * @param active the number of unfinished healings, including those to create
    */
   record Result(
       NodeMonitor.Findings findings,
@@ -106,9 +113,9 @@ final class PolicyController {
   }
 
   /**
-   * A pass of an operator that does not lead. It observes, so that it knows how long each node has
-   * been away when it takes over. It marks only the pods on the node of the leader, which cannot do
-   * that itself: marking is idempotent, and is undone if the node returns.
+   * Runs a pass in a standby operator. The standby observes the nodes, so that it knows how long
+   * each has been away when it takes over. It marks only the pods on the leader's node, because the
+   * leader cannot do that itself. Marking is idempotent, and is undone if the node returns.
    *
    * @return the time until the next pass
    */
@@ -208,7 +215,7 @@ final class PolicyController {
         || (node.isUnhealthy() && node.member() != MemberState.UNREACHABLE);
   }
 
-  /** What was only observed does not delay a real healing. */
+  /** Healings in Observe mode do not start a cooldown for real ones. */
   private void trackCooldowns(SerfHealingPolicySpec spec, List<SerfHealing> own, Instant now) {
     if (spec.mode() != lastMode) {
       lastActive.clear();
@@ -227,8 +234,8 @@ final class PolicyController {
   }
 
   /**
-   * The name is the same for each attempt to create the healing, so a request that timed out makes
-   * no second one.
+   * Every attempt to create the healing uses the same name, so repeating a request that timed out
+   * creates no duplicate.
    */
   private static SerfHealing newHealing(
       SerfHealingPolicy policy, NodeHealth node, Optional<Instant> lastHealed, Instant now) {
@@ -252,7 +259,7 @@ final class PolicyController {
     return healing;
   }
 
-  /** A healing of this policy, without evidence. */
+  /** Returns a healing of this policy that has no evidence yet. */
   static SerfHealing healingOf(SerfHealingPolicy policy, String name, ObjectRef node, Instant now) {
     var spec = policy.getSpec();
     var healing = new SerfHealing();

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Makes the status of a SerfHealingPolicy. Pure. */
+/** Builds the status of a SerfHealingPolicy. Pure. */
 final class PolicyStatusFactory {
   private static final String HEALING_ALLOWED = "HealingAllowed";
   private static final String STORM_ACTIVE = "StormActive";
@@ -43,7 +43,7 @@ final class PolicyStatusFactory {
     return Objects.requireNonNullElse(policy.getStatus(), SerfHealingPolicyStatus.empty());
   }
 
-  /** Nothing can be decided. */
+  /** Returns the status of a policy that cannot be applied. */
   SerfHealingPolicyStatus notReady(Problem problem) {
     conditions
         .setNotReady(problem)
@@ -58,10 +58,10 @@ final class PolicyStatusFactory {
   }
 
   /**
-   * The status after a pass.
+   * Returns the status after a pass.
    *
-   * @param stepProblems the result of the preflight check; empty until there is one
-   * @param writeProblems why pods or conditions of nodes could not be written, a line each
+   * @param stepProblems the result of the preflight check; empty until the first check has finished
+   * @param writeProblems one line for each node whose pods or condition could not be written
    * @param missingForEndpoints the optional permissions that the operator lacks
    */
   SerfHealingPolicyStatus of(
@@ -105,7 +105,7 @@ final class PolicyStatusFactory {
         dependsOnControllerManager
             ? "if the node of the leading controller-manager fails, its pods stay in their Services up to 20 s longer, because the operator may not %s"
                 .formatted(String.join(", ", missingForEndpoints))
-            : "pods and conditions of nodes could be written",
+            : "all writes to pods and node conditions have succeeded",
         "WriteFailed");
     int failed =
         (int)
@@ -135,13 +135,13 @@ final class PolicyStatusFactory {
         problems.isEmpty() ? goodMessage : String.join("; ", problems));
   }
 
-  /** The agents that are left after a failure must be a majority, and enough observers. */
+  /**
+   * The agents that survive a failure must be a majority, and at least {@code
+   * evidence.minObservers}.
+   */
   private Optional<Problem> whyItNeverHeals(NodeMonitor.Findings findings) {
     if (findings.nodes().isEmpty()) {
-      return Optional.of(
-          Problem.temporary(
-              "NoNodesSelected",
-              "no node matches spec.nodeSelector: compare it with kubectl get nodes --show-labels"));
+      return Optional.of(Problem.temporary("NoNodesSelected", "no node matches spec.nodeSelector"));
     }
     int needed = Math.max(3, policy.getSpec().evidence().minObservers() + 1);
     // The pod of a dead node's agent may have been deleted, but its member is still listed.
@@ -162,7 +162,8 @@ final class PolicyStatusFactory {
     if (result.budget().isStorm()) {
       return Optional.of(
           Problem.temporary(
-              "Storm", result.budget().summary() + ": nothing is done until fewer are"));
+              "Storm",
+              result.budget().summary() + ": no node is healed until fewer nodes are unhealthy"));
     }
     if (NodeExemption.isPaused(policy)) {
       return Optional.of(
@@ -177,7 +178,8 @@ final class PolicyStatusFactory {
   }
 
   /**
-   * A node that is listed already keeps its entry: a changed number alone is no reason to write.
+   * A node that is already listed keeps its entry, so that a changed number in the message causes
+   * no write.
    */
   private PendingNode pendingNode(NodeHealth node, Optional<Blocker> blocker) {
     var blockedBy = blocker.map(Blocker::rule).orElse(null);

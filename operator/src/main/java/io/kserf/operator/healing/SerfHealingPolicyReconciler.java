@@ -70,9 +70,9 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a {@link PolicyController} for each SerfHealingPolicy to the agents and the API server,
- * creates the SerfHealings that it asks for, and writes the policy's status. It never waits for a
- * write to a node or a pod.
+ * Runs a {@link PolicyController} for each SerfHealingPolicy, creates the SerfHealings that the
+ * controller requests, and writes the policy's status. The reconciler never waits for a write to a
+ * node or a pod.
  */
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 1_000, maxInterval = 5_000)
@@ -97,9 +97,9 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   private @Nullable Policies policies;
 
   /**
-   * What the operator remembers of one policy.
+   * The operator's in-memory state of one policy.
    *
-   * @param writeProblems that were reported by an Event, as lines of the status
+   * @param writeProblems the status lines for which an Event has already been recorded
    */
   private record State(
       NamespacedClusterRef cluster,
@@ -247,8 +247,8 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   }
 
   /**
-   * Tells the cluster of nodes that were cordoned or uncordoned, and returns those that it knows to
-   * be drained.
+   * Notifies the cluster of nodes that were cordoned or uncordoned, and returns the nodes that are
+   * announced as drained.
    */
   private static List<String> drainedNodes(
       SerfHealingPolicy policy,
@@ -277,7 +277,8 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   }
 
   /**
-   * Why pods or conditions could not be written, a line each. Records an Event for each new line.
+   * Returns one line for each node whose pods or condition could not be written, and records an
+   * Event for each new line.
    */
   private List<String> writeProblems(
       SerfHealingPolicy policy,
@@ -318,13 +319,16 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   public List<EventSource<?, SerfHealingPolicy>> prepareEventSources(
       EventSourceContext<SerfHealingPolicy> context) {
     policies = new Policies(context);
-    // These watches start before the policies do, which read them.
+    // The policies read these watches, so the watches start first.
     var nodes = nodeWatch.eventSource(SerfHealingPolicyReconciler::isRelevant, context);
     policies.healings.setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
     return List.of(nodes, policies.healings, policies.leases, policies);
   }
 
-  /** The store for the {@link NodeWatch}, which keeps what healing reads of a Node. */
+  /**
+   * Returns the store for the {@link NodeWatch}. It keeps only the fields of a Node that healing
+   * reads.
+   */
   public static TrimmedItemStore<Node> nodeStore() {
     var conditions = new HashSet<>(NodeExemption.conditions());
     conditions.add(NodeConditionReporter.TYPE);
@@ -335,7 +339,10 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     return Objects.requireNonNull(policies, "event sources are prepared before anything else");
   }
 
-  /** A user may have changed the node, or its readiness has changed. Heartbeats trigger nothing. */
+  /**
+   * Whether a user may have changed the node, or its readiness has changed. Heartbeats are not
+   * relevant.
+   */
   private static boolean isRelevant(Node node, Node previous) {
     return !node.getMetadata().getLabels().equals(previous.getMetadata().getLabels())
         || !node.getMetadata().getAnnotations().equals(previous.getMetadata().getAnnotations())

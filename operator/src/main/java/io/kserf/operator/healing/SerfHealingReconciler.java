@@ -71,7 +71,10 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   /** How long a finished healing still corrects taints that another client brings back. */
   private static final Duration ARCHIVE_AFTER = Duration.ofSeconds(6);
 
-  /** Attempts may hang in a webhook, and must leave threads for the other reconcilers. */
+  /**
+   * Limits concurrent attempts, which may hang in a webhook, so that the other reconcilers still
+   * get threads.
+   */
   private final Semaphore attempts = new Semaphore(32);
 
   private final Set<String> namespaces;
@@ -140,7 +143,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   }
 
   /**
-   * Only the API server can confirm that a healing has to end: a watch may be late or incomplete.
+   * Asks the API server whether the healing has to end, because a watch may be late or incomplete.
    */
   private static Verdict howItEnds(SerfHealing healing, Context<SerfHealing> context) {
     var node = context.getClient().nodes().withName(healing.getSpec().node().name()).get();
@@ -178,7 +181,8 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
           HealingPlanner.statusOf(healing), Optional.empty(), Duration.ofMillis(200));
     }
     try {
-      // If another operator has written the status meanwhile, this fails, and nothing is done.
+      // If another operator has written the status meanwhile, the patch fails and no step is
+      // executed.
       var started =
           decision.status().equals(healing.getStatus())
               ? healing
@@ -195,8 +199,8 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
 
   /**
    * Two policies or operators may each create a healing of a control plane node at the same time.
-   * Each writes that it starts and then lists the others, so at least one sees the other and
-   * yields. The random pause lets one of them go first if both have yielded.
+   * Each healing first records its start and then lists the others, so at least one of them sees
+   * the other and yields. If both yield, the random pause lets one go first.
    */
   private Optional<Decision> yieldToControlPlane(
       SerfHealing before, SerfHealing started, Context<SerfHealing> context) {
@@ -255,7 +259,8 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
             observedAt,
             leadership,
             clock);
-    // Longer than the API server waits for an admission webhook whose failure is to be ignored.
+    // The timeout must exceed the time that the API server waits for an admission webhook whose
+    // failure is ignored.
     var client = RequestTimeout.withTimeout(context.getClient(), RequestTimeout.LONGEST);
     var outcome =
         switch (action.operation()) {
@@ -278,8 +283,8 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   }
 
   /**
-   * A healing that is over leaves this reconciler and loses its finalizer, so that it can be
-   * deleted without an operator.
+   * Labels a finished healing so that this reconciler no longer sees it, and removes its finalizer
+   * so that it can be deleted while no operator runs.
    */
   private UpdateControl<SerfHealing> archive(
       SerfHealing healing, Instant completionTime, Context<SerfHealing> context) {

@@ -16,9 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Passes the latest diagnoses from the reconciler of policies to the reconciler of healings, in
- * memory. They change too often and become old too fast to be written to the API server.
- * Thread-safe.
+ * Passes the latest diagnoses from the policy reconciler to the healing reconciler, in memory.
+ * Diagnoses change too often and expire too fast to be written to the API server. Thread-safe.
  */
 public final class Verdicts {
   private final Clock clock;
@@ -33,17 +32,20 @@ public final class Verdicts {
     clock = new MonotonicClock(systemClock, System::nanoTime);
   }
 
-  /** The clock of all times in healing. */
+  /** Returns the clock that all of healing uses. */
   Clock clock() {
     return clock;
   }
 
-  /** Called when the watch of policies is complete. */
+  /** Called when the watch of policies has synced. */
   void start(Supplier<Stream<SerfHealingPolicy>> watched) {
     policies = Optional.of(watched);
   }
 
-  /** Sets the only listener. It gets each healing whose verdict has changed, and must not block. */
+  /**
+   * Sets the only listener, which is called with each healing whose verdict has changed. The
+   * listener must not block.
+   */
   void onChange(Consumer<ResourceID> changed) {
     listener = changed;
   }
@@ -51,9 +53,9 @@ public final class Verdicts {
   /**
    * Sets the verdicts of a policy.
    *
-   * @param verdicts by the UID of the node; they must include all selected nodes that have a
-   *     healing. Empty if the policy cannot diagnose
-   * @param healings of all policies
+   * @param verdicts by the UID of the node; they must cover all selected nodes that have a healing.
+   *     Empty if the policy cannot diagnose nodes
+   * @param healings the healings of all policies
    */
   void publish(
       SerfHealingPolicy policy,
@@ -75,7 +77,10 @@ public final class Verdicts {
     }
   }
 
-  /** What a healing has to react to: everything but the age of the evidence. */
+  /**
+   * Returns the parts of a verdict to which a healing must react: everything except the age of the
+   * evidence.
+   */
   private static List<?> essence(Optional<Map<String, Diagnosed>> verdicts, String node) {
     return verdicts
         .map(all -> all.get(node))
@@ -97,8 +102,8 @@ public final class Verdicts {
   }
 
   /**
-   * {@link HealingOutcome#RELEASED} also stands for a Node that is gone: the caller has to check
-   * that.
+   * Returns the verdict for a healing. {@link HealingOutcome#RELEASED} may also mean that the Node
+   * was deleted, which the caller must check.
    */
   HealingPlanner.Verdict of(SerfHealing healing) {
     var uid = healing.getSpec().policy().uid();

@@ -252,7 +252,7 @@ public final class EventHandlers {
       }
       case HandlerOutcome.TimedOut(var timeout) -> {
         telemetry.count("agent.handler.timeout", 1);
-        String end = action instanceof Action.Program ? "killed after " : "given up after ";
+        String end = action instanceof Action.Program ? "killed after " : "timed out after ";
         logFailure(action, end + GoDuration.format(timeout) + ", its timeout");
       }
     }

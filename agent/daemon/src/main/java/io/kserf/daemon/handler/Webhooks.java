@@ -104,7 +104,7 @@ final class Webhooks implements AutoCloseable {
         case Try.Again(String why, int httpStatus, Duration requestedPause) -> {
           failure =
               new HandlerOutcome.Failed(
-                  "%s (given up after try %d)".formatted(why, attempt), httpStatus);
+                  "%s (timed out after try %d)".formatted(why, attempt), httpStatus);
           long pause = Math.max(requestedPause.toMillis(), pauseMillis(attempt));
           if (attempt == MAX_ATTEMPTS || pause * NANOS_PER_MILLI >= deadline - System.nanoTime()) {
             return failure;

@@ -175,7 +175,7 @@ class WebhooksTest {
     var handlers = handlers(hook("/hook"), TIMEOUT);
     handlers.onEvent(HandlerFixture.user("x", ""));
     handlers.onEvent(HandlerFixture.user("y", ""));
-    awaitFailure("status 500 (given up after try 4)");
+    awaitFailure("status 500 (timed out after try 4)");
     await().until(() -> bodies.size() == Webhooks.MAX_ATTEMPTS + 1);
     assertThat(handlerFixture.counted).containsEntry("agent.handler.failed", 1L);
   }
@@ -204,7 +204,7 @@ class WebhooksTest {
         });
     long start = System.nanoTime();
     handlers(hook("/hook"), TIMEOUT).onEvent(HandlerFixture.user("x", ""));
-    awaitFailure("status 503 (given up after try 2)");
+    awaitFailure("status 503 (timed out after try 2)");
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
   }
 
@@ -224,7 +224,7 @@ class WebhooksTest {
                 HandlerFixture.handler("user:y", hook("/hook"), TIMEOUT)));
     handlers.onEvent(HandlerFixture.user("x", ""));
     handlers.onEvent(HandlerFixture.user("y", ""));
-    awaitFailure("given up after 2s, its timeout");
+    awaitFailure("timed out after 2s, its timeout");
     await().until(() -> bodies.stream().anyMatch(body -> body.contains("\"name\":\"y\"")));
     assertThat(handlerFixture.counted).containsEntry("agent.handler.timeout", 1L);
   }
@@ -235,7 +235,7 @@ class WebhooksTest {
         new Action.Webhook(
             URI.create("http://localhost:1/hook"), Map.of(), Optional.empty(), Optional.empty());
     handlers(unreachable, TIMEOUT).onEvent(HandlerFixture.user("x", ""));
-    awaitFailure("the connection was refused (given up after try 4)");
+    awaitFailure("the connection was refused (timed out after try 4)");
   }
 
   @Test

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * An encrypted cluster of three of each kind, at work for long: events, queries, tags, new keys,
- * and members that end and come back. Run it by the profile {@code soak}.
+ * and members that end and come back. Run it with {@code kserf-bench soak}.
  */
 @Isolated
 class Soak {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A spectator beside the churn of a cluster of HashiCorp's agents reports each change once and in
- * order, and the members notice nothing. Run it by the profile {@code soak} with {@code
+ * order, and the members notice nothing. Run it with {@code kserf-bench soak} with {@code
  * -Dit.test=SpectatorSoak}, for a large cluster also {@code -Dsoak.members=200}; {@code
  * -Dsoak.variants=PLAIN} runs only one.
  */

@@ -2,7 +2,7 @@ package io.kserf.api.v1alpha1.healing;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What prevents the healing of a node that is down. */
+/** The rule that prevents the healing of a node that is down. */
 public enum BlockedBy {
   /** The annotation {@code kserf.io/paused} of the node or the policy. */
   @JsonProperty("Paused")

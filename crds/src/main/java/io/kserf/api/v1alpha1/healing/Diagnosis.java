@@ -2,33 +2,36 @@ package io.kserf.api.v1alpha1.healing;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What the operator concludes about a node. Only {@link #NODE_DOWN} allows steps. */
+/** The operator's conclusion about a node. Only {@link #NODE_DOWN} allows steps. */
 public enum Diagnosis {
-  /** Its member is alive, or it has no member and its kubelet works. */
+  /** The node's member is alive, or the node has no member and its kubelet works. */
   @JsonProperty("Healthy")
   HEALTHY,
 
-  /** Members get no answer from its machine, but have not declared it failed. */
+  /** Members get no answer from the machine, but have not declared its member failed. */
   @JsonProperty("Unreachable")
   UNREACHABLE,
 
-  /** It may be down, but required evidence is missing or old. */
+  /** The node may be down, but required evidence is missing or outdated. */
   @JsonProperty("Unconfirmed")
   UNCONFIRMED,
 
-  /** Its agent has left and its kubelet is silent, for less than {@code evidence.rebootTimeout}. */
+  /**
+   * The agent has left, and the kubelet has been silent for less than {@code
+   * evidence.rebootTimeout}.
+   */
   @JsonProperty("Rebooting")
   REBOOTING,
 
-  /** Its agent has failed, but its kubelet or its machine is alive. */
+  /** The agent has failed, but the kubelet or the machine is alive. */
   @JsonProperty("AgentDown")
   AGENT_DOWN,
 
-  /** Some agents, or the operator, reach it and others do not. */
+  /** Some agents, or the operator, can reach the node and others cannot. */
   @JsonProperty("Partitioned")
   PARTITIONED,
 
-  /** All required evidence says that it is down. */
+  /** All required evidence shows that the node is down. */
   @JsonProperty("NodeDown")
   NODE_DOWN,
 

@@ -50,7 +50,7 @@ public record HealingEvidence(
         @Max(65535)
         Integer probePort,
     @JsonPropertyDescription(
-            "Tags of the member with further IP addresses of its node, such as of a storage"
+            "Tags of the member with additional IP addresses of its node, such as of a storage"
                 + " network. The node is down only if probePort is silent there as well, and has"
                 + " answered there before: no Lease can replace that.")
         @Size(max = 4)

@@ -36,8 +36,8 @@ public record HealingJob(
   }
 
   /**
-   * Accepts any template that admission allows: else one malformed template would make all policies
-   * unreadable. The API server reports the error when the Job is created.
+   * Accepts any template that admission allows, because one malformed template would otherwise make
+   * all policies unreadable. The API server reports the error when the Job is created.
    */
   static final class TemplateReader extends StdConverter<JsonNode, PodTemplateSpec> {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -59,20 +59,19 @@ public record HealingJob(
   @PreserveUnknownFields
   record Template(@JsonPropertyDescription("The pod's spec.") @Required Pod spec) {}
 
-  /** As {@link Template}. */
+  /** Like {@link Template}, this declares only the fields that admission checks. */
   @PreserveUnknownFields
   @ValidationRule(
       value = "has(self.restartPolicy) && self.restartPolicy in ['Never', 'OnFailure']",
       message =
-          "a Job's pod needs restartPolicy: set it to Never, or to OnFailure to have containers"
-              + " that fail started again")
+          "a Job's pod needs restartPolicy: set it to Never, or to OnFailure to restart failed containers")
   record Pod(
       @JsonPropertyDescription("Never or OnFailure.") @Size(max = 16)
           @Nullable String restartPolicy,
       @JsonPropertyDescription("The pod's containers.") @Required @Size(min = 1, max = 16)
           List<Container> containers) {}
 
-  /** As {@link Template}. */
+  /** Like {@link Template}, this declares only the fields that admission checks. */
   @PreserveUnknownFields
   record Container(
       @JsonPropertyDescription("The container's name.") @Required @Size(max = 63) String name,

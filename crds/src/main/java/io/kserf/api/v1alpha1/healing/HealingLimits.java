@@ -14,7 +14,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** How far healing may go. */
+/** Limits on how many nodes are healed, and how often. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
@@ -29,21 +29,20 @@ public record HealingLimits(
             value =
                 "type(self) == string ? self.matches('^([1-9][0-9]?|100)%$') : self >= 1 && self <= 5000",
             message =
-                "limits.maxUnhealthy takes a number from 1, or a percentage such as 20%: with 0 nothing"
-                    + " would ever be healed. To only watch, set mode: Observe")
+                "limits.maxUnhealthy takes a number from 1, or a percentage such as 20%: with 0 nothing would ever be healed. To record healings without executing them, set mode: Observe")
         IntOrString maxUnhealthy,
     @JsonPropertyDescription(
             "How many nodes of one zone may be unhealthy at once. No limit if not set.")
         @Min(1)
         @Max(5000)
         @Nullable Integer maxUnhealthyPerZone,
-    @JsonPropertyDescription("How many healings may begin within a minute. Default: 60.")
+    @JsonPropertyDescription("How many healings may start within one minute. Default: 60.")
         @Default("60")
         @Min(1)
         @Max(5000)
         Integer maxStartsPerMinute,
     @JsonPropertyDescription(
-            "How long after a healing the same node is not healed again. Default: 5m.")
+            "The minimum time between the end of a healing and the next healing of the same node. Default: 5m.")
         @Default("5m")
         @Size(max = 18)
         @ValidationRule(

@@ -9,7 +9,7 @@ import io.kserf.api.v1alpha1.common.CelRules;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Objects;
 
-/** When what was done is undone. */
+/** When the steps of a healing are undone. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
 public record HealingRecovery(

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One action on a node: exactly one field beside {@code after} and {@code timeout} is set. */
+/** One action on a node. Apart from {@code after} and {@code timeout}, exactly one field is set. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
             + " has(self.webhook), has(self.fence), has(self.machine)]"
             + ".filter(given, given).size() == 1",
     message =
-        "a step does exactly one thing, such as cordon or taint: make a step of each thing to be"
-            + " done")
+        "a step does exactly one thing, such as cordon or taint: use a separate step for each action")
 @RecordBuilder
 public record HealingStep(
     @JsonPropertyDescription(
@@ -66,7 +65,7 @@ public record HealingStep(
             "Turns the machine off. Only this step counts as proof that the machine is off.")
         @Nullable Fence fence,
     @JsonPropertyDescription(
-            "Deletes the node's Machine of Cluster API, if a MachineSet makes a new one."
+            "Deletes the node's Machine of Cluster API, if a MachineSet will replace it."
                 + " Skipped if a fence before it has failed. Without a fence, it waits until the node's Lease is overdue.")
         @Nullable Machine machine,
     @JsonPropertyDescription(
@@ -85,7 +84,7 @@ public record HealingStep(
     timeout = Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT);
   }
 
-  /** With the usual timeout. */
+  /** Returns a step with the default timeout. */
   public static HealingStep of(Action action) {
     var step = HealingStepBuilder.builder().timeout(DEFAULT_TIMEOUT);
     return switch (action) {
@@ -101,7 +100,7 @@ public record HealingStep(
     };
   }
 
-  /** What it does: the one field that is set. */
+  /** Returns the action field that is set. */
   @JsonIgnore
   public Action action() {
     return Stream.<@Nullable Action>of(
@@ -112,7 +111,7 @@ public record HealingStep(
             () -> new IllegalStateException("admission accepted a step without an action"));
   }
 
-  /** The action in a few words; equal for steps that do the same. */
+  /** Describes the action in a few words. Steps with the same effect have the same title. */
   @JsonIgnore
   public String title() {
     return action().title();
@@ -128,7 +127,7 @@ public record HealingStep(
     };
   }
 
-  /** What can be done. */
+  /** The action of a step. */
   public sealed interface Action
       permits NodeTaint,
           Cordon,
@@ -139,7 +138,7 @@ public record HealingStep(
           HealingWebhook,
           Fence,
           Machine {
-    /** As {@link HealingStep#title()}. */
+    /** See {@link HealingStep#title()}. */
     String title();
   }
 

@@ -21,7 +21,7 @@ public record HealingTraffic(
     markPodsNotReady = Objects.requireNonNullElse(markPodsNotReady, MarkPodsNotReady.DEFAULT);
   }
 
-  /** Which pods are marked when. */
+  /** Defines which pods are marked not ready, and when. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record MarkPodsNotReady(
       @JsonPropertyDescription(

@@ -23,9 +23,7 @@ public record HealingWebhook(
                     + " 'https' || (url(self).getScheme() == 'http' && url(self).getHostname() in"
                     + " ['127.0.0.1', 'localhost', '::1']))",
             message =
-                "webhook.url takes https://HOST/PATH: without TLS anybody on the path could change"
-                    + " what is asked for. http is for the operator's own host only, such as"
-                    + " http://127.0.0.1:8080")
+                "webhook.url takes https://HOST/PATH: without TLS anybody on the path could change the request. http is allowed only for the operator's own host, such as http://127.0.0.1:8080")
         String url,
     @JsonPropertyDescription(
             "A Secret whose key hmac, of at least 32 bytes, signs every request. If the"
@@ -37,7 +35,7 @@ public record HealingWebhook(
   private static final Pattern HOST =
       Pattern.compile("^[^:]*://(?:[^/?#]*@)?(\\[[^\\]]*]|[^/?#:]*).*$");
 
-  /** Only the host: the rest of the URL may hold a token. */
+  /** Shows only the host, because the rest of the URL may contain a token. */
   @Override
   public String title() {
     return "webhook " + HOST.matcher(url).replaceFirst("$1");

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/** What is done to a node whose member has failed, and how far that may go. */
+/** Defines what the operator does to a node that is down, and within which limits. */
 @Group("kserf.io")
 @Version("v1alpha1")
 @ShortNames("shp")

@@ -53,8 +53,7 @@ import java.util.Objects;
             + SerfHealingPolicySpec.KEEPS_PODS_AWAY
             + ").indexOf(true) < self.steps.map(step, has(step.evict)).indexOf(true))",
     message =
-        "a step evict needs a step cordon before it, or a taint NoSchedule or NoExecute: else the"
-            + " node gets its pods back")
+        "a step evict needs a step cordon before it, or a taint NoSchedule or NoExecute: otherwise the pods may be scheduled to the node again")
 @RecordBuilder
 public record SerfHealingPolicySpec(
     @JsonPropertyDescription("The cluster whose agents observe the nodes.") @Required
@@ -67,7 +66,7 @@ public record SerfHealingPolicySpec(
         @Default("{}")
         HealingEvidence evidence,
     @JsonPropertyDescription(
-            "How much may be healed at once. Beyond these limits the operator only"
+            "How many nodes may be healed at once. Beyond these limits the operator only"
                 + " reports the failed nodes, in conditions and Events.")
         @Default("{}")
         HealingLimits limits,
@@ -92,19 +91,21 @@ public record SerfHealingPolicySpec(
         List<HealingStep> steps,
     @JsonPropertyDescription(
             "Observe: only record what would be done, which needs no permissions to change nodes or pods; steps that were done"
-                + " before are still undone. Enforce: do the steps. Default: Observe.")
+                + " before are still undone. Enforce: execute the steps. Default: Observe.")
         @Default("Observe")
         Mode mode) {
 
-  /** In CEL: as {@link HealingStep#isIrreversible}. */
+  /** {@link HealingStep#isIrreversible} as a CEL expression. */
   static final String IRREVERSIBLE =
       "has(step.evict) || has(step.fence) || has(step.outOfService) || has(step.machine) || (has(step.taint) && step.taint.effect == 'NoExecute')";
 
-  /** In CEL: releases volumes, and the user has not accepted the risk. */
+  /**
+   * A CEL expression for a step that releases volumes although the user has not accepted the risk.
+   */
   static final String RELEASES_VOLUMES =
       "has(step.outOfService) && !(has(step.outOfService.acceptDataLoss) && step.outOfService.acceptDataLoss)";
 
-  /** In CEL. */
+  /** A CEL expression for a step that keeps new pods off the node. */
   static final String KEEPS_PODS_AWAY =
       "has(step.cordon) || (has(step.taint) && step.taint.effect != 'PreferNoSchedule')";
 
@@ -131,7 +132,7 @@ public record SerfHealingPolicySpec(
     }
   }
 
-  /** Whether anything is done. */
+  /** Whether the operator executes the steps or only records them. */
   public enum Mode {
     @JsonProperty("Enforce")
     ENFORCE,

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The selected nodes. Each healing has a {@link SerfHealing} of its own. */
+/** A summary of the selected nodes. Each healing has its own {@link SerfHealing}. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
@@ -42,7 +42,7 @@ public record SerfHealingPolicyStatus(
         List<Condition> conditions)
     implements HasConditions {
 
-  /** How many pending nodes are listed. */
+  /** The maximum number of pending nodes that the status lists. */
   public static final int MAX_PENDING_NODES = 20;
 
   public SerfHealingPolicyStatus {
@@ -58,7 +58,7 @@ public record SerfHealingPolicyStatus(
     return SerfHealingPolicyStatusBuilder.builder().build();
   }
 
-  /** The selected nodes in numbers, by their state. */
+  /** The number of selected nodes in each state. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record NodeCounts(
       @JsonPropertyDescription("Nodes that the policy selects.") int selected,
@@ -76,7 +76,7 @@ public record SerfHealingPolicyStatus(
       @JsonPropertyDescription("What prevents the healing of a node that is down.")
           @Nullable BlockedBy blockedBy,
       @JsonPropertyDescription(
-              "The evidence or the numbers for this, as they were at lastTransitionTime.")
+              "The evidence for the diagnosis, or the limit that was reached, as of lastTransitionTime.")
           String reason,
       @JsonPropertyDescription("When diagnosis or blockedBy last changed.")
           Instant lastTransitionTime) {}

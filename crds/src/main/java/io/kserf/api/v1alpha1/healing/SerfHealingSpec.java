@@ -44,15 +44,15 @@ public record SerfHealingSpec(
             "The mode of the policy. In mode Observe, the steps are only recorded.")
         @Required
         SerfHealingPolicySpec.Mode mode,
-    @JsonPropertyDescription("As in the policy.") @Required HealingDrain drain,
-    @JsonPropertyDescription("The steps, as in the policy.") @Required @Size(max = 8)
+    @JsonPropertyDescription("A copy of the policy's spec.drain.") @Required HealingDrain drain,
+    @JsonPropertyDescription("A copy of the policy's steps.") @Required @Size(max = 8)
         List<HealingStep> steps) {
 
   public SerfHealingSpec {
     steps = ImmutableCopies.of(steps);
   }
 
-  /** An object without a namespace. */
+  /** A reference to a cluster-scoped object. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record ObjectRef(
       @JsonPropertyDescription("The name of the object.") @Required @Size(max = 253) String name,

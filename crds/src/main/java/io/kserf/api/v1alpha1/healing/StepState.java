@@ -2,37 +2,37 @@ package io.kserf.api.v1alpha1.healing;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How far one step of a healing is. */
+/** The progress of one step of a healing. */
 public enum StepState {
-  /** Its turn has not come. */
+  /** The step has not started. */
   @JsonProperty("Pending")
   PENDING,
 
-  /** It was begun. This state does not show its progress. */
+  /** The step has started and has not finished. */
   @JsonProperty("Running")
   RUNNING,
 
-  /** It was done, and not undone yet. */
+  /** The step has succeeded and has not been undone. */
   @JsonProperty("Done")
   DONE,
 
-  /** Its effect was there before, so the operator does not undo it. */
+  /** The step's effect existed before, so the operator does not undo it. */
   @JsonProperty("AlreadyPresent")
   ALREADY_PRESENT,
 
-  /** It could not be done in time, or was left out. Some of it may have been done. */
+  /** The step timed out or was skipped. It may have had a partial effect. */
   @JsonProperty("Failed")
   FAILED,
 
-  /** It is being undone. */
+  /** The step is being undone. */
   @JsonProperty("Reverting")
   REVERTING,
 
-  /** It was done, and undone. */
+  /** The step has been undone. */
   @JsonProperty("Reverted")
   REVERTED,
 
-  /** It would have been done: the policy only observes. */
+  /** The step was only recorded, because the policy is in Observe mode. */
   @JsonProperty("DryRun")
   DRY_RUN
 }

@@ -74,7 +74,7 @@ class ClusterApiIT {
 
     var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).steps();
     assertThat(steps.getFirst().detail())
-        .contains("it stays cordoned: Machine m-d is being deleted");
+        .contains("the node stays cordoned: Machine m-d is being deleted");
     assertThat(healing.node("d").getSpec().getUnschedulable()).isTrue();
     patch("machine/m-d", "metadata: {finalizers: null}");
   }

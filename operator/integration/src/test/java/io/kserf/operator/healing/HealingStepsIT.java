@@ -466,7 +466,7 @@ class HealingStepsIT {
                 "heal", StepState.FAILED, StepState.FAILED, StepState.FAILED, StepState.DONE)
             .steps();
     assertThat(steps.getFirst().detail())
-        .contains("given up after 1 s", "Secret none needs a key hmac");
+        .contains("timed out after 1 s", "Secret none needs a key hmac");
     await().atMost(SOON).until(() -> healing.eventNotes("StepFailed").size() == 3);
     healing.comeBack("d");
     healing.awaitEnd("heal", HealingOutcome.RECOVERED);

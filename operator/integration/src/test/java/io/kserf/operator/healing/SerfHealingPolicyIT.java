@@ -202,7 +202,7 @@ class SerfHealingPolicyIT {
 
     var status = healing.awaitCondition("heal", "StormActive", "TooManyUnhealthy");
     assertThat(status.condition("StormActive").orElseThrow().message())
-        .contains("2 of 4 nodes are unhealthy, and at most 1 may be");
+        .contains("2 of 4 nodes are unhealthy, and the limit is 1");
     assertThat(status.condition("HealingAllowed").orElseThrow().reason()).isEqualTo("Storm");
   }
 
@@ -238,7 +238,8 @@ class SerfHealingPolicyIT {
     healing.fixture.api.kubectl("taint", "node", healing.full("d"), "medik8s.io/drain:NoSchedule");
     healing.comeBack("d");
     var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).steps();
-    assertThat(steps.getLast().detail()).contains("it stays cordoned: taint medik8s.io/drain");
+    assertThat(steps.getLast().detail())
+        .contains("the node stays cordoned: taint medik8s.io/drain");
     assertThat(healing.node("d").getSpec().getUnschedulable()).isTrue();
     assertThat(healing.hasTaint("d", TAINT)).isFalse();
   }

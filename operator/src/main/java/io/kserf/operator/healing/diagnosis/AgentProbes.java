@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The real agents of one policy's cluster. They also keep probing the policy's port of all nodes.
+ * The agents of one policy's SerfCluster. They also probe the policy's port on all nodes regularly.
  * Thread-safe.
  */
 public final class AgentProbes implements NodeMonitor.Agents, AutoCloseable {
@@ -23,15 +23,16 @@ public final class AgentProbes implements NodeMonitor.Agents, AutoCloseable {
   private volatile PortProbeTarget target = new PortProbeTarget(0, List.of());
 
   /**
-   * @param policy its UID
-   * @param connections empty while the operator does not know the SerfCluster
+   * @param policy the UID of the policy
+   * @param connections supplies the connections to the agents; empty while the operator does not
+   *     know the SerfCluster
    */
   public AgentProbes(String policy, Supplier<Optional<AgentConnections>> connections) {
     this.policy = policy;
     this.connections = connections;
   }
 
-  /** Sets what is probed. */
+  /** Sets the port and the addresses that the agents probe. */
   public void use(HealingEvidence evidence) {
     target = new PortProbeTarget(evidence.probePort(), evidence.addressTags());
     if (target.port() == 0) {

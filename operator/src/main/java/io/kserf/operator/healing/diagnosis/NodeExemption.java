@@ -15,40 +15,46 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The signs on a Node that another tool or a user maintains it. While there is one, no healing of
- * the node begins or goes on. Executed steps are still undone, since some tools wait for that
- * before they remove their sign; only a cordon stays if the owner of the sign relies on it. Pure.
+ * The markers on a Node which show that another tool or a user is maintaining it. While a node has
+ * such a marker, no healing of the node starts or continues. Executed steps are still undone,
+ * because some tools wait for that before they remove their marker. Only a cordon stays, if the
+ * marker's owner relies on it. Pure.
  *
- * <p>A cordon alone is no such sign, nor is a condition that Kubernetes sets by itself, nor the
- * taint of a tool that repairs the node because of a condition or taint of ours.
+ * <p>A cordon alone is not a marker. Neither is a condition that Kubernetes sets by itself, or the
+ * taint of a tool that repairs the node in response to one of Kserf's conditions or taints.
  */
 public final class NodeExemption {
-  /** kured leaves its sign on a machine that does not come back from its reboot. */
+  /** kured never removes its annotation from a machine that does not come back from its reboot. */
   private static final Duration LONGEST_REBOOT = Duration.ofMinutes(30);
 
   private static final String DRAIN_IN_PROGRESS = "DrainInProgress";
 
   /**
-   * A kubelet whose machine shuts down sets both conditions, and never removes them if it is dead.
+   * A kubelet sets this condition together with DrainInProgress when its machine shuts down. If the
+   * machine stays off, nothing removes them.
    */
   private static final String SHUTDOWN_IN_PROGRESS = "GracefulNodeShutdownInProgress";
 
-  private static final List<Sign> SIGNS =
+  private static final List<Marker> MARKERS =
       List.of(
-          // Kubernetes 1.37: kubectl drain, Cluster API and others write them.
+          // Since Kubernetes 1.37, kubectl drain, Cluster API and other tools set these conditions.
           condition("MaintenancePlanned", "maintenance is planned"),
-          condition("MaintenanceInProgress", "it is being maintained"),
+          condition("MaintenanceInProgress", "maintenance is in progress"),
           condition(DRAIN_IN_PROGRESS, "it is being drained"),
           condition("Drained", "it was drained"),
-          // medik8s; its Node Maintenance Operator sets both.
-          label("remediation.medik8s.io/exclude-from-remediation", "it is not to be healed"),
-          taint("medik8s.io/drain", "the Node Maintenance Operator has it").withCordon(),
-          taint("kubevirt.io/drain", "the Node Maintenance Operator has it").withCordon(),
-          // Cluster API. MachineHealthCheck respects them on Machines, as step machine does.
-          annotation("cluster.x-k8s.io/skip-remediation", "it is not to be healed"),
-          annotation("cluster.x-k8s.io/paused", "it is to be left alone"),
-          // These need no cordon: they only taint a node, and remove the taint if the node is to
-          // stay.
+          // medik8s. Its Node Maintenance Operator sets both taints.
+          label(
+              "remediation.medik8s.io/exclude-from-remediation",
+              "the node is excluded from healing"),
+          taint("medik8s.io/drain", "the Node Maintenance Operator is maintaining it").withCordon(),
+          taint("kubevirt.io/drain", "the Node Maintenance Operator is maintaining it")
+              .withCordon(),
+          // Cluster API. MachineHealthCheck respects these annotations on Machines, and so does the
+          // machine step.
+          annotation("cluster.x-k8s.io/skip-remediation", "the node is excluded from healing"),
+          annotation("cluster.x-k8s.io/paused", "the node is paused"),
+          // These tools need no cordon. They only taint a node, and remove the taint if they decide
+          // to keep the node.
           taint("ToBeDeletedByClusterAutoscaler", "the Cluster Autoscaler is removing it"),
           taint("karpenter.sh/disrupted", "Karpenter is removing it"),
           taint("karpenter.sh/disruption", "Karpenter is removing it"),
@@ -82,20 +88,20 @@ public final class NodeExemption {
   }
 
   /**
-   * One sign. A label or condition has to be true, an annotation or taint only has to exist.
+   * One marker. A label or condition must be true; an annotation or taint only has to exist.
    *
-   * @param meaning as status and Events show it
-   * @param countsFor how long it counts after the node's member has failed
-   * @param needsCordon whether its owner relies on the node being cordoned
+   * @param meaning the text for status and Events
+   * @param countsFor how long the marker applies after the node's member has failed
+   * @param needsCordon whether the marker's owner relies on the node being cordoned
    */
-  private record Sign(
+  private record Marker(
       Kind kind, String name, String meaning, Duration countsFor, boolean needsCordon) {
-    Sign countingFor(Duration longest) {
-      return new Sign(kind, name, meaning, longest, needsCordon);
+    Marker countingFor(Duration longest) {
+      return new Marker(kind, name, meaning, longest, needsCordon);
     }
 
-    Sign withCordon() {
-      return new Sign(kind, name, meaning, countsFor, true);
+    Marker withCordon() {
+      return new Marker(kind, name, meaning, countsFor, true);
     }
 
     boolean isOn(Node node) {
@@ -122,24 +128,24 @@ public final class NodeExemption {
 
     @Override
     public String toString() {
-      return "%s %s says: %s".formatted(kind.name().toLowerCase(Locale.ROOT), name, meaning);
+      return "%s %s shows that %s".formatted(kind.name().toLowerCase(Locale.ROOT), name, meaning);
     }
   }
 
-  private static Sign label(String name, String meaning) {
-    return new Sign(Kind.LABEL, name, meaning, ChronoUnit.FOREVER.getDuration(), false);
+  private static Marker label(String name, String meaning) {
+    return new Marker(Kind.LABEL, name, meaning, ChronoUnit.FOREVER.getDuration(), false);
   }
 
-  private static Sign annotation(String name, String meaning) {
-    return new Sign(Kind.ANNOTATION, name, meaning, ChronoUnit.FOREVER.getDuration(), false);
+  private static Marker annotation(String name, String meaning) {
+    return new Marker(Kind.ANNOTATION, name, meaning, ChronoUnit.FOREVER.getDuration(), false);
   }
 
-  private static Sign taint(String key, String meaning) {
-    return new Sign(Kind.TAINT, key, meaning, ChronoUnit.FOREVER.getDuration(), false);
+  private static Marker taint(String key, String meaning) {
+    return new Marker(Kind.TAINT, key, meaning, ChronoUnit.FOREVER.getDuration(), false);
   }
 
-  private static Sign condition(String type, String meaning) {
-    return new Sign(Kind.CONDITION, type, meaning, ChronoUnit.FOREVER.getDuration(), true);
+  private static Marker condition(String type, String meaning) {
+    return new Marker(Kind.CONDITION, type, meaning, ChronoUnit.FOREVER.getDuration(), true);
   }
 
   /** Annotations that a watch of nodes has to keep. */
@@ -154,29 +160,29 @@ public final class NodeExemption {
   }
 
   private static Stream<String> names(Kind kind) {
-    return SIGNS.stream().filter(sign -> sign.kind() == kind).map(Sign::name);
+    return MARKERS.stream().filter(marker -> marker.kind() == kind).map(Marker::name);
   }
 
   /**
-   * Which sign forbids a healing of the node, in one line; empty if none does.
+   * Describes the marker that forbids a healing of the node; empty if there is none.
    *
-   * @param failedFor how long its member has been failed
+   * @param failedFor the time since the node's member failed
    */
   public static Optional<String> of(Node node, Duration failedFor) {
     if (node.getMetadata().getDeletionTimestamp() != null) {
       return Optional.of("the Node is being deleted");
     }
-    return SIGNS.stream()
-        .filter(sign -> sign.isOn(node) && failedFor.compareTo(sign.countsFor()) <= 0)
+    return MARKERS.stream()
+        .filter(marker -> marker.isOn(node) && failedFor.compareTo(marker.countsFor()) <= 0)
         .findFirst()
-        .map(Sign::toString);
+        .map(Marker::toString);
   }
 
-  /** The sign whose owner relies on the node being cordoned; empty if there is none. */
+  /** Describes the marker whose owner relies on the node being cordoned; empty if there is none. */
   public static Optional<String> requiringCordon(Node node) {
-    return SIGNS.stream()
-        .filter(sign -> sign.needsCordon() && sign.isOn(node))
+    return MARKERS.stream()
+        .filter(marker -> marker.needsCordon() && marker.isOn(node))
         .findFirst()
-        .map(Sign::toString);
+        .map(Marker::toString);
   }
 }

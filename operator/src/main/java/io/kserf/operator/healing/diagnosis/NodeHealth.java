@@ -11,12 +11,12 @@ import java.util.Optional;
 /**
  * A selected Node with its diagnosis.
  *
- * @param node as the operator's watch has it
- * @param address of its member, or else of the Node
- * @param awaySince since when it has shown no sign of life; empty if it shows one
- * @param upSince since when its member, or without a member its kubelet, has been alive; empty if
- *     neither is
- * @param isFlapping whether its machine has failed more than once lately
+ * @param node the Node from the operator's watch
+ * @param address the address of the node's member, or of the Node if it has no member
+ * @param awaySince since when the node has shown no sign of life; empty if it shows one
+ * @param upSince since when the member has been alive, or the kubelet if there is no member; empty
+ *     if neither is alive
+ * @param isFlapping whether the machine has failed more than once recently
  */
 @RecordBuilder
 public record NodeHealth(
@@ -35,7 +35,7 @@ public record NodeHealth(
     return node.getMetadata().getUid();
   }
 
-  /** Empty if the node has none. */
+  /** Returns the node's zone, or an empty string if it has none. */
   public String zone() {
     return zoneOf(node);
   }

@@ -16,30 +16,30 @@ import java.util.stream.Stream;
 /**
  * Decides whether a node is down. Pure.
  *
- * <p>A single source that says that the node is alive outweighs all others: to heal late costs less
- * than to heal a healthy node. The one exception is a kernel that answers for a node that
- * Kubernetes itself has given up, because a machine whose disk or memory hangs looks like that.
+ * <p>A single sign of life outweighs all other evidence, because healing late costs less than
+ * healing a healthy node. The one exception is a kernel that still answers after Kubernetes has
+ * given up on the node, which is how a machine with a hung disk or exhausted memory behaves.
  */
 public final class NodeHealthEvaluator {
   /** A port must be silent for this long, because an answer may only be late. */
   static final Duration MIN_SILENCE = Duration.ofSeconds(3);
 
   /**
-   * The same for steps that cannot be undone, and after a false alarm: more than a round trip with
-   * a delay of 3 s each way.
+   * The minimum silence before a step that cannot be undone, and after a false alarm. It exceeds a
+   * round trip with a delay of 3 s in each direction.
    */
   static final Duration CERTAIN_SILENCE = Duration.ofSeconds(7);
 
-  /** A renewal may be this late: the kubelet's jitter, and the latency of the API server. */
+  /** A renewal may be this late, because of the kubelet's jitter and the API server's latency. */
   private static final Duration LEASE_SLACK = Duration.ofSeconds(3);
 
   /** A renewal that was sent before a failure may be seen this much later. */
   private static final Duration WATCH_LATENCY = Duration.ofSeconds(1);
 
   /**
-   * If a kubelet has renewed its Lease after the agent failed, the Lease is overdue only after this
-   * many missed renewals, as for Kubernetes: then the agent's failure is no evidence against the
-   * node.
+   * If the kubelet has renewed its Lease after the agent failed, the agent's failure is no evidence
+   * against the node. The Lease is then overdue only after this many missed renewals, as in
+   * Kubernetes.
    */
   private static final int RENEWALS_WITHOUT_AGENT = 4;
 
@@ -50,12 +50,12 @@ public final class NodeHealthEvaluator {
   /**
    * The diagnosis of a node.
    *
-   * @param evidence one line, as status and Events show it
-   * @param isSilent whether the evidence suffices to take the node's traffic away, which can be
-   *     undone at once
-   * @param isCertain whether the node is down, and the evidence suffices for steps that cannot be
+   * @param evidence one line for status and Events
+   * @param isSilent whether the evidence is enough to steer traffic away from the node, which can
+   *     be undone immediately
+   * @param isCertain whether the node is down and the evidence is enough for steps that cannot be
    *     undone
-   * @param isLeaseOverdue whether its kubelet has stopped renewing its Lease
+   * @param isLeaseOverdue whether the kubelet has stopped renewing its Lease
    */
   public record Finding(
       Diagnosis diagnosis,
@@ -106,7 +106,8 @@ public final class NodeHealthEvaluator {
       return Finding.of(
           Diagnosis.AGENT_DOWN, "its kubelet has renewed the node's Lease since its agent failed");
     }
-    // With addressTags, an answer on the second network is what the user wants to be protected by.
+    // With addressTags, an answer on the second network always protects the node, because the user
+    // asked for that.
     boolean isGivenUp = isOverdue && !node.isReady() && required.addressTags().isEmpty();
     var answering =
         node.port().map(NodeSnapshot.Port::result).filter(probe -> probe.answered() > 0);
@@ -157,7 +158,7 @@ public final class NodeHealthEvaluator {
     if (!required.addressTags().isEmpty() && !isPortSilentFor(node, CERTAIN_SILENCE)) {
       return Finding.of(
           Diagnosis.UNCONFIRMED,
-          "it is not known to be silent at all addresses of evidence.addressTags");
+          "no probe has shown that the node is silent at all addresses of evidence.addressTags");
     }
     var evidence = "it has no member, its Lease is overdue, and it is not Ready";
     return node.awayFor().compareTo(Durations.parse(required.rebootTimeout())) < 0
@@ -167,14 +168,20 @@ public final class NodeHealthEvaluator {
         : new Finding(Diagnosis.NODE_DOWN, evidence, true, true, true);
   }
 
-  /** The first rung: no other agent and no probe gets an answer, however briefly. */
+  /**
+   * Whether no other agent and no probe gets an answer, for however short a time. This is the first
+   * rung of the ladder.
+   */
   private boolean isSilent(NodeSnapshot node) {
     return !node.agentAnswers()
         && missingObservers(node, MemberState::isLost).isEmpty()
         && isPortSilentFor(node, Duration.ZERO);
   }
 
-  /** Why the reports of the other agents do not suffice; empty if all agree and are enough. */
+  /**
+   * Returns why the other agents' reports are not enough; empty if enough agents report and all of
+   * them agree.
+   */
   private Optional<String> missingObservers(NodeSnapshot node, Predicate<MemberState> agrees) {
     var reports = node.peerReports();
     if (!reports.stream().map(PeerReport::state).allMatch(agrees)) {
@@ -201,8 +208,8 @@ public final class NodeHealthEvaluator {
   }
 
   /**
-   * An overdue Lease replaces a port that cannot be probed, but says nothing about further
-   * addresses.
+   * An overdue Lease can stand in for a port that cannot be probed, but it proves nothing about
+   * additional addresses.
    */
   private Optional<String> missingSilence(NodeSnapshot node, boolean isLeaseOverdue) {
     var silence = node.hadFalseAlarm() ? CERTAIN_SILENCE : MIN_SILENCE;
@@ -210,14 +217,16 @@ public final class NodeHealthEvaluator {
       return Optional.empty();
     }
     if (!required.addressTags().isEmpty()) {
-      return Optional.of("it is not known to be silent at all addresses of evidence.addressTags");
+      return Optional.of(
+          "no probe has shown that the node is silent at all addresses of evidence.addressTags");
     }
     if (!isLeaseOverdue) {
-      return Optional.of("its port is not known to be silent, and its Lease is not overdue yet");
+      return Optional.of(
+          "no probe has shown that its port is silent, and its Lease is not overdue yet");
     }
-    // A slow link delays renewals too, so the probes get their time first.
+    // A slow link also delays renewals, so the probes must run for their full time first.
     return now.isBefore(node.memberSince().plus(silence))
-        ? Optional.of("its port is not known to be silent yet")
+        ? Optional.of("no probe has shown yet that its port is silent")
         : Optional.empty();
   }
 
@@ -226,7 +235,7 @@ public final class NodeHealthEvaluator {
       return Optional.of(
           leasesReadAt.isPresent()
               ? "its Lease is not overdue yet"
-              : "most nodes do not reach the API server");
+              : "most nodes cannot reach the API server");
     }
     return required.nodeReady() == HealingEvidence.Ready.NOT_TRUE && node.isReady()
         ? Optional.of("its condition Ready is still True")
@@ -258,7 +267,7 @@ public final class NodeHealthEvaluator {
         .isPresent();
   }
 
-  /** A renewal says nothing about a machine whose port has fallen silent after it. */
+  /** A renewal is no sign of life if the machine's port went silent after it. */
   private boolean isSilentSinceRenewal(NodeSnapshot node) {
     return isPortSilentFor(node, Duration.ZERO)
         && node.port()
@@ -268,8 +277,8 @@ public final class NodeHealthEvaluator {
   }
 
   /**
-   * Overdue only if the Lease was read after its renewal was due: otherwise it may have been
-   * renewed since.
+   * A Lease is overdue only if it was read after its renewal was due. Otherwise it may have been
+   * renewed since the read.
    */
   private boolean isLeaseOverdue(NodeSnapshot node) {
     int renewals = hasOutlivedAgent(node) ? RENEWALS_WITHOUT_AGENT : 1;
@@ -279,8 +288,8 @@ public final class NodeHealthEvaluator {
   }
 
   /**
-   * Whether the node works although its member is not alive: it is Ready, and its kubelet keeps
-   * renewing.
+   * Whether the node works although its member is not alive: the node is Ready, and its kubelet
+   * keeps renewing the Lease.
    */
   boolean isKubeletAlive(NodeSnapshot node) {
     return node.isReady()

@@ -24,28 +24,28 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks when the nodes' Leases were renewed, by the operator's clock: the time in a Lease is
- * ignored, as nodes' clocks may be wrong. Thread-safe.
+ * Tracks when the nodes' Leases were renewed, by the operator's clock. The time in a Lease is
+ * ignored, because a node's clock may be wrong. Thread-safe.
  *
- * <p>No Lease can be renewed while the API server is unreachable, and kubelets retry some seconds
- * after it is back. So a missing renewal counts only from then on, as if the operator had just
+ * <p>No Lease can be renewed while the API server is unreachable, and kubelets retry a few seconds
+ * after it is back. So missing renewals count only from then on, as if the operator had just
  * started.
  *
- * <p>The watch starts with the first policy, so that the rights are needed only if there is one.
- * Leases that are read besides are recorded, too.
+ * <p>The watch starts with the first policy, so the permission to read Leases is needed only if a
+ * policy exists. Leases that are read directly are recorded as well.
  */
 public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHealingPolicy> {
-  /** Kubelets renew four times within the time that a Lease lasts. */
+  /** A kubelet renews its Lease four times within the Lease's duration. */
   private static final int RENEWALS_PER_LEASE = 4;
 
   private static final Duration USUAL_INTERVAL = Duration.ofSeconds(10);
 
-  /** Even in a small cluster, some Lease is renewed within an interval plus this much. */
+  /** Even in a small cluster, at least one Lease is renewed within an interval plus this slack. */
   private static final Duration SLACK = Duration.ofSeconds(3);
 
   /**
-   * An answer that took longer does not count: meanwhile no kubelet may have reached the API
-   * server.
+   * A slower answer is ignored, because kubelets may have been unable to reach the API server
+   * meanwhile.
    */
   private static final Duration LONGEST_ANSWER = Duration.ofSeconds(2);
 
@@ -83,7 +83,7 @@ public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHeali
     informer.exceptionHandler(
         (started, failure) -> {
           resetObservation(); // The watch was interrupted, or could not be started.
-          return true; // It tries again, with pauses.
+          return true; // The informer retries with backoff.
         });
     informer.addEventHandler(
         new ResourceEventHandler<>() {
@@ -155,7 +155,10 @@ public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHeali
     return overdue * 2 > known.size();
   }
 
-  /** The API server did not answer for a while, and may still not answer. */
+  /**
+   * Reports that the API server has not answered for a while, so that missing renewals are counted
+   * from the next answer.
+   */
   public synchronized void resetObservation() {
     lastAnswer = Instant.MIN;
   }

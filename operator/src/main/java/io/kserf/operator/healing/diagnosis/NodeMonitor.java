@@ -31,38 +31,41 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Collects the evidence about the Nodes of one policy, has each diagnosed, and remembers for how
- * long it has been away or back. For one thread at a time.
+ * Collects the evidence about the Nodes of one policy, diagnoses each Node, and tracks how long it
+ * has been away or back. Not thread-safe.
  *
  * <p>A diagnosis is about a Node object with its UID, because names and addresses are reused. So a
- * member counts only if it has an address of the Node, a member that was already lost when the Node
- * was created does not count, and neither does a port that another Node now has.
+ * member counts only if it has one of the Node's addresses and was not already lost when the Node
+ * was created. A probe counts only if no newer Node has taken the address.
  *
- * <p>All durations are what this process has observed without interruption. A new operator starts
- * again from zero, because the node may have been back while no operator was looking.
+ * <p>All durations are those that this process has observed without interruption. A new operator
+ * starts again from zero, because the node may have been back while no operator was running.
  */
 public final class NodeMonitor {
-  /** If nodes were not observed for longer, what happened meanwhile is unknown. */
+  /**
+   * After a longer gap between two observations, the operator does not know what happened
+   * meanwhile.
+   */
   private static final Duration MAX_GAP = Duration.ofSeconds(15);
 
   /** A node flaps if it fails twice within this time. A crash of its agent alone does not count. */
   private static final Duration FLAPPING_WINDOW = Duration.ofMinutes(10);
 
-  /** For so long after a false alarm, the link of a node is assumed to be slow or unreliable. */
+  /** For this long after a false alarm, the node's link is assumed to be slow or unreliable. */
   private static final Duration FALSE_ALARM_MEMORY = Duration.ofMinutes(2);
 
-  /** Within this time, gossip reports a machine that has fallen silent. */
+  /** Gossip reports a silent machine within this time. */
   private static final Duration GOSSIP_DELAY = Duration.ofSeconds(10);
 
   /** In larger clusters, only the agents of lost members are checked, to limit the load. */
   private static final int MAX_AGENTS_TO_VERIFY = 100;
 
-  /** So many Leases are always read one by one. */
+  /** Up to this many Leases are always read individually. */
   private static final int MIN_SINGLE_READS = 20;
 
   /**
-   * Above this share of the nodes, all Leases are listed. A list of thousands may take too long to
-   * be evidence.
+   * If more than this share of the nodes is suspect, all Leases are listed instead. Listing is the
+   * exception, because a list of thousands may take too long to count as evidence.
    */
   private static final double MAX_SHARE_OF_SINGLE_READS = 0.05;
 
@@ -104,8 +107,8 @@ public final class NodeMonitor {
    *
    * @param observedAt when the agents' reports were read
    * @param nodes the selected nodes, sorted by name
-   * @param agents how many agents the cluster has
-   * @param insufficientData why no node can be diagnosed; empty if nodes can be
+   * @param agents the number of agents in the cluster
+   * @param insufficientData why no node can be diagnosed; empty if diagnoses are possible
    */
   public record Findings(
       Instant observedAt, List<NodeHealth> nodes, int agents, Optional<String> insufficientData) {}
@@ -131,9 +134,9 @@ public final class NodeMonitor {
   }
 
   /**
-   * A Node with what the agents report of its member.
+   * A Node with the agents' reports about its member.
    *
-   * @param address of its member; empty if no agent lists a member of this Node
+   * @param address the member's address; empty if no agent lists a member of this Node
    */
   private record Observed(Node node, History history, List<PeerReport> reports, String address) {
     String name() {
@@ -256,9 +259,9 @@ public final class NodeMonitor {
   }
 
   /**
-   * If a member fails together with those that watch it, gossip reports it later than the others.
-   * So each new loss makes the operator check all agents, and it sees a storm before the first
-   * step.
+   * If a member fails together with the members that watch it, gossip reports it later than the
+   * others. So after each new loss the operator checks all agents, and detects a storm before the
+   * first step.
    */
   private void verifyAgents(List<Observed> lost, List<Observed> all) {
     boolean checksAll =
@@ -304,7 +307,9 @@ public final class NodeMonitor {
     return new Observed(node, history, member.reports(), member.address());
   }
 
-  /** Once Kubernetes has given a node up, only its further addresses still matter. */
+  /**
+   * Once Kubernetes has given up on a node, only its additional addresses still need to be probed.
+   */
   private List<String> nodesToProbe(
       List<Observed> observed, List<Node> all, HealingEvidence evidence) {
     var now = clock.instant();
@@ -323,8 +328,8 @@ public final class NodeMonitor {
                 evidence.addressTags().isEmpty()
                     ? node.history.member.isLost() && !isGivenUp.test(node)
                     : node.history.member.isLost() || isGivenUp.test(node))
-        // As many as agents probe at once: those that were lost last. For the others, their Leases
-        // count.
+        // Agents probe a limited number of nodes at once, so the most recently lost nodes come
+        // first. The others are judged by their Leases.
         .sorted(Comparator.comparing((Observed node) -> node.history.memberSince).reversed())
         .filter(node -> all.stream().noneMatch(other -> hasTakenAddress(other, node)))
         .limit(RpcRequest.ProbePort.MAX_NODES)
@@ -389,8 +394,8 @@ public final class NodeMonitor {
   }
 
   /**
-   * Any sign of life, and any time without a diagnosis, restarts the time that a node has been
-   * away.
+   * Updates the node's history. Any sign of life, and any period without a diagnosis, resets the
+   * time that the node has been away.
    *
    * @param snapshot may be empty only if the member is alive
    */

@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The evidence about one Node at one moment. All of it is younger than the Node, and about its
+ * The evidence about one Node at one moment. All evidence is newer than the Node and comes from its
  * machine.
  *
- * @param member as most agents see it
+ * @param member the state that most agents report
  * @param memberSince when the operator first saw the member in this state
- * @param peerReports of the other agents that answer the operator and list the member
+ * @param peerReports the reports of the other agents that answer the operator and list the member
  * @param hasOtherZones whether any selected node is in another zone
- * @param agentAnswers whether its own agent answers the operator
- * @param lease the Lease that its kubelet renews; empty if it has none
- * @param isReady false if its condition Ready is False or Unknown
- * @param port the latest probe of its machine; empty if there is none that counts
- * @param awayFor how long it has shown no sign of life, up to the previous diagnosis
- * @param hadFalseAlarm whether its machine has lately answered although its member was lost
- * @param fellSilentWithOthers whether its agent has just stopped answering the operator, while
- *     other members are lost
+ * @param agentAnswers whether the node's own agent answers the operator
+ * @param lease the Lease that the kubelet renews; empty if there is none
+ * @param isReady false if the node's Ready condition is False or Unknown
+ * @param port the latest probe of the machine; empty if there is no valid probe
+ * @param awayFor how long the node had shown no sign of life at the previous diagnosis
+ * @param hadFalseAlarm whether the machine has recently answered although its member was lost
+ * @param fellSilentWithOthers whether the agent has just stopped answering the operator while other
+ *     members are lost
  */
 @RecordBuilder
 public record NodeSnapshot(
@@ -60,12 +60,13 @@ public record NodeSnapshot(
   public record PeerReport(String zone, MemberState state) {}
 
   /**
-   * A node's Lease as the operator has seen it, by the operator's clock: the clocks of nodes may be
-   * wrong.
+   * A node's Lease as the operator has seen it. Times are by the operator's clock, because a node's
+   * clock may be wrong.
    *
-   * @param lastRenewal when its last renewal was seen; if none was, when the Lease was first read
+   * @param lastRenewal when the last renewal was seen, or when the Lease was first read if no
+   *     renewal was seen
    * @param seenRenewed whether a renewal was ever seen
-   * @param interval at which it is renewed
+   * @param interval the time between two renewals
    */
   public record Lease(Instant lastRenewal, boolean seenRenewed, Duration interval) {
     boolean renewedAfter(Instant when) {

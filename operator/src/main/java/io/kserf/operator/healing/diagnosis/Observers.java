@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * What the agents that stream their view report about the member of each Node, at one moment. A
- * member counts only if it has an address of the Node. Pure.
+ * The reports about each Node's member from the agents that stream their view, at one moment. A
+ * member counts only if it has one of the Node's addresses. Pure.
  */
 final class Observers {
   private final List<AgentView> views;
   private final Map<String, String> zoneByAgent = new HashMap<>();
 
   /**
-   * @param reports of the other agents that list the member
-   * @param address of the member; empty if there are no reports
+   * @param reports the reports of the other agents that list the member
+   * @param address the member's address; empty if there are no reports
    */
   record ReportedMember(List<PeerReport> reports, String address) {
     MemberState majority() {
@@ -98,7 +98,10 @@ final class Observers {
         .replace("]", "");
   }
 
-  /** A Node may write an IPv6 address in another form than a member. */
+  /**
+   * Compares addresses by value, because a Node and a member may write the same IPv6 address
+   * differently.
+   */
   static boolean hasAddress(Node node, String ip) {
     for (var address : node.getStatus().getAddresses()) {
       if (address.getAddress().equals(ip)

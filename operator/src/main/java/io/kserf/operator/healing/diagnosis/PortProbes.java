@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Has the agents probe the machines of lost members again and again, in the background, and tracks
- * how long each has been silent. Thread-safe.
+ * Asks the agents repeatedly, in the background, to probe the machines of lost members, and tracks
+ * how long each machine has been silent. Thread-safe.
  */
 final class PortProbes {
-  /** Between the starts of two probes. A probe of a silent port takes as long. */
+  /** The time between the starts of two probes. A probe of a silent port takes equally long. */
   private static final Duration INTERVAL = Duration.ofMillis(800);
 
   private static final Duration VALID_FOR = Duration.ofSeconds(3);

@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An annotation on a node that lists the steps that a healing has applied to it. It is written in
- * the same request as the change. So after a crash between a step and the status update, the
- * operator does not mistake its own change for a user's.
+ * An annotation on a node that lists the steps that a healing has applied to it. The annotation is
+ * written in the same request as the change. So if the operator crashes between a step and the
+ * status update, it does not mistake its own change for a user's.
  *
- * @param key of the annotation
- * @param titles of the steps that were done
+ * @param key the key of the annotation
+ * @param titles the titles of the applied steps
  */
 record AppliedStepsAnnotation(String key, List<String> titles) {
   static AppliedStepsAnnotation of(SerfHealing healing, Node node) {

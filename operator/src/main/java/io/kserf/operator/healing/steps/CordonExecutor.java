@@ -7,8 +7,9 @@ import java.time.Duration;
 /** Cordons a node after the cluster was notified and had time to react. */
 final class CordonExecutor implements StepExecutor {
   /**
-   * Until this long after the delay, the notification is sent before the node is cordoned. Later
-   * the node is cordoned first: if the notification hung, the evidence would be outdated.
+   * Until this long after the drain delay, the cluster is notified before the node is cordoned.
+   * After that the node is cordoned without a new notification, because a notification that hangs
+   * would make the evidence outdated.
    */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 

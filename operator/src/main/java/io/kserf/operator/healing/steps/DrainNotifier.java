@@ -24,10 +24,10 @@ public final class DrainNotifier {
   private static final String DRAIN = "drain";
   private static final String UNDRAIN = "undrain";
 
-  /** Most events in one pass; the others follow. */
+  /** The maximum number of events in one pass. The remaining events are sent in later passes. */
   private static final int MAX_EVENTS = 20;
 
-  /** Longest time for one pass: an admission webhook may delay every answer. */
+  /** The time limit for one pass, because an admission webhook may delay every request. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
 
   private final NamespacedClusterRef cluster;
@@ -53,7 +53,7 @@ public final class DrainNotifier {
     return send(DRAIN, node, UNDRAIN);
   }
 
-  /** As {@link #sendDrain}, for event {@code undrain}. */
+  /** Like {@link #sendDrain}, but sends the event {@code undrain}. */
   boolean sendUndrain(String node) {
     return send(UNDRAIN, node, DRAIN);
   }

@@ -26,10 +26,13 @@ import java.util.stream.Collectors;
  * eviction is accepted: on a dead node no kubelet confirms it.
  */
 final class EvictionExecutor implements StepExecutor {
-  /** Most evictions in one attempt; the others follow. */
+  /**
+   * The maximum number of evictions in one attempt. The remaining pods are evicted in later
+   * attempts.
+   */
   private static final int MAX_EVICTIONS = 20;
 
-  /** Longest time for one attempt: an admission webhook may delay every answer. */
+  /** The time limit for one attempt, because an admission webhook may delay every request. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
 
   private static final int MAX_NAMES_LISTED = 3;
@@ -53,7 +56,11 @@ final class EvictionExecutor implements StepExecutor {
     int tried = 0;
     while (tried < Math.min(pods.size(), MAX_EVICTIONS) && System.nanoTime() - end < 0) {
       var pod = pods.get(tried++);
-      evict(pod).ifPresent(why -> refusals.add(ResourceNames.pathOf(pod) + ": " + why));
+      try {
+        evict(pod);
+      } catch (StepException e) {
+        refusals.add(ResourceNames.pathOf(pod) + ": " + e.getMessage());
+      }
     }
     if (refusals.isEmpty()) {
       return pods.size() <= tried
@@ -62,13 +69,12 @@ final class EvictionExecutor implements StepExecutor {
               "%d pods are still to be evicted".formatted(pods.size() - tried));
     }
     return new StepOutcome.Retry(
-        "%d pods stay: %s"
+        "%d pods cannot be evicted: %s"
             .formatted(refusals.size(), Listing.ofFirst(MAX_NAMES_LISTED, refusals, "; ")));
   }
 
   /**
-   * In another order each time: pods that cannot be evicted must not keep the others from being
-   * tried.
+   * Returns the pods in random order, so that pods that cannot be evicted do not block the others.
    */
   private List<Pod> podsToEvict(String node) {
     var pods =
@@ -89,8 +95,7 @@ final class EvictionExecutor implements StepExecutor {
         && owners.stream().map(OwnerReference::getKind).noneMatch("DaemonSet"::equals);
   }
 
-  /** Why the pod was not evicted; empty if it was. */
-  private Optional<String> evict(Pod pod) {
+  private void evict(Pod pod) {
     var meta = pod.getMetadata();
     var eviction =
         new EvictionBuilder()
@@ -102,12 +107,13 @@ final class EvictionExecutor implements StepExecutor {
                 new DeleteOptionsBuilder().withNewPreconditions(null, meta.getUid()).build())
             .build();
     try {
-      boolean evicted = client.pods().resource(pod).evict(eviction);
-      return evicted ? Optional.empty() : Optional.of("its PodDisruptionBudget allows no eviction");
+      if (!client.pods().resource(pod).evict(eviction)) {
+        throw new StepException("its PodDisruptionBudget allows no eviction");
+      }
     } catch (KubernetesClientException e) {
-      return e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-          ? Optional.empty()
-          : Optional.of(ApiServerErrors.of(e));
+      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw new StepException(ApiServerErrors.of(e));
+      }
     }
   }
 

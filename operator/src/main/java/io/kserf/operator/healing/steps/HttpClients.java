@@ -14,23 +14,18 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/**
- * HTTP clients by the certificate authorities that they trust. Created when first needed.
- * Thread-safe.
- */
+/** A cache of HTTP clients, keyed by the certificate authorities that they trust. Thread-safe. */
 final class HttpClients {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /**
-   * If there are more sets of authorities, old ones are among them, and all clients are dropped.
-   */
+  /** Beyond this size the cache must contain obsolete clients, so it is cleared. */
   private static final int MAX_CLIENTS = 16;
 
   private final Map<String, HttpClient> clients = new HashMap<>(); // guarded by this
 
   /**
    * @param authorities certificates in PEM; empty for the public ones
-   * @throws IllegalArgumentException if they cannot be parsed
+   * @throws StepException if they cannot be parsed
    */
   synchronized HttpClient trusting(Optional<byte[]> authorities) {
     if (clients.size() > MAX_CLIENTS) {
@@ -66,7 +61,7 @@ final class HttpClients {
       context.init(null, trust.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalArgumentException("ca.crt holds no certificates in PEM", e);
+      throw new StepException("ca.crt contains no PEM certificates");
     }
   }
 }

@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Runs a Job, and waits for its end. The Job's name is derived from the step and its start time, so
- * that there is never a second one.
+ * Runs a Job and waits for it to finish. The Job's name is derived from the step and its start
+ * time, so a repeated attempt never creates a second Job.
  */
 final class JobExecutor implements StepExecutor {
   private final KubernetesClient client;
@@ -44,7 +44,10 @@ final class JobExecutor implements StepExecutor {
         .orElseGet(() -> new StepOutcome.Running(describeRunning(desired)));
   }
 
-  /** The Job needs one successful pod. Kubernetes sets its conditions some seconds later. */
+  /**
+   * The Job needs one successful pod. Kubernetes sets the Job's conditions a few seconds after that
+   * pod has succeeded.
+   */
   private boolean hasPodSucceeded(Job job) {
     return client
         .pods()
@@ -57,9 +60,8 @@ final class JobExecutor implements StepExecutor {
   }
 
   /**
-   * Kubelets report that the containers have ended one or two seconds before they set the pod's
-   * phase. A container that ended well is not started again, as a Job's pods are never restarted
-   * without a failure.
+   * A kubelet reports that the containers have exited one or two seconds before it sets the pod's
+   * phase. The containers of a Job's pod are never restarted after a successful exit.
    */
   private static boolean hasSucceeded(Pod pod) {
     var containers = pod.getStatus().getContainerStatuses();
@@ -71,7 +73,7 @@ final class JobExecutor implements StepExecutor {
   }
 
   private static String describeRunning(Job job) {
-    return nameOf(job) + " has not ended";
+    return nameOf(job) + " has not finished";
   }
 
   private static String nameOf(Job job) {
@@ -79,7 +81,7 @@ final class JobExecutor implements StepExecutor {
   }
 
   private static String describe(JobCondition condition) {
-    return Objects.requireNonNullElse(condition.getMessage(), "it has failed");
+    return Objects.requireNonNullElse(condition.getMessage(), "the Job has failed");
   }
 
   private static Optional<JobCondition> conditionOf(Job job, String type) {
@@ -90,7 +92,7 @@ final class JobExecutor implements StepExecutor {
         .findFirst();
   }
 
-  /** Deletes a Job that still runs: it must not continue on a node that is back. */
+  /** Deletes a Job that is still running, because it must not act on a node that is back. */
   @Override
   public StepOutcome undo(StepRequest request) {
     client
@@ -110,6 +112,6 @@ final class JobExecutor implements StepExecutor {
                     .resource(existing)
                     .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                     .delete());
-    return new StepOutcome.Completed(StepState.REVERTED, "what the Job did stays done");
+    return new StepOutcome.Completed(StepState.REVERTED, "the effects of the Job are not undone");
   }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The Job of a step. Pure. */
+/** Builds the Job of a step. Pure. */
 final class JobFactory {
   /** Has the same value for all Jobs of one step for one node. */
   static final String STEP_LABEL = "healing.kserf.io/step";
@@ -58,16 +58,16 @@ final class JobFactory {
   }
 
   /**
-   * @param pod null if the template cannot be parsed: it is sent unchanged, and the API server
-   *     reports the error
+   * @param pod null if the template cannot be parsed. The template is then sent unchanged, and the
+   *     API server reports the error
    */
   private static @Nullable PodSpec spec(@Nullable PodSpec pod, StepRequest request) {
     return pod == null ? null : avoidingNode(request.node(), withVariables(pod, request));
   }
 
   /**
-   * Adds the variables as the containers' first ones, so that their own variables can refer to
-   * them.
+   * Puts the variables first in each container's environment, so that the container's own variables
+   * can refer to them.
    */
   private static PodSpec withVariables(PodSpec pod, StepRequest request) {
     var variables =

@@ -16,9 +16,9 @@ import java.util.Optional;
 
 /**
  * Deletes the Machine of a node, if Cluster API runs in the cluster that it manages and a
- * MachineSet replaces the Machine. As with MachineHealthCheck, a Machine that is paused or excluded
- * from remediation is not deleted, nor is one of a paused MachineSet or Cluster: it would not be
- * replaced.
+ * MachineSet will replace the Machine. As with MachineHealthCheck, a Machine that is paused or
+ * excluded from remediation is not deleted. Neither is a Machine of a paused MachineSet or Cluster,
+ * because it would not be replaced.
  */
 final class MachineExecutor implements StepExecutor {
   private static final String GROUP = "cluster.x-k8s.io";
@@ -29,7 +29,7 @@ final class MachineExecutor implements StepExecutor {
   private static final String SKIP_ANNOTATION = GROUP + "/skip-remediation";
 
   static final String NO_CLUSTER_API =
-      "this API server does not know Cluster API's Machines: install Cluster API here, or remove step machine";
+      "this API server does not serve Cluster API's Machines: install Cluster API in this cluster, or remove the machine step";
 
   private final KubernetesClient client;
 
@@ -69,14 +69,14 @@ final class MachineExecutor implements StepExecutor {
     if (machineSet.isEmpty()) {
       return new StepOutcome.Completed(
           StepState.FAILED,
-          "Machine %s stays, as it belongs to no MachineSet that makes a new one"
+          "Machine %s is not deleted, because no MachineSet would replace it"
               .formatted(meta.getName()));
     }
     var reasonToKeep =
         reasonToKeep(existing.get(), machineSet.get().getName(), version.orElseThrow());
     if (reasonToKeep.isPresent()) {
       return new StepOutcome.Retry(
-          "Machine %s is left alone: %s".formatted(meta.getName(), reasonToKeep.get()));
+          "Machine %s is not deleted: %s".formatted(meta.getName(), reasonToKeep.get()));
     }
     long attached = releasesVolumes(request) ? attachedVolumes(node.orElseThrow()) : 0;
     if (attached > 0) {
@@ -114,9 +114,9 @@ final class MachineExecutor implements StepExecutor {
   }
 
   /**
-   * Says that Cluster API is deleting the Machine of a node; empty if it is not, or if the operator
-   * has no rights for step machine. Cluster API drains the node only once, and relies on the cordon
-   * until the machine is gone.
+   * Returns a message if Cluster API is deleting the node's Machine; empty if it is not, or if the
+   * operator lacks the permissions for the machine step. Cluster API drains the node only once, and
+   * relies on the cordon until the machine is gone.
    */
   Optional<String> deletionOf(Node node) {
     if (!Optional.ofNullable(node.getMetadata().getAnnotations())
@@ -139,7 +139,10 @@ final class MachineExecutor implements StepExecutor {
     }
   }
 
-  /** The annotation or field that forbids to replace the Machine now; empty if there is none. */
+  /**
+   * Describes the annotation or field that forbids replacing the Machine now; empty if there is
+   * none.
+   */
   private Optional<String> reasonToKeep(
       GenericKubernetesResource machine, String set, String version) {
     var namespace = machine.getMetadata().getNamespace();
@@ -168,7 +171,7 @@ final class MachineExecutor implements StepExecutor {
     return group.getPreferredVersion().getVersion();
   }
 
-  /** Empty if the node names none. */
+  /** Returns empty if the node's annotations name no Machine. */
   private Optional<Resource<GenericKubernetesResource>> machineOf(Node node, String version) {
     var annotations = Optional.ofNullable(node.getMetadata().getAnnotations()).orElse(Map.of());
     var name = Optional.ofNullable(annotations.get(MACHINE_ANNOTATION));

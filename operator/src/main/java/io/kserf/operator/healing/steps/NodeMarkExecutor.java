@@ -46,13 +46,16 @@ public final class NodeMarkExecutor implements StepExecutor {
 
   private static final HealingStep RELEASE = HealingStep.of(new HealingStep.OutOfService(true));
 
-  /** An annotation with the node's boot id from when its pods and volumes were released. */
+  /**
+   * An annotation that records the node's boot ID at the time when its pods and volumes were
+   * released.
+   */
   private static final String BOOT_ID = "healing.kserf.io/boot-id";
 
   /**
-   * Some tools write a node's whole list of taints as they read it before, without a lock. So a
-   * taint that changes this soon after the healing's own write was overwritten by mistake; a later
-   * change is a decision.
+   * Some tools write back a node's whole list of taints without an optimistic lock. So a taint that
+   * changes this soon after the healing's own write was overwritten by mistake, whereas a later
+   * change is deliberate.
    */
   private static final Duration OVERWRITE_WINDOW = Duration.ofSeconds(5);
 
@@ -78,7 +81,10 @@ public final class NodeMarkExecutor implements StepExecutor {
     }
   }
 
-  /** Tried without a time limit: a taint or cordon of a healing must not stay on a healthy node. */
+  /**
+   * Retries without a time limit, because a healing's taint or cordon must not stay on a healthy
+   * node.
+   */
   @Override
   public StepOutcome undo(StepRequest request) {
     try {
@@ -104,7 +110,9 @@ public final class NodeMarkExecutor implements StepExecutor {
       return StepOutcome.completed(StepState.DONE);
     }
     if (exists(changeOf(request.step()), node.get())) {
-      return new StepOutcome.Completed(StepState.ALREADY_PRESENT, "it was there before, and stays");
+      return new StepOutcome.Completed(
+          StepState.ALREADY_PRESENT,
+          "the node had this taint or cordon before, so it will not be removed");
     }
     if (request.isOutdated()) {
       return StepRequest.OUTDATED;
@@ -134,14 +142,14 @@ public final class NodeMarkExecutor implements StepExecutor {
       if (reasonToKeep.isPresent()) {
         writeAnnotation(node.get(), annotation.without(request.step()));
         return new StepOutcome.Completed(
-            StepState.REVERTED, "it stays cordoned: " + reasonToKeep.get());
+            StepState.REVERTED, "the node stays cordoned: " + reasonToKeep.get());
       }
       patch(request.step(), node.get(), annotation.without(request.step()));
       return StepOutcome.completed(StepState.REVERTED);
     }
     writeAnnotation(node.get(), annotation.without(request.step()));
     return new StepOutcome.Completed(
-        StepState.REVERTED, "a user or another tool had undone or changed it before");
+        StepState.REVERTED, "a user or another tool has already undone or changed the step");
   }
 
   /** Why another tool relies on the cordon; empty for taints, and if none does. */
@@ -152,9 +160,9 @@ public final class NodeMarkExecutor implements StepExecutor {
   }
 
   /**
-   * Follows what other clients have done to the node. If a user has uncordoned it, the next cordon
-   * will not be this healing's. If a client has overwritten a taint, or brought it back after it
-   * was undone, that is corrected.
+   * Reacts to changes that other clients have made to the node. If a user has uncordoned the node,
+   * a later cordon no longer belongs to this healing. If a client has overwritten a taint, or
+   * restored one that was undone, the taint is corrected.
    *
    * @param watched the node as the watch last saw it
    * @throws KubernetesClientException if another client writes to the node at the same time
@@ -200,8 +208,8 @@ public final class NodeMarkExecutor implements StepExecutor {
   }
 
   /**
-   * When a client last wrote the node's taints. The API server keeps no time for an empty list:
-   * that counts as changed now, so in doubt a removed taint stays away.
+   * Returns when a client last wrote the node's taints. The API server keeps no time for an empty
+   * list. That case counts as changed now, so that a removed taint is not restored when in doubt.
    */
   private static Instant lastChangeOfTaints(Node node, Instant now) {
     return node.getMetadata().getManagedFields().stream()
@@ -306,7 +314,7 @@ public final class NodeMarkExecutor implements StepExecutor {
     return change;
   }
 
-  /** Refused by the API server if the node has changed since it was read. */
+  /** Returns a patch that the API server rejects if the node has changed since it was read. */
   private static ObjectNode change(Node node, AppliedStepsAnnotation annotation) {
     var change = JsonNodeFactory.instance.objectNode();
     var metadata = change.putObject("metadata");
@@ -323,14 +331,14 @@ public final class NodeMarkExecutor implements StepExecutor {
         .map(annotations -> annotations.get(BOOT_ID));
   }
 
-  /** A random text of the kernel, which is another one after each boot; empty if it is unknown. */
+  /** Returns the kernel's random ID of the current boot; empty if it is unknown. */
   private static String bootId(Node node) {
     return Optional.ofNullable(node.getStatus().getNodeInfo())
         .map(NodeSystemInfo::getBootID)
         .orElse("");
   }
 
-  /** Whether the machine was running all the time since its pods and volumes were released. */
+  /** Whether the machine has kept running since its pods and volumes were released. */
   static boolean ranSinceRelease(Node node) {
     return bootIdAtRelease(node).filter(id -> !id.isEmpty() && id.equals(bootId(node))).isPresent();
   }

@@ -115,7 +115,7 @@ final class OutOfServiceExecutor implements StepExecutor {
         MAX_NAMES_LISTED, pods.stream().map(ResourceNames::pathOf).toList(), ", ");
   }
 
-  /** A StatefulSet's next pod has the same name, so the uid identifies the pod. */
+  /** Identifies the pod by its UID, because a StatefulSet's next pod has the same name. */
   private void forceDelete(Pod pod) {
     var metadata = pod.getMetadata();
     var disruption =

@@ -11,19 +11,19 @@ import io.kserf.operator.kubernetes.ResourceNames;
 import java.net.HttpURLConnection;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
- * Requests for many pods at the same time, so that an admission webhook that hangs for one does not
- * hold up the others. Thread-safe.
+ * Sends requests for many pods concurrently, so that an admission webhook that hangs for one pod
+ * does not delay the others. Thread-safe.
  */
 public final class PodRequests {
-  /** Concurrent requests, for all nodes together: many may be lost at the same time. */
+  /**
+   * Limits the concurrent requests for all nodes together, because many nodes may be lost at once.
+   */
   private final Semaphore permits = new Semaphore(32, true);
 
   /**
@@ -33,16 +33,11 @@ public final class PodRequests {
    * @return a line for each refused request; pods that no longer exist are skipped
    */
   public List<String> forEach(Collection<Pod> pods, Consumer<Pod> request) {
-    var requests =
-        pods.stream().map(pod -> (Callable<Optional<String>>) () -> refusal(pod, request)).toList();
+    var refusals = new ConcurrentLinkedQueue<String>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      return threads.invokeAll(requests).stream()
-          .flatMap(result -> problem(result).stream())
-          .toList();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return List.of("interrupted");
+      pods.forEach(pod -> threads.execute(() -> send(pod, request, refusals)));
     }
+    return refusals.stream().sorted().toList();
   }
 
   /** Lists the pods of a node as they are now, not from a cache. */
@@ -62,25 +57,19 @@ public final class PodRequests {
                 .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch));
   }
 
-  private static Optional<String> problem(Future<Optional<String>> result) {
-    return result.state() == Future.State.SUCCESS
-        ? result.resultNow()
-        : Optional.of(String.valueOf(result.exceptionNow()));
-  }
-
-  private Optional<String> refusal(Pod pod, Consumer<Pod> request) throws InterruptedException {
-    permits.acquire();
+  private void send(Pod pod, Consumer<Pod> request, Collection<String> refusals) {
+    permits.acquireUninterruptibly();
     try {
       request.accept(pod);
-      return Optional.empty();
-    } catch (KubernetesClientException e) {
-      // Another pod may have its name by now, which is a conflict.
+    } catch (RuntimeException e) {
+      // A conflict means that another pod has taken the name.
       boolean isGone =
-          e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-              || e.getCode() == HttpURLConnection.HTTP_CONFLICT;
-      return isGone
-          ? Optional.empty()
-          : Optional.of(ResourceNames.pathOf(pod) + ": " + ApiServerErrors.of(e));
+          e instanceof KubernetesClientException refusal
+              && (refusal.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                  || refusal.getCode() == HttpURLConnection.HTTP_CONFLICT);
+      if (!isGone) {
+        refusals.add(ResourceNames.pathOf(pod) + ": " + ApiServerErrors.of(e));
+      }
     } finally {
       permits.release();
     }

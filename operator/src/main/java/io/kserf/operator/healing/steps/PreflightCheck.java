@@ -7,20 +7,17 @@ import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.operator.apiserver.ApiServerErrors;
-import io.kserf.operator.kubernetes.WebhookSecret;
 import io.kserf.operator.leadership.Leadership;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks in advance, without effect, what steps will need when a node has failed: that the API
- * server accepts their Jobs and has Cluster API, and that their Secrets exist.
+ * Checks in advance, without side effects, what the steps will need when a node fails: the API
+ * server must accept their Jobs and serve Cluster API, and their Secrets must exist.
  */
 public final class PreflightCheck {
   /**
@@ -47,33 +44,31 @@ public final class PreflightCheck {
               example, i, 0, Instant.EPOCH, Instant.EPOCH, Leadership.SOLE, InstantSource.system())
           .methodsUpTo(lastMethod)
           .forEach(
-              request ->
-                  problem(request, client)
-                      .ifPresent(
-                          why -> problems.add("step %d: %s".formatted(request.index() + 1, why))));
+              request -> {
+                try {
+                  check(request, client);
+                } catch (StepException e) {
+                  problems.add("step %d: %s".formatted(request.index() + 1, e.getMessage()));
+                }
+              });
     }
     return problems;
   }
 
-  private static Optional<String> problem(StepRequest request, KubernetesClient client) {
+  private static void check(StepRequest request, KubernetesClient client) {
     try {
-      return switch (request.action()) {
-        case HealingJob job -> {
-          Objects.requireNonNull(client.resource(JobFactory.of(job, request)).dryRun().create());
-          yield Optional.empty();
-        }
+      switch (request.action()) {
+        case HealingJob job -> client.resource(JobFactory.of(job, request)).dryRun().create();
         case HealingWebhook webhook ->
-            WebhookExecutor.urlProblem(webhook)
-                .or(
-                    () ->
-                        WebhookSecret.read(webhook.secretRef(), request.namespace(), client)
-                            .problem());
+            new WebhookExecutor(webhook, new HttpClients(), client).check(request);
         case HealingStep.Machine _ when !MachineExecutor.isClusterApiInstalled(client) ->
-            Optional.of(MachineExecutor.NO_CLUSTER_API);
-        default -> Optional.empty();
-      };
+            throw new StepException(MachineExecutor.NO_CLUSTER_API);
+        default -> {}
+      }
     } catch (KubernetesClientException e) {
-      return REFUSALS.contains(e.getCode()) ? Optional.of(ApiServerErrors.of(e)) : Optional.empty();
+      if (REFUSALS.contains(e.getCode())) {
+        throw new StepException(ApiServerErrors.of(e));
+      }
     }
   }
 }

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sends the user events of healing as SerfEvents: these are sent once, in order, and their status
- * contains the outcome. The name of each is derived from its cause, so that it is not sent twice.
+ * Sends the user events of healing as SerfEvents, which are sent once and in order, and whose
+ * status shows the outcome. Each SerfEvent's name is derived from its cause, so that the event is
+ * not sent twice.
  */
 final class SerfEventClient {
   private static final String KEPT_FOR = "1h";
@@ -62,13 +63,16 @@ final class SerfEventClient {
       return client.resource(event).create();
     } catch (KubernetesClientException e) {
       if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-        return event; // Another client has just done so.
+        return event; // Another client has just created the SerfEvent.
       }
       throw e;
     }
   }
 
-  /** Deletes the SerfEvent, so that it can be sent again. If it was not sent yet, it never is. */
+  /**
+   * Deletes the SerfEvent, so that the event can be sent again. An event that has not been sent yet
+   * is cancelled.
+   */
   void delete(String resourceName) {
     resource(resourceName).delete();
   }

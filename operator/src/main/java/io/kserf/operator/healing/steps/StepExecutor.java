@@ -1,9 +1,9 @@
 package io.kserf.operator.healing.steps;
 
 /**
- * Executes steps of one kind. It waits for its requests, but not for their effect: a step that
- * takes time is checked again later. Executing a step twice has the same effect as executing it
- * once, also after a restart of the operator.
+ * Executes steps of one kind. An executor waits for its requests but not for their effect, so a
+ * step that takes time is checked again later. Executing a step twice has the same effect as
+ * executing it once, even after the operator has restarted.
  */
 interface StepExecutor {
   StepOutcome execute(StepRequest request);

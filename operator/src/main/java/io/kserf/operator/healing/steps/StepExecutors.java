@@ -10,7 +10,8 @@ import io.kserf.operator.apiserver.ApiServerErrors;
 import java.util.function.Supplier;
 
 /**
- * Gives each step to its executor. All methods block until their requests have ended. Thread-safe.
+ * Dispatches each step to its executor. All methods block until their requests have finished.
+ * Thread-safe.
  */
 public final class StepExecutors {
   private final HttpClients httpClients = new HttpClients();
@@ -60,6 +61,8 @@ public final class StepExecutors {
       return attempt.get();
     } catch (KubernetesClientException e) {
       return new StepOutcome.Retry(ApiServerErrors.of(e));
+    } catch (StepException e) {
+      return new StepOutcome.Retry(String.valueOf(e.getMessage()));
     }
   }
 

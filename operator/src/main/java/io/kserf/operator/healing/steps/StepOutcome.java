@@ -6,30 +6,30 @@ import io.kserf.api.v1alpha1.healing.StepState;
 public sealed interface StepOutcome {
 
   /**
-   * There is nothing left to do.
+   * The step is finished.
    *
-   * @param detail as the status shows it; may be empty
+   * @param detail the text for the status; may be empty
    */
   record Completed(StepState state, String detail) implements StepOutcome {}
 
   /**
-   * The attempt failed. It is repeated until the step's timeout.
+   * The attempt has failed, and is repeated until the step's timeout.
    *
-   * @param why it failed
+   * @param why the reason for the failure
    */
   record Retry(String why) implements StepOutcome {}
 
   /**
-   * It has begun and is checked again until the step's timeout.
+   * The step has started, and is checked again until its timeout.
    *
-   * @param what it waits for
+   * @param what what the step is waiting for
    */
   record Running(String what) implements StepOutcome {}
 
   /**
-   * It is tried again without a timeout.
+   * The step is tried again, and its timeout does not apply.
    *
-   * @param what it waits for
+   * @param what what the step is waiting for
    */
   record Postponed(String what) implements StepOutcome {}
 

@@ -17,14 +17,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A step to execute on a node, or to undo.
+ * A request to execute or undo a step on a node.
  *
- * @param index of the step in its healing
- * @param method the index of the current method if the step is a fence, else 0
- * @param startTime when the step or its method started, as the status contains it
- * @param observedAt when the evidence that it is based on was collected
- * @param leadership of the operator that runs the step
- * @param clock that both times come from
+ * @param index the index of the step in its healing
+ * @param method the index of the current method if the step is a fence, otherwise 0
+ * @param startTime when the step or its method started, as recorded in the status
+ * @param observedAt when the evidence for the step was collected
+ * @param leadership the leadership of the operator that runs the step
+ * @param clock the source of both times
  */
 public record StepRequest(
     SerfHealing healing,
@@ -34,13 +34,16 @@ public record StepRequest(
     Instant observedAt,
     Leadership leadership,
     InstantSource clock) {
-  /** The node may be back by then. */
+  /** Evidence expires after this time, because the node may be back by then. */
   public static final Duration OUTDATED_AFTER = Duration.ofSeconds(5);
 
-  /** The outcome of a step that {@link #isOutdated}: it was not tried, so it has not failed. */
+  /**
+   * The outcome of a request that {@link #isOutdated}. The step was not tried, so it has not
+   * failed.
+   */
   public static final StepOutcome OUTDATED =
       new StepOutcome.Postponed(
-          "the API server answers slowly: the evidence is collected again first");
+          "the API server is slow, so the evidence is collected again before the step runs");
 
   public String node() {
     return healing.getSpec().node().name();
@@ -63,8 +66,8 @@ public record StepRequest(
   }
 
   /**
-   * This request for each method of a fence up to {@code last}, or just this request for other
-   * steps.
+   * Returns this request for each method of a fence up to {@code last}. For other steps it returns
+   * only this request.
    */
   Stream<StepRequest> methodsUpTo(int last) {
     return IntStream.rangeClosed(0, last)
@@ -80,17 +83,17 @@ public record StepRequest(
   }
 
   /**
-   * Whether the evidence is too old to do the step now, or another operator may have taken over. To
-   * be checked right before each write, as requests before it may have taken long. Undoing needs no
-   * evidence.
+   * Whether the evidence is too old to execute the step, or another operator may have taken over.
+   * Check this immediately before each write, because earlier requests may have been slow. Undoing
+   * a step needs no evidence.
    */
   public boolean isOutdated() {
     return observedAt.plus(OUTDATED_AFTER).isBefore(clock.instant()) || !leadership.isExclusive();
   }
 
   /**
-   * Identifies this execution of the step. It stays the same if another operator continues the
-   * step; the next execution has another key.
+   * Identifies this execution of the step. The key stays the same if another operator continues the
+   * step, and changes when the step is executed again.
    */
   String key() {
     return Digest.of(healing.getMetadata().getUid(), index + " " + method, startTime.toString());

@@ -10,7 +10,9 @@ import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
 import io.kserf.operator.conditions.Conditions;
 import java.util.Objects;
 
-/** Sends a user event to the cluster; another one, if the step has one, undoes it. */
+/**
+ * Sends a user event to the cluster. If the step has an {@code undoName}, a second event undoes it.
+ */
 final class UserEventExecutor implements StepExecutor {
   private static final String RESOURCE_PREFIX = "heal-";
 
@@ -46,7 +48,10 @@ final class UserEventExecutor implements StepExecutor {
       return StepOutcome.completed(newState);
     }
     var message =
-        status.condition(Conditions.READY).map(Condition::message).orElse("it waits for its turn");
+        status
+            .condition(Conditions.READY)
+            .map(Condition::message)
+            .orElse("the event is waiting to be sent");
     return status.phase() == Phase.FAILED
         ? new StepOutcome.Completed(
             newState == StepState.DONE ? StepState.FAILED : newState, message)

@@ -19,14 +19,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * Sends a signed request when a node is lost, and another one when it is back. A repeated request
  * has the same id, so that the receiver can recognize it.
  */
 final class WebhookExecutor implements StepExecutor {
-  /** For one response. */
+  /** The timeout for one response. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final HealingWebhook webhook;
@@ -50,77 +49,63 @@ final class WebhookExecutor implements StepExecutor {
   }
 
   private StepOutcome send(String type, StepRequest request, StepState newState) {
-    var secret =
-        UrgentRequests.send(
-            () -> WebhookSecret.read(webhook.secretRef(), request.namespace(), client));
-    var problem = urlProblem(webhook).or(secret::problem);
-    if (problem.isPresent()) {
-      return new StepOutcome.Retry(problem.get());
-    }
+    var secret = check(request);
     if (newState == StepState.DONE && request.isOutdated()) {
       return StepRequest.OUTDATED;
     }
-    var key = secret.key().orElseThrow();
     var body = Json.write(event(type, request)).getBytes(StandardCharsets.UTF_8);
-    HttpClient http;
-    try {
-      http = httpClients.trusting(secret.authorities());
-    } catch (IllegalArgumentException e) {
-      return new StepOutcome.Retry(String.valueOf(e.getMessage()));
-    }
-    return post(http, httpRequest(request.key(), body, key))
-        .<StepOutcome>map(StepOutcome.Retry::new)
-        .orElseGet(() -> StepOutcome.completed(newState));
+    post(
+        httpClients.trusting(secret.authorities()),
+        httpRequest(request.key(), body, secret.key().orElseThrow()));
+    return StepOutcome.completed(newState);
   }
 
-  /**
-   * Returns why the request did not succeed. The body of the response is not read: it could be
-   * endless.
-   */
-  static Optional<String> post(HttpClient http, HttpRequest request) {
+  /** Checks the webhook's URL and returns its Secret. */
+  WebhookSecret check(StepRequest request) {
+    try {
+      // Admission parses URLs as Go does, which accepts more than Java.
+      HttpRequest.newBuilder(URI.create(webhook.url()));
+    } catch (IllegalArgumentException e) {
+      throw new StepException(
+          "webhook.url is invalid: write characters such as { and } as %7B and %7D, and a host"
+              + " without _");
+    }
+    var secret =
+        UrgentRequests.send(
+            () -> WebhookSecret.read(webhook.secretRef(), request.namespace(), client));
+    if (secret.problem().isPresent()) {
+      throw new StepException(secret.problem().get());
+    }
+    return secret;
+  }
+
+  /** Sends a request. The response body is not read, because it could be endless. */
+  static void post(HttpClient http, HttpRequest request) {
     var host = request.uri().getHost();
     try {
       var response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
       response.body().close();
       int status = response.statusCode();
       if (status == HttpURLConnection.HTTP_ACCEPTED) {
-        return Optional.of(host + " answers 202: still in progress");
+        throw new StepException(host + " answers 202: still in progress");
       }
-      return status / 100 == 2 ? Optional.empty() : Optional.of(host + " answers " + status);
+      if (status / 100 != 2) {
+        throw new StepException(host + " answers " + status);
+      }
     } catch (HttpTimeoutException e) {
-      return Optional.of(
+      throw new StepException(
           "%s does not answer within %d s"
               .formatted(host, request.timeout().orElse(TIMEOUT).toSeconds()));
     } catch (IOException e) {
-      return Optional.of(
-          "%s cannot be called: %s %s"
-              .formatted(
-                  host,
-                  e.getClass().getSimpleName(),
-                  Objects.requireNonNullElse(e.getMessage(), ""))
-              .stripTrailing());
+      var cause = e.getClass().getSimpleName() + " " + Objects.toString(e.getMessage(), "");
+      throw new StepException(host + " cannot be called: " + cause.strip());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Optional.of("the operator is stopping");
+      throw new StepException("the operator is stopping");
     }
   }
 
-  /**
-   * Why the webhook's URL cannot be used; empty if it can. Admission parses URLs as Go does, which
-   * accepts more than Java.
-   */
-  static Optional<String> urlProblem(HealingWebhook webhook) {
-    try {
-      HttpRequest.newBuilder(URI.create(webhook.url()));
-      return Optional.empty();
-    } catch (IllegalArgumentException e) {
-      return Optional.of(
-          "webhook.url is invalid: write characters such as { and } as %7B and %7D, and a host"
-              + " without _");
-    }
-  }
-
-  /** A CloudEvent, as agents send them. */
+  /** Returns a CloudEvent in the format that agents use. */
   private static Map<String, Object> event(String type, StepRequest request) {
     return Map.of(
         "specversion",

@@ -44,7 +44,10 @@ final class EndpointReadiness {
     this.client = client;
   }
 
-  /** Writes the endpoints of these pods. Blocks. Failures are only logged: they cost time alone. */
+  /**
+   * Writes the endpoints of these pods, and blocks meanwhile. Failures are only logged, because the
+   * controller-manager writes the same change later.
+   */
   void set(List<Pod> pods, boolean ready) {
     var uids =
         pods.stream()

@@ -27,9 +27,10 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 /**
- * Writes the condition {@value #TYPE} of nodes, on which other tools act: True while a node is
- * well, and False once all evidence of a policy says that it is down. In between it stays as it is.
- * It is removed from nodes on which no policy reports. No limit applies. Thread-safe.
+ * Writes the node condition {@value #TYPE}, on which other tools act. The condition is True while a
+ * node is healthy, and False once all evidence of a policy shows that the node is down. In between
+ * it keeps its value. It is removed from nodes on which no policy reports. The policy's limits do
+ * not apply. Thread-safe.
  */
 public final class NodeConditionReporter {
   public static final String TYPE = "SerfReachable";
@@ -37,7 +38,7 @@ public final class NodeConditionReporter {
   /** After a refusal, a node is not written for this long. */
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-  /** Concurrent requests for nodes that are well: many controllers watch all nodes. */
+  /** Limits concurrent writes for healthy nodes, because many controllers watch all nodes. */
   private final Semaphore permits = new Semaphore(8, true);
 
   private final KubernetesClient client;
@@ -54,10 +55,10 @@ public final class NodeConditionReporter {
     this.clock = clock;
   }
 
-  /** What the condition says. */
+  /** The values of the condition. */
   private enum Report {
     NODE_DOWN(
-        "False", "NodeDown", "all evidence of a SerfHealingPolicy says that the node is down"),
+        "False", "NodeDown", "all evidence of a SerfHealingPolicy shows that the node is down"),
     AGENT_DOWN("True", "AgentDown", "the node is alive, but its agent is not"),
     MEMBER_ALIVE("True", "MemberAlive", "the node's member is alive"),
     /** The node has no such condition. */
@@ -87,7 +88,8 @@ public final class NodeConditionReporter {
       if (health.member() == MemberState.ALIVE && health.upSince().isPresent()) {
         return Optional.of(MEMBER_ALIVE);
       }
-      // A kernel that answers does not bring back a node that was reported down.
+      // An answer from the kernel alone does not clear the condition of a node that was reported
+      // down.
       boolean isAlive =
           NODE_DOWN.isOn(health.node())
               ? health.upSince().isPresent()
@@ -97,9 +99,9 @@ public final class NodeConditionReporter {
   }
 
   /**
-   * Starts to write the conditions that are not as they should be, and does not wait.
+   * Starts writing the conditions that are outdated, without waiting for the writes.
    *
-   * @return whether there was anything to write
+   * @return whether any condition had to be written
    */
   public boolean report(SerfHealingPolicy policy, List<NodeHealth> findings) {
     var uid = policy.getMetadata().getUid();
@@ -115,7 +117,8 @@ public final class NodeConditionReporter {
             .collect(Collectors.toSet()));
     boolean hasChanges = false;
     for (var node : findings) {
-      // Policies may require different evidence. If one says that the node is down, that counts.
+      // Policies may require different evidence. If any policy considers the node down, that
+      // verdict wins.
       var report =
           Report.of(node)
               .filter(
@@ -211,7 +214,9 @@ public final class NodeConditionReporter {
       }
       problems.remove(name);
       return;
-    } catch (RuntimeException e) { // Also if the client is closed, because the operator stops.
+    } catch (
+        RuntimeException
+            e) { // The client also throws when it is closed because the operator is stopping.
       problems.put(name, "condition SerfReachable cannot be written: " + ApiServerErrors.of(e));
     } finally {
       permits.release(needed);

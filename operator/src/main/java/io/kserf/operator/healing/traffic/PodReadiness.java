@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
  */
 public final class PodReadiness {
   /**
-   * Between two writes of the same state: after a refusal, and while a kubelet undoes the marks of
-   * a node that flaps.
+   * The time between two writes of the same state. A state is written again after a refusal, and
+   * while the kubelet of a flapping node undoes the marks.
    */
   private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(1);
 
@@ -135,15 +135,15 @@ public final class PodReadiness {
         state.wanted = ClusterNode.isReady(node.node()) ? Scope.NONE : Scope.INTERCHANGEABLE;
       } else if (node.diagnosis() == Diagnosis.AGENT_DOWN
           || node.diagnosis() == Diagnosis.PARTITIONED) {
-        // The machine answers, so its kubelet corrects the pods. The node is not forgotten: a
-        // member
-        // that returns is seen in this state for a moment, and its pods must be released or held.
+        // The machine answers, so its kubelet corrects the pods. The node stays tracked, because a
+        // returning member passes through this state, and its pods must then be released or held.
         state.mayBeOverwritten = true;
         continue;
       }
       if (spec.mode() == SerfHealingPolicySpec.Mode.OBSERVE) {
         onWritten(node.name(), state, state.wanted, List.of());
-        state.mayBeOverwritten = true; // Mode Enforce has to write it.
+        state.mayBeOverwritten =
+            true; // After a change to Enforce mode, the state must really be written.
       } else {
         write(node.name(), state, isHeld);
       }
@@ -151,7 +151,8 @@ public final class PodReadiness {
   }
 
   /**
-   * One write at a time for each node. When it ends, the state that is wanted by then is written.
+   * Runs one write at a time for each node. When a write finishes, the state that is wanted by then
+   * is written.
    */
   private void write(String name, State state, boolean isHeld) {
     var now = clock.instant();
@@ -185,7 +186,7 @@ public final class PodReadiness {
     state.written = scope;
     state.problems = problems;
     state.isReported |= problems.isEmpty();
-    // If marking them ready fails, their kubelet does it.
+    // If the pods cannot be marked ready again, their kubelet does it.
     if (scope == Scope.NONE && state.wanted == Scope.NONE) {
       nodes.remove(name, state);
     }

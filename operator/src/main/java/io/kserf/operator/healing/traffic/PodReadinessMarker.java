@@ -26,9 +26,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Writes condition {@code Ready} of a node's pods for {@link PodReadiness}, as Kubernetes does
- * itself once it considers the node dead. The kubelet of a live node corrects it within ten
- * seconds. Thread-safe.
+ * Writes the {@code Ready} condition of a node's pods for {@link PodReadiness}, as Kubernetes
+ * itself does once it considers the node dead. The kubelet of a live node corrects the condition
+ * within ten seconds. Thread-safe.
  */
 public final class PodReadinessMarker implements PodReadiness.Writer {
   private static final String INTERCHANGEABLE_LABEL = "kserf.io/interchangeable";
@@ -141,7 +141,7 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
     return condition(pod, READY).filter(ready -> REASON.equals(ready.getReason())).isPresent();
   }
 
-  /** As its kubelet decides it: by the containers and the pod's readiness gates. */
+  /** Applies the kubelet's rule: the containers and all readiness gates must be ready. */
   private static boolean mayBeReady(Pod pod) {
     return Stream.concat(
             Stream.of("ContainersReady"),

@@ -1,6 +1,7 @@
 package io.kserf.operator.healing.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kserf.operator.certificates.OperatorTestAuthority;
 import java.net.URI;
@@ -18,9 +19,12 @@ class WebhookExecutorTest {
   private final HttpClients httpClients = new HttpClients();
 
   private Optional<String> post(String url, Optional<byte[]> authorities, Duration timeout) {
-    return WebhookExecutor.post(
-        httpClients.trusting(authorities),
-        HttpRequest.newBuilder(URI.create(url)).timeout(timeout).build());
+    var request = HttpRequest.newBuilder(URI.create(url)).timeout(timeout).build();
+    return Optional.ofNullable(
+            catchThrowableOfType(
+                StepException.class,
+                () -> WebhookExecutor.post(httpClients.trusting(authorities), request)))
+        .map(Exception::getMessage);
   }
 
   private Optional<String> post(String url) {

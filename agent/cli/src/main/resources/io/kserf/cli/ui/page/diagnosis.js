@@ -12,7 +12,7 @@ const BLOCKERS = {
   ControlPlane: 'another control plane node is being healed',
   StartRate: 'too many healings began within a minute',
   Cooldown: 'it was healed a short while ago',
-  Observing: 'the policy only observes now',
+  Observing: 'the policy is now in Observe mode',
 };
 
 /** Why a failed member does not mean that its node is down, by `diagnosis`. */
