@@ -68,6 +68,7 @@ public final class SerfConfig implements Cloneable {
   private boolean compression = true;
   private AllowedSources allowedSources = AllowedSources.OPEN;
   private Pacing pacing = Pacing.EAGER;
+  private boolean extendedDetection = true;
   private SerfEngineConfig settings = SerfEngineConfig.library(Map.of());
   private Log log = PlatformLog.kserf();
   private Telemetry telemetry = Telemetry.none();
@@ -310,6 +311,14 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
+   * Whether to use {@linkplain io.kserf.swim.FailureDetection extended failure detection} instead
+   * of Serf's. Enabled by default.
+   */
+  public SerfConfig extendedFailureDetection(boolean on) {
+    return with(c -> c.extendedDetection = on);
+  }
+
+  /**
    * Whether to collect member events, and user events that allow it, and deliver them together:
    * after 1 s without a new one, or after 3 s at most. Off by default; on in Serf's agent.
    */
@@ -506,7 +515,8 @@ public final class SerfConfig implements Cloneable {
         .withProtocol(protocol)
         .withWireOptions(WireOptions.SERF.withLabel(label).withCompression(compression))
         .withAllowedSources(allowedSources)
-        .withPacing(pacing);
+        .withPacing(pacing)
+        .withExtendedDetection(extendedDetection);
   }
 
   SerfEngineConfig settings() {

@@ -108,7 +108,7 @@ class SerfConfigTest {
     var config =
         SerfConfig.lan().failureTimeout(Duration.ofMinutes(1)).profile(SwimConfig.Profile.WAN);
 
-    assertThat(config.swimConfig("a", Address.ipv4(10, 0, 0, 1, 7946)).timing().failureTimeout())
+    assertThat(config.swimConfig("a", Address.ipv4(10, 0, 0, 1, 7946)).detection().failureTimeout())
         .isEqualTo(Duration.ofMinutes(1));
   }
 
@@ -117,7 +117,7 @@ class SerfConfigTest {
     assertThatThrownBy(() -> SerfConfig.lan().allowedNetworks(List.of("10.0.0.0/99")))
         .isInstanceOf(SerfException.class)
         .hasMessage(
-            "allowed networks: '10.0.0.0/99' is no network"
+            "allowed networks: '10.0.0.0/99' is not a network"
                 + " (10.0.0.0/8, fd00::/8, or one IP address)");
   }
 

@@ -91,7 +91,10 @@ public final class TestSettings {
   }
 
   SwimConfig membership(String name, Address address) {
-    SwimConfig lan = SwimConfig.of(SwimConfig.Profile.LAN, name, address).withProtocol(protocol);
+    SwimConfig lan =
+        SwimConfig.of(SwimConfig.Profile.LAN, name, address)
+            .withProtocol(protocol)
+            .withExtendedDetection(!silent && !pacing.equals(Pacing.SERF));
     return silent
         ? new SwimConfig(
             name,
@@ -100,7 +103,8 @@ public final class TestSettings {
             lan.wireOptions(),
             silent(lan.timing()),
             lan.allowedSources(),
-            Pacing.SERF)
+            Pacing.SERF,
+            lan.detection())
         : lan.withPacing(pacing);
   }
 
@@ -118,10 +122,7 @@ public final class TestSettings {
         lan.awarenessMaxMultiplier(),
         never,
         lan.gossipNodes(),
-        lan.gossipToTheDeadTime(),
-        lan.tcpPings(),
-        lan.deadNodeReclaimTime(),
-        lan.failureTimeout());
+        lan.gossipToTheDeadTime());
   }
 
   public TestSettings snapshot(Snapshot value) {

@@ -1,7 +1,10 @@
 package io.kserf.swim;
 
+import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /**
  * An IP address as its raw bytes, and a port. Memberlist compares these bytes: the 4-byte form of
@@ -12,6 +15,16 @@ public final class Address implements Comparable<Address> {
   private static final byte[] MAPPED_PREFIX = {
     0, 0, 0, 0, 0, 0, 0, 0, 0, 0, (byte) 0xff, (byte) 0xff
   };
+
+  /**
+   * Stricter than the JDK, which also accepts shortened IPv4 addresses, leading zeros (octal in
+   * other parsers) and interface names.
+   */
+  private static final Pattern IP =
+      Pattern.compile(
+          "((0|[1-9]\\d*)\\.){3}(0|[1-9]\\d*)|(\\p{XDigit}{0,4}:){2,8}\\p{XDigit}{0,4}");
+
+  private static final Pattern PORT = Pattern.compile("0|[1-9]\\d{0,4}");
 
   private final byte[] ip;
   private final int port;
@@ -45,7 +58,29 @@ public final class Address implements Comparable<Address> {
    * @throws IllegalArgumentException if it is anything else, a host name for instance
    */
   public static Address parse(String text) {
-    return AddressText.parse(text);
+    int colon = text.lastIndexOf(':');
+    String host = text.substring(0, Math.max(colon, 0));
+    String port = text.substring(colon + 1);
+    boolean isIpv6 = host.contains(":");
+    try {
+      if (!PORT.matcher(port).matches() || isIpv6 != (host.startsWith("[") && host.endsWith("]"))) {
+        throw new IllegalArgumentException("the port or the brackets are malformed");
+      }
+      return of(
+          parseIp(isIpv6 ? host.substring(1, host.length() - 1) : host), Integer.parseInt(port));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "'%s' is not an IP address with a port (10.0.0.1:7946 or [fd00::1]:7946)".formatted(text),
+          e);
+    }
+  }
+
+  /** Parses an IP address without brackets or port. Performs no name lookup. */
+  static byte[] parseIp(String text) {
+    if (!IP.matcher(text).matches()) {
+      throw new IllegalArgumentException("'" + text + "' is not an IP address");
+    }
+    return InetAddress.ofLiteral(text).getAddress();
   }
 
   /** The raw bytes. Shared: callers must not change them. */
@@ -106,37 +141,25 @@ public final class Address implements Comparable<Address> {
   }
 
   private static String ipv6Text(byte[] ip) {
-    int zerosStart = -1;
-    int zerosEnd = -1;
+    var groups = new ArrayList<String>(8);
+    int zeros = 0;
+    int mostZeros = 0;
+    int zerosEnd = 0;
     for (int i = 0; i < 16; i += 2) {
-      int j = i;
-      while (j < 16 && ip[j] == 0 && ip[j + 1] == 0) {
-        j += 2;
+      int group = (ip[i] & 0xff) << 8 | ip[i + 1] & 0xff;
+      groups.add(Integer.toHexString(group));
+      zeros = group == 0 ? zeros + 1 : 0;
+      if (zeros > mostZeros) {
+        mostZeros = zeros;
+        zerosEnd = groups.size();
       }
-      if (j - i > zerosEnd - zerosStart) {
-        zerosStart = i;
-        zerosEnd = j;
-      }
-      i = Math.max(i, j - 2);
     }
-    // RFC 5952: a single 16-bit group of zeros is not shortened.
-    if (zerosEnd - zerosStart <= 2) {
-      zerosStart = -1;
-      zerosEnd = -1;
+    // RFC 5952: the first longest run of zero groups is shortened, unless it is a single group.
+    if (mostZeros < 2) {
+      return String.join(":", groups);
     }
-    var text = new StringBuilder(39);
-    for (int i = 0; i < 16; i += 2) {
-      if (i == zerosStart) {
-        text.append("::");
-        i = zerosEnd - 2;
-        continue;
-      }
-      if (i > 0 && i != zerosEnd) {
-        text.append(':');
-      }
-      text.append(Integer.toHexString((ip[i] & 0xff) << 8 | ip[i + 1] & 0xff));
-    }
-    return text.toString();
+    String head = String.join(":", groups.subList(0, zerosEnd - mostZeros));
+    return head + "::" + String.join(":", groups.subList(zerosEnd, 8));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.kserf.swim;
 
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A range of IP addresses in CIDR form: {@code 10.0.0.0/8}, {@code fd00::/8}, or one address. The
@@ -24,26 +23,17 @@ public final class Cidr {
    */
   public static Cidr parse(String text) {
     int slash = text.indexOf('/');
-    byte[] ip;
     try {
-      ip = AddressText.parseIp(slash < 0 ? text : text.substring(0, slash));
+      byte[] ip = Address.parseIp(slash < 0 ? text : text.substring(0, slash));
+      String bits = slash < 0 ? String.valueOf(8 * ip.length) : text.substring(slash + 1);
+      if (!bits.matches("[0-9]{1,3}") || Integer.parseInt(bits) > 8 * ip.length) {
+        throw new IllegalArgumentException("the prefix length is out of range");
+      }
+      return new Cidr(ip, Integer.parseInt(bits), text);
     } catch (IllegalArgumentException e) {
-      throw malformed(text, e);
+      throw new IllegalArgumentException(
+          "'%s' is not a network (10.0.0.0/8, fd00::/8, or one IP address)".formatted(text), e);
     }
-    int bits = slash < 0 ? 8 * ip.length : bits(text, text.substring(slash + 1), 8 * ip.length);
-    return new Cidr(ip, bits, text);
-  }
-
-  private static int bits(String text, String number, int max) {
-    if (!number.matches("[0-9]{1,3}") || Integer.parseInt(number) > max) {
-      throw malformed(text, null);
-    }
-    return Integer.parseInt(number);
-  }
-
-  private static IllegalArgumentException malformed(String text, @Nullable Throwable cause) {
-    return new IllegalArgumentException(
-        "'%s' is no network (10.0.0.0/8, fd00::/8, or one IP address)".formatted(text), cause);
   }
 
   /** Whether the address is in this range, in either form of an IPv4 address. */

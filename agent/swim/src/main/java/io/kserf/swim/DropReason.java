@@ -1,32 +1,28 @@
 package io.kserf.swim;
 
+import java.util.Locale;
+
 /** Why a packet, stream or message was dropped, as counted in metrics. */
 public enum DropReason {
   /** The format is invalid. */
-  MALFORMED("malformed"),
+  MALFORMED,
   /** The label is missing, or is not this cluster's. */
-  LABEL("label"),
+  LABEL,
   /** No key fits, or only one side uses encryption. */
-  UNDECRYPTABLE("undecryptable"),
+  UNDECRYPTABLE,
   /** The checksum does not match. */
-  CHECKSUM("checksum"),
+  CHECKSUM,
   /** The input is larger than allowed, or has too many parts. */
-  TOO_LARGE("too_large"),
+  TOO_LARGE,
   /** The source is in no allowed network, or is not credible. */
-  SOURCE_REJECTED("source_rejected"),
+  SOURCE_REJECTED,
   /** There are too many requests, or too many bytes for an address that is no member's. */
-  RATE_LIMITED("rate_limited"),
+  RATE_LIMITED,
   /** A ping was meant for another member. */
-  MISDIRECTED("misdirected");
-
-  private final String text;
-
-  DropReason(String text) {
-    this.text = text;
-  }
+  MISDIRECTED;
 
   /** Its name in metrics. */
   public String text() {
-    return text;
+    return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -3,36 +3,27 @@ package io.kserf.swim;
 import java.time.Duration;
 
 /**
- * How soon a member gossips, how much, and to which peers; and whether it detects failures as
- * Kserf's members do.
+ * Controls how soon a member gossips, how much it sends, and to which peers.
  *
- * @param eagerDelay the pause between two rounds of eager gossip, which is sent ahead of the ticks.
- *     Messages of a burst share packets that way; the first one waits for 2 ms. While new messages
- *     keep coming, the pause doubles, up to a quarter of the gossip interval
- * @param eagerFanout how many peers get a broadcast ahead of the ticks: the neighbours on as many
- *     {@code DisseminationRings}. 0 turns eager gossip off, and two rules that save gossip in large
- *     clusters: the extra push/pull after many joins ({@code JoinBurstSync}), and that a joining
- *     member does not gossip the state that it receives
- * @param packetsPerPeer how many packets a peer may get at once if the queued messages do not fit
- *     into one. With more than one, packets are filled up to their compressed size
- * @param extraBytesPerSecond the most bytes for eager gossip, and for all packets after the first
- *     to a peer at a tick
- * @param roundRobinPeers whether every member gets gossip once before any gets it a second time;
- *     otherwise peers are random
+ * @param eagerDelay the pause between two rounds of eager gossip, which is sent ahead of the gossip
+ *     ticks. The pause lets a burst of messages share packets. The first message waits only 2 ms.
+ *     While new messages keep arriving, the pause doubles, up to a quarter of the gossip interval
+ * @param eagerFanout how many peers receive a broadcast ahead of the ticks. A value of 0 disables
+ *     eager gossip and two related rules for large clusters: the extra push/pull after many joins,
+ *     and the rule that a joining member does not gossip the state that it receives
+ * @param packetsPerPeer how many packets a peer may receive at once if the queued messages do not
+ *     fit into one. If this is more than 1, packets are filled according to their compressed size
+ * @param extraBytesPerSecond the byte budget for eager gossip and for every packet after the first
+ *     that a peer receives in one tick
+ * @param roundRobinPeers whether every member receives gossip once before any member receives it
+ *     twice. Otherwise peers are selected at random
  * @param fairQueueing whether membership messages and the delegate's messages take turns at filling
- *     a packet first; otherwise the delegate's always get the room that is left
- * @param extendedFailureDetection whether {@code NeighbourWatch} probes some members more often;
- *     late answers count; a member that gets no answers announces that it is alive; {@link
- *     Timing#failureTimeout} applies; what a suspect's port did changes the {@code
- *     SuspicionTimeout}; suspicions are sent directly to the suspect, and refutations directly to
- *     members that missed them; a member that was not suspected can refute its death; {@code
- *     AddressConflicts} are resolved by a probe; and nacks are sent early enough to arrive in time.
- *     Otherwise all that is as in Serf
- * @param countInboundPushPulls whether, with more than 32 members, a push/pull that another member
- *     starts postpones this member's own; otherwise both take place
- * @param minRetransmits the least number of copies of a broadcast, but no more than there are
- *     members. Serf's numbers are low for small clusters: with 8 members, each misses one join in a
- *     hundred; with 90, one event in forty
+ *     a packet first. Otherwise the delegate's messages always get the remaining space
+ * @param countInboundPushPulls whether a push/pull that another member starts postpones this
+ *     member's own push/pull in clusters of more than 32 members
+ * @param minRetransmits the minimum number of copies of a broadcast, capped at the number of
+ *     members. Serf's counts are low for small clusters: with 8 members, each member misses 1 join
+ *     in 100, and with 90 members, 1 event in 40
  */
 public record Pacing(
     Duration eagerDelay,
@@ -41,19 +32,17 @@ public record Pacing(
     int extraBytesPerSecond,
     boolean roundRobinPeers,
     boolean fairQueueing,
-    boolean extendedFailureDetection,
     boolean countInboundPushPulls,
     int minRetransmits) {
-  /** 2 Mbit/s. */
+
+  /** The default byte budget: 2 Mbit/s. */
   public static final int EXTRA_BYTES_PER_SECOND = 256 * 1024;
 
-  /** As Serf: one packet per peer at each tick, to random peers. */
-  public static final Pacing SERF =
-      new Pacing(Duration.ZERO, 0, 1, 0, false, false, false, false, 0);
+  /** Serf's pacing: each tick sends one packet to each of a few random peers. */
+  public static final Pacing SERF = new Pacing(Duration.ZERO, 0, 1, 0, false, false, false, 0);
 
-  /** Eager gossip and up to 8 packets per peer, within 2 Mbit/s. */
-  public static final Pacing EAGER =
-      new Pacing(Duration.ofMillis(20), 4, 8, EXTRA_BYTES_PER_SECOND, true, true, true, true, 12);
+  /** Eager gossip with up to 8 packets per peer, within the default byte budget. */
+  public static final Pacing EAGER = eager(EXTRA_BYTES_PER_SECOND);
 
   public Pacing {
     if (eagerDelay.isNegative()
@@ -70,17 +59,8 @@ public record Pacing(
     }
   }
 
-  /** The same pacing with another byte budget. */
-  public Pacing withExtraBytesPerSecond(int bytes) {
-    return new Pacing(
-        eagerDelay,
-        eagerFanout,
-        packetsPerPeer,
-        bytes,
-        roundRobinPeers,
-        fairQueueing,
-        extendedFailureDetection,
-        countInboundPushPulls,
-        minRetransmits);
+  /** Returns {@link #EAGER} with a different byte budget. */
+  public static Pacing eager(int extraBytesPerSecond) {
+    return new Pacing(Duration.ofMillis(20), 4, 8, extraBytesPerSecond, true, true, true, 12);
   }
 }

@@ -12,6 +12,7 @@ import java.time.Duration;
  * @param timing intervals, timeouts and numbers of peers
  * @param allowedSources the addresses to accept messages from
  * @param pacing how soon and how much to gossip; memberlist has no such setting
+ * @param detection how failures are detected; memberlist has no such setting
  */
 public record SwimConfig(
     String name,
@@ -20,22 +21,29 @@ public record SwimConfig(
     WireOptions wireOptions,
     Timing timing,
     AllowedSources allowedSources,
-    Pacing pacing) {
+    Pacing pacing,
+    FailureDetection detection) {
 
   /** Timing presets, with Serf's numbers for the first three. */
   public enum Profile {
     /** One data centre. */
-    LAN,
+    LAN(5_000),
     /** Members far from each other. */
-    WAN,
+    WAN(25_000),
     /** One machine. */
-    LOCAL,
+    LOCAL(4_000),
     /**
      * Up to about 50 members in one good network, which none of them loses for half a second: a
      * crash is noticed within a second. Serf has no such profile. Members with other profiles may
      * be in the same cluster: each uses its own timeouts.
      */
-    FAST
+    FAST(800);
+
+    private final FailureDetection detection;
+
+    Profile(int failureTimeoutMillis) {
+      this.detection = new FailureDetection(true, Duration.ofMillis(failureTimeoutMillis));
+    }
   }
 
   public static SwimConfig of(Profile profile, String name, Address advertise) {
@@ -46,36 +54,43 @@ public record SwimConfig(
         WireOptions.SERF,
         Timing.of(profile),
         AllowedSources.OPEN,
-        Pacing.EAGER);
+        Pacing.EAGER,
+        profile.detection);
   }
 
   public SwimConfig withProtocol(int current) {
-    return new SwimConfig(name, advertise, current, wireOptions, timing, allowedSources, pacing);
+    return new SwimConfig(
+        name, advertise, current, wireOptions, timing, allowedSources, pacing, detection);
   }
 
   public SwimConfig withWireOptions(WireOptions other) {
-    return new SwimConfig(name, advertise, protocolCurrent, other, timing, allowedSources, pacing);
+    return new SwimConfig(
+        name, advertise, protocolCurrent, other, timing, allowedSources, pacing, detection);
   }
 
   public SwimConfig withAllowedSources(AllowedSources other) {
-    return new SwimConfig(name, advertise, protocolCurrent, wireOptions, timing, other, pacing);
-  }
-
-  /** Replaces the profile's {@link Timing#failureTimeout}. */
-  public SwimConfig withFailureTimeout(Duration timeout) {
     return new SwimConfig(
-        name,
-        advertise,
-        protocolCurrent,
-        wireOptions,
-        timing.withFailureTimeout(timeout),
-        allowedSources,
-        pacing);
+        name, advertise, protocolCurrent, wireOptions, timing, other, pacing, detection);
   }
 
   public SwimConfig withPacing(Pacing other) {
     return new SwimConfig(
-        name, advertise, protocolCurrent, wireOptions, timing, allowedSources, other);
+        name, advertise, protocolCurrent, wireOptions, timing, allowedSources, other, detection);
+  }
+
+  /** Replaces the profile's {@link FailureDetection#failureTimeout}. */
+  public SwimConfig withFailureTimeout(Duration timeout) {
+    return withDetection(new FailureDetection(detection.isExtended(), timeout));
+  }
+
+  /** Enables or disables {@linkplain FailureDetection extended failure detection}. */
+  public SwimConfig withExtendedDetection(boolean isExtended) {
+    return withDetection(new FailureDetection(isExtended, detection.failureTimeout()));
+  }
+
+  private SwimConfig withDetection(FailureDetection other) {
+    return new SwimConfig(
+        name, advertise, protocolCurrent, wireOptions, timing, allowedSources, pacing, other);
   }
 
   /**

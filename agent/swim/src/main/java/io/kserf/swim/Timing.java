@@ -20,11 +20,6 @@ import java.time.Duration;
  * @param gossipInterval zero turns gossip off
  * @param gossipNodes how many members get gossip at each tick
  * @param gossipToTheDeadTime how long dead members still get gossip, so that they can refute
- * @param tcpPings whether a probe also tries a ping over TCP
- * @param deadNodeReclaimTime after which another address may claim the name of a dead member, with
- *     any incarnation; zero for never
- * @param failureTimeout how long a member must show no sign of life before it fails, unless its
- *     port is closed. Memberlist has no such setting
  */
 public record Timing(
     Duration tcpTimeout,
@@ -38,45 +33,16 @@ public record Timing(
     int awarenessMaxMultiplier,
     Duration gossipInterval,
     int gossipNodes,
-    Duration gossipToTheDeadTime,
-    boolean tcpPings,
-    Duration deadNodeReclaimTime,
-    Duration failureTimeout) {
-  private static final Timing LAN =
-      preset(10_000, 3, 4, 4, 30_000, 1_000, 500, 200, 3, 30_000, 5_000);
-  private static final Timing WAN =
-      preset(30_000, 3, 4, 6, 60_000, 5_000, 3_000, 500, 4, 60_000, 25_000);
-  private static final Timing LOCAL =
-      preset(1_000, 1, 2, 3, 15_000, 1_000, 200, 100, 3, 15_000, 4_000);
-  private static final Timing FAST = preset(2_000, 3, 4, 3, 15_000, 200, 100, 50, 3, 15_000, 800);
+    Duration gossipToTheDeadTime) {
 
-  /** The values of a profile. All members of a process share the object. */
+  /** Returns the timing of a profile. */
   static Timing of(SwimConfig.Profile profile) {
     return switch (profile) {
-      case LAN -> LAN;
-      case WAN -> WAN;
-      case LOCAL -> LOCAL;
-      case FAST -> FAST;
+      case LAN -> preset(10_000, 3, 4, 4, 30_000, 1_000, 500, 200, 3, 30_000);
+      case WAN -> preset(30_000, 3, 4, 6, 60_000, 5_000, 3_000, 500, 4, 60_000);
+      case LOCAL -> preset(1_000, 1, 2, 3, 15_000, 1_000, 200, 100, 3, 15_000);
+      case FAST -> preset(2_000, 3, 4, 3, 15_000, 200, 100, 50, 3, 15_000);
     };
-  }
-
-  Timing withFailureTimeout(Duration timeout) {
-    return new Timing(
-        tcpTimeout,
-        indirectChecks,
-        retransmitMult,
-        suspicionMult,
-        suspicionMaxTimeoutMult,
-        pushPullInterval,
-        probeInterval,
-        probeTimeout,
-        awarenessMaxMultiplier,
-        gossipInterval,
-        gossipNodes,
-        gossipToTheDeadTime,
-        tcpPings,
-        deadNodeReclaimTime,
-        timeout);
   }
 
   private static Timing preset(
@@ -89,8 +55,7 @@ public record Timing(
       int probeTimeoutMillis,
       int gossipMillis,
       int gossipNodes,
-      int gossipToTheDeadMillis,
-      int failureTimeoutMillis) {
+      int gossipToTheDeadMillis) {
     return new Timing(
         Duration.ofMillis(tcpTimeoutMillis),
         indirectChecks,
@@ -103,9 +68,6 @@ public record Timing(
         8,
         Duration.ofMillis(gossipMillis),
         gossipNodes,
-        Duration.ofMillis(gossipToTheDeadMillis),
-        true,
-        Duration.ZERO,
-        Duration.ofMillis(failureTimeoutMillis));
+        Duration.ofMillis(gossipToTheDeadMillis));
   }
 }

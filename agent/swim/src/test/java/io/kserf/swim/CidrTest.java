@@ -72,6 +72,6 @@ class CidrTest {
   void invalidTextIsRejectedWithExamplesOfValidText(String text) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Cidr.parse(text))
-        .withMessage("'%s' is no network (10.0.0.0/8, fd00::/8, or one IP address)", text);
+        .withMessage("'%s' is not a network (10.0.0.0/8, fd00::/8, or one IP address)", text);
   }
 }

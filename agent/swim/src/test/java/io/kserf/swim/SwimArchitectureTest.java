@@ -1,8 +1,12 @@
 package io.kserf.swim;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
@@ -50,12 +54,22 @@ class SwimArchitectureTest {
                       "java.util",
                       "java.util.function",
                       "java.util.random",
+                      "java.util.regex",
                       "java.util.stream",
                       "java.util.zip",
                       "javax.crypto",
                       "javax.crypto.spec")
                   // Primitives and their arrays have no package.
-                  .or(resideInAnyPackage("")));
+                  .or(resideInAnyPackage(""))
+                  .or(name("java.net.InetAddress")));
+
+  @ArchTest
+  static final ArchRule inetAddressOnlyParsesLiterals =
+      noClasses()
+          .should()
+          .callMethodWhere(
+              target(owner(name("java.net.InetAddress")))
+                  .and(not(target(nameMatching("ofLiteral|getAddress")))));
 
   @ArchTest
   static final ArchRule noThreadIsTouched =

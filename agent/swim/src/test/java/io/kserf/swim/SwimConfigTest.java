@@ -84,8 +84,6 @@ class SwimConfigTest {
     assertThat(config.timing().awarenessMaxMultiplier()).isEqualTo(8);
     assertThat(config.wireOptions().udpBufferSize()).isEqualTo(1400);
     assertThat(config.wireOptions().compression()).isTrue();
-    assertThat(config.timing().tcpPings()).isTrue();
-    assertThat(config.timing().deadNodeReclaimTime()).isZero();
     assertThat(config.wireOptions().label()).isEmpty();
     assertThat(config.versions()).containsExactly(1, 5, 2, 2, 5, 5);
   }

@@ -10,7 +10,10 @@ public final class SwimSettings {
   public String name;
   public Address address;
 
-  /** Serf's, because most tests check at which tick something is sent. */
+  /**
+   * Defaults to Serf's pacing, because most tests check at which tick a message is sent. {@link
+   * Pacing#EAGER} also enables extended failure detection.
+   */
   public Pacing pacing = Pacing.SERF;
 
   public Identities identities = Identities.unshared();
@@ -22,10 +25,8 @@ public final class SwimSettings {
   int indirectChecks;
   public int gossipNodes;
   int suspicionMult;
-  public boolean tcpPings;
   public Duration probeInterval;
   public Duration pushPullInterval;
-  public Duration deadNodeReclaimTime;
 
   private SwimSettings(String name, Address address) {
     this.name = name;
@@ -36,10 +37,8 @@ public final class SwimSettings {
     indirectChecks = lan.indirectChecks();
     gossipNodes = lan.gossipNodes();
     suspicionMult = lan.suspicionMult();
-    tcpPings = lan.tcpPings();
     probeInterval = lan.probeInterval();
     pushPullInterval = lan.pushPullInterval();
-    deadNodeReclaimTime = lan.deadNodeReclaimTime();
   }
 
   public static SwimSettings lan(String name, Address address) {
@@ -54,13 +53,15 @@ public final class SwimSettings {
 
   public SwimConfig build() {
     return new SwimConfig(
-        name,
-        address,
-        config.protocolCurrent(),
-        new WireOptions(label, compression, udpBufferSize),
-        timing(),
-        allowedSources,
-        pacing);
+            name,
+            address,
+            config.protocolCurrent(),
+            new WireOptions(label, compression, udpBufferSize),
+            timing(),
+            allowedSources,
+            pacing,
+            config.detection())
+        .withExtendedDetection(pacing.equals(Pacing.EAGER));
   }
 
   private Timing timing() {
@@ -76,9 +77,6 @@ public final class SwimSettings {
         lan.awarenessMaxMultiplier(),
         lan.gossipInterval(),
         gossipNodes,
-        lan.gossipToTheDeadTime(),
-        tcpPings,
-        deadNodeReclaimTime,
-        lan.failureTimeout());
+        lan.gossipToTheDeadTime());
   }
 }

@@ -67,6 +67,7 @@ final class MemberSetup {
               .allowedNetworks(config.get(Setting.CIDRS_ALLOWED))
               .strictSources(config.get(Setting.STRICT_SOURCES))
               .pacing(pacing())
+              .extendedFailureDetection(!config.get(Setting.SERF_PACING))
               .log(log)
               .telemetry(telemetry);
       if (!config.get(Setting.ADVERTISE).isEmpty()) {
@@ -92,7 +93,7 @@ final class MemberSetup {
   private Pacing pacing() {
     return config.get(Setting.SERF_PACING)
         ? Pacing.SERF
-        : Pacing.EAGER.withExtraBytesPerSecond(config.get(Setting.GOSSIP_EXTRA_BYTES));
+        : Pacing.eager(config.get(Setting.GOSSIP_EXTRA_BYTES));
   }
 
   private Map<String, String> tags() {

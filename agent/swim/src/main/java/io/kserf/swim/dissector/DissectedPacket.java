@@ -27,15 +27,14 @@ public record DissectedPacket(
    */
   public static DissectedPacket open(byte[] datagram, String label, Keyring keyring) {
     var clusterLabel = new Label(label.isEmpty() ? Label.textIn(datagram) : label);
-    int from = clusterLabel.strip(datagram, 0, datagram.length);
+    int from = clusterLabel.strip(datagram);
     if (!keyring.isEnabled()) {
       byte[] content = Arrays.copyOfRange(datagram, from, datagram.length);
       return new DissectedPacket(clusterLabel.text(), Optional.empty(), PacketLayer.open(content));
     }
     int length = datagram.length - from;
-    PacketEncryption decryption = PacketEncryption.decryptingOnly(keyring);
     EncryptionDetails encryption =
-        EncryptionDetails.open(decryption, datagram, from, length, clusterLabel.bytes());
+        PacketEncryption.decryptingOnly(keyring).open(datagram, from, length, clusterLabel.bytes());
     return new DissectedPacket(
         clusterLabel.text(), Optional.of(encryption), PacketLayer.open(encryption.plaintext()));
   }

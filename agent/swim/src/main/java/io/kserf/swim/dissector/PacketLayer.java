@@ -12,37 +12,29 @@ import java.util.List;
 /** A layer of a datagram, inside of label and encryption. */
 public sealed interface PacketLayer {
   /** The first byte. */
-  int type();
+  default int type() {
+    return switch (this) {
+      case Checksum _ -> MessageType.HAS_CRC;
+      case Compressed _ -> MessageType.COMPRESS;
+      case Parts _ -> MessageType.COMPOUND;
+      case Single single -> single.type();
+    };
+  }
 
   /**
    * @param sum CRC-32 of the inner layer
    */
-  record Checksum(int sum, PacketLayer inner) implements PacketLayer {
-    @Override
-    public int type() {
-      return MessageType.HAS_CRC;
-    }
-  }
+  record Checksum(int sum, PacketLayer inner) implements PacketLayer {}
 
   /** LZW around another layer. */
-  record Compressed(DecompressedMessage decompressed, PacketLayer inner) implements PacketLayer {
-    @Override
-    public int type() {
-      return MessageType.COMPRESS;
-    }
-  }
+  record Compressed(DecompressedMessage decompressed, PacketLayer inner) implements PacketLayer {}
 
   /**
    * A compound.
    *
    * @param lengths of the parts, in bytes
    */
-  record Parts(List<Integer> lengths, List<PacketLayer> parts) implements PacketLayer {
-    @Override
-    public int type() {
-      return MessageType.COMPOUND;
-    }
-  }
+  record Parts(List<Integer> lengths, List<PacketLayer> parts) implements PacketLayer {}
 
   /**
    * A message, and how many bytes after it are not part of it: 0, unless the sender has a defect or

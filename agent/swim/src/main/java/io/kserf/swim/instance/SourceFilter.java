@@ -3,7 +3,7 @@ package io.kserf.swim.instance;
 import io.kserf.swim.Address;
 import io.kserf.swim.AllowedSources;
 import io.kserf.swim.runtime.SwimContext;
-import io.kserf.swim.table.MemberIpIndex;
+import io.kserf.swim.table.MemberTable;
 import io.kserf.swim.wire.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class SourceFilter {
   private final SwimContext context;
   private final AllowedSources allowedSources;
-  private final MemberIpIndex memberIps;
+  private final MemberTable table;
 
-  SourceFilter(SwimContext context, MemberIpIndex memberIps) {
+  SourceFilter(SwimContext context, MemberTable table) {
     this.context = context;
     this.allowedSources = context.config().allowedSources();
-    this.memberIps = memberIps;
+    this.table = table;
   }
 
   /** Whether this address may send anything. If not, that is counted and logged. */
@@ -62,7 +62,7 @@ final class SourceFilter {
   }
 
   private boolean isMember(Address from, Message message) {
-    return memberIps.contains(from)
+    return table.hasHost(from)
         || refuse(
             "a message of type %s from %s".formatted(message.getClass().getSimpleName(), from),
             "no member has this address");

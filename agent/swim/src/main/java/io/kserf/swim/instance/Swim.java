@@ -7,6 +7,7 @@ import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.Telemetry;
 import io.kserf.swim.TransportFailure;
+import io.kserf.swim.WireOptions;
 import io.kserf.swim.gossip.BroadcastQueue;
 import io.kserf.swim.gossip.Gossip;
 import io.kserf.swim.gossip.OutboundMessage;
@@ -39,7 +40,6 @@ import io.kserf.swim.runtime.Timers;
 import io.kserf.swim.runtime.TransportFailures;
 import io.kserf.swim.table.Identities;
 import io.kserf.swim.table.Member;
-import io.kserf.swim.table.MemberIpIndex;
 import io.kserf.swim.table.MemberState;
 import io.kserf.swim.table.MemberTable;
 import io.kserf.swim.table.PeerSelector;
@@ -48,6 +48,7 @@ import io.kserf.swim.wire.StreamCodec;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -60,9 +61,9 @@ import org.jspecify.annotations.Nullable;
  * throw: malformed packets and streams are counted and logged.
  */
 public final class Swim {
-  private final SwimConfig config;
+
   private final TimerScope timers;
-  private final InputErrors errors;
+
   private final ErrorBoundary errorBoundary;
   private final MemberTable table;
   private final PendingOperations operations = new PendingOperations();
@@ -95,10 +96,9 @@ public final class Swim {
       Identities identities,
       RandomGenerator random,
       RandomGenerator nonces) {
-    this.config = config;
-    var memberIps = new MemberIpIndex(config.allowedSources().strictSources());
-    this.table = new MemberTable(MemberTable.MAX_MEMBERS, memberIps);
-    this.errors = new InputErrors(log, telemetry, timers);
+
+    this.table = new MemberTable(MemberTable.MAX_MEMBERS, config.allowedSources().strictSources());
+    var errors = new InputErrors(log, telemetry, timers);
     this.errorBoundary =
         new ErrorBoundary(
             "memberlist",
@@ -121,14 +121,10 @@ public final class Swim {
     this.localHealth = new LocalHealth(config.timing().awarenessMaxMultiplier(), telemetry);
     var queue =
         new BroadcastQueue<>(() -> config.retransmits(table.size()), OutboundMessage::length);
-    var packetCodec =
-        new PacketCodec(
-            config.wireOptions().label(), config.wireOptions().compression(), keyring, nonces);
-    this.streamTransport =
-        new StreamTransport(
-            context,
-            new StreamCodec(
-                config.wireOptions().label(), config.wireOptions().compression(), keyring, nonces));
+    WireOptions wire = config.wireOptions();
+    var packetCodec = new PacketCodec(wire.label(), wire.compression(), keyring, nonces);
+    var streamCodec = new StreamCodec(wire.label(), wire.compression(), keyring, nonces);
+    this.streamTransport = new StreamTransport(context, streamCodec);
     var acks = new PendingAcks();
     this.packetSender = new PacketSender(context, table, queue, packetCodec);
     this.peers = new PeerSelector(table, random);
@@ -158,7 +154,7 @@ public final class Swim {
     this.messageHandler =
         new MessageHandler(
             context,
-            new SourceFilter(context, memberIps),
+            new SourceFilter(context, table),
             keyring,
             packetCodec,
             streamTransport,
@@ -283,7 +279,7 @@ public final class Swim {
 
   /** This member itself. Call it after {@link #start}. */
   public Member self() {
-    Member self = table.find(config.name());
+    Member self = table.find(context.config().name());
     if (self == null) {
       throw new IllegalStateException("this member has not started yet");
     }
@@ -337,16 +333,11 @@ public final class Swim {
     return localHealth.score();
   }
 
-  private <T> void perform(CompletionHandler<T> done, Start<T> start) {
+  private <T> void perform(CompletionHandler<T> done, Consumer<CompletionHandler<T>> start) {
     if (timers.isStopped()) {
       done.failed(new SwimException("this member has stopped"));
     } else {
-      start.with(operations.register(done));
+      start.accept(operations.register(done));
     }
-  }
-
-  /** Starts an operation that reports its outcome to {@code operation}. */
-  private interface Start<T> {
-    void with(CompletionHandler<T> operation);
   }
 }

@@ -1,7 +1,6 @@
 package io.kserf.swim.membership;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.SwimException;
 import io.kserf.swim.gossip.PacketSender;
 import io.kserf.swim.runtime.CompletionHandler;
 import io.kserf.swim.runtime.StreamTransport;
@@ -54,7 +53,7 @@ public final class AddressConflicts {
 
   /** An alive message claimed another address for a member, and was ignored. */
   void onClaim(Member known, Address claimed) {
-    if (!context.config().pacing().extendedFailureDetection() || context.isSelf(known.name())) {
+    if (!context.detection().isExtended() || context.isSelf(known.name())) {
       return;
     }
     if (known.state() == MemberState.DEAD) {
@@ -97,26 +96,21 @@ public final class AddressConflicts {
   void onProbeFailed(Member probed, Consumer<Dead> onDead) {
     Claim claim = claims.get(probed.name());
     if (claim != null && isOpen(probed, claim)) {
+      // If the claim is not confirmed, the regular suspicion decides.
       streamTransport.verifyName(
           claim.address(),
           probed.name(),
-          new CompletionHandler<>() {
-            @Override
-            public void succeeded(Void nothing) {
-              Member known = table.find(probed.name());
-              // It may have refuted, or moved, meanwhile.
-              if (known != null
-                  && known.address().equals(probed.address())
-                  && known.incarnation() == probed.incarnation()) {
-                onDead.accept(deadMessage(known));
-              }
-            }
+          CompletionHandler.of(_ -> onClaimConfirmed(probed, onDead), _ -> {}));
+    }
+  }
 
-            @Override
-            public void failed(SwimException cause) {
-              // The claim is not confirmed: the ordinary suspicion decides.
-            }
-          });
+  private void onClaimConfirmed(Member probed, Consumer<Dead> onDead) {
+    Member known = table.find(probed.name());
+    // The member may have refuted or moved in the meantime.
+    if (known != null
+        && known.address().equals(probed.address())
+        && known.incarnation() == probed.incarnation()) {
+      onDead.accept(deadMessage(known));
     }
   }
 

@@ -18,20 +18,20 @@ final class Compatibility {
 
   private static final int SHORTEST_RANGE = 5;
 
-  private final Range membership = new Range("protocol version", 0);
-  private final Range delegate = new Range("delegate protocol version", 3);
-
-  // Nearly all members of a cluster have the same versions.
-  private byte[] lastNarrowed = {};
-  private byte[] lastChecked = {};
-
   private Compatibility() {}
 
   /**
    * @throws SwimException that names a member with an incompatible version
    */
   static void verify(List<Message.NodeState> remote, List<Member> local) {
-    var common = new Compatibility();
+    verify(remote, local, "protocol version", 0);
+    verify(remote, local, "delegate protocol version", 3);
+  }
+
+  /** Checks one of the two triples {@code min, max, current} in the version bytes. */
+  private static void verify(
+      List<Message.NodeState> remote, List<Member> local, String what, int offset) {
+    var common = new Range(what, offset);
     for (Message.NodeState node : remote) {
       byte[] versions = node.vsn();
       if (node.state() == MemberState.ALIVE.ordinal()
@@ -70,24 +70,7 @@ final class Compatibility {
     return "%d <= %d <= %d should be >0".formatted(six[0] & 0xff, six[2] & 0xff, six[1] & 0xff);
   }
 
-  private void narrow(byte[] versions) {
-    if (!Arrays.equals(versions, lastNarrowed)) {
-      membership.narrow(versions);
-      delegate.narrow(versions);
-      lastNarrowed = versions;
-    }
-  }
-
-  private void check(String name, byte @Nullable [] versions) {
-    if (versions == null || !Arrays.equals(versions, lastChecked)) {
-      byte[] six = toSixBytes(versions);
-      membership.check(name, six);
-      delegate.check(name, six);
-      lastChecked = six;
-    }
-  }
-
-  /** One of the two triples {@code min, max, current} in the version bytes. */
+  /** The versions that all alive members support. */
   private static final class Range {
     private final String what;
     private final int offset;
@@ -104,8 +87,9 @@ final class Compatibility {
       high = Math.min(high, versions[offset + 1] & 0xff);
     }
 
-    void check(String name, byte[] versions) {
-      int current = versions[offset + 2] & 0xff;
+    void check(String name, byte @Nullable [] versions) {
+      int current =
+          versions == null || versions.length <= offset + 2 ? 0 : versions[offset + 2] & 0xff;
       if (current < low || current > high) {
         throw new SwimException(
             "Node '%s' %s (%d) is incompatible: [%d, %d]"

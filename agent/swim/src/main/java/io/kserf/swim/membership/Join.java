@@ -63,53 +63,38 @@ public final class Join {
   /** Returns false if the address is invalid or not allowed. */
   private boolean startAttempt(JoinTarget target) {
     Address address = target.address().withPort(context.portOrDefault(target.address().port()));
-    var contact = new Contact(target, address);
     if (!address.isDialable()) {
-      contact.fail("this is not an address that can be dialled");
+      fail(target, address, "this is not an address that can be dialled");
       return false;
     }
     if (!context.config().allowedSources().allows(address)) {
-      contact.fail("it is in none of the networks that are allowed here");
+      fail(target, address, "it is in none of the networks that are allowed here");
       return false;
     }
     activeAttempts++;
-    pushPull.join(address, contact);
+    pushPull.join(
+        address,
+        CompletionHandler.of(
+            _ -> endAttempt(() -> listener.answered(target)),
+            cause -> endAttempt(() -> fail(target, address, cause.getMessage() + advice(cause)))));
     return true;
   }
 
-  private final class Contact implements CompletionHandler<Void> {
-    private final JoinTarget target;
-    private final Address address;
+  private void endAttempt(Runnable report) {
+    activeAttempts--;
+    report.run();
+    tryNext();
+  }
 
-    Contact(JoinTarget target, Address address) {
-      this.target = target;
-      this.address = address;
-    }
-
-    @Override
-    public void succeeded(Void nothing) {
-      activeAttempts--;
-      listener.answered(target);
-      tryNext();
-    }
-
-    @Override
-    public void failed(SwimException cause) {
-      activeAttempts--;
-      fail(cause.getMessage() + advice(String.valueOf(cause.getMessage())));
-      tryNext();
-    }
-
-    void fail(String why) {
-      String reason = "failed to join %s: %s".formatted(address, why);
-      context.log(Log.Level.DEBUG, () -> "memberlist: " + reason);
-      listener.failed(target, reason);
-    }
+  private void fail(JoinTarget target, Address address, String why) {
+    String reason = "failed to join %s: %s".formatted(address, why);
+    context.log(Log.Level.DEBUG, () -> "memberlist: " + reason);
+    listener.failed(target, reason);
   }
 
   /** Recognises memberlist's error messages about keys. Their case depends on its version. */
-  private static String advice(String reason) {
-    String text = reason.toLowerCase(Locale.ROOT);
+  private static String advice(SwimException cause) {
+    String text = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
     if (text.contains("no installed keys could decrypt")) {
       return " (the encryption keys differ: give this agent a key of that cluster)";
     }

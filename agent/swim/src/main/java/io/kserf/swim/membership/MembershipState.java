@@ -136,18 +136,14 @@ public final class MembershipState {
 
   /**
    * Whether a known name may move to another address. After a leave, any claim may move it. After a
-   * failure, only a claim with a higher incarnation may, or any after {@code deadNodeReclaimTime}.
-   * So a member can take its name back from another address.
+   * failure, only a claim with a higher incarnation may. So a member can take its name back from
+   * another address.
    */
   private boolean mayMove(Alive claim, Member known) {
     return switch (known.state()) {
       case ALIVE, SUSPECT -> false;
       case LEFT -> true;
-      case DEAD -> {
-        long reclaimNanos = context.timing().deadNodeReclaimTime().toNanos();
-        yield claim.incarnation() > known.incarnation()
-            || reclaimNanos > 0 && now() - known.stateSinceNanos() > reclaimNanos;
-      }
+      case DEAD -> claim.incarnation() > known.incarnation();
     };
   }
 
@@ -387,7 +383,7 @@ public final class MembershipState {
    * others receive a suspicion seconds before. So probably only the declaring member is cut off.
    */
   private boolean needsVerification(Dead dead, Member known) {
-    return context.config().pacing().extendedFailureDetection()
+    return context.detection().isExtended()
         && known.state() == MemberState.ALIVE
         && !dead.isLeave()
         && !context.isSelf(dead.from());

@@ -118,9 +118,20 @@ public final class PushPull {
             : peers.random(1, this::isPeer);
     for (Member peer : selected) {
       context.log(
-          Log.Level.DEBUG, () -> "memberlist: Initiating push/pull sync with: " + peer.describe());
-      exchange(peer.address(), false, new Sync(peer, done));
+          Log.Level.DEBUG, () -> "memberlist: Initiating push/pull sync with: " + peer.identity());
+      exchange(
+          peer.address(),
+          false,
+          CompletionHandler.of(_ -> done.run(), cause -> onSyncFailed(peer, cause)));
     }
+  }
+
+  private void onSyncFailed(Member peer, SwimException cause) {
+    transportFailures.add(peer.name(), TransportFailure.Transport.TCP);
+    context.log(
+        Log.Level.ERR,
+        () ->
+            "memberlist: Push/Pull with %s failed: %s".formatted(peer.name(), cause.getMessage()));
   }
 
   private boolean isPeer(Member member) {
@@ -135,11 +146,37 @@ public final class PushPull {
   /** Sends this member's state to {@code to}, and merges the reply. */
   private void exchange(Address to, boolean join, CompletionHandler<Void> done) {
     context.telemetry().count("memberlist.tcp.connect", 1);
-    streamTransport.exchange(
-        to,
-        localState(join),
-        context.timing().tcpTimeout(),
-        new Reply(done, context.timers().nowNanos()));
+    Message request = localState(join);
+    long startedNanos = context.timers().nowNanos();
+    CompletionHandler<Message> handler =
+        CompletionHandler.of(
+            reply -> {
+              context.sampleSince("memberlist.pushPullNode", startedNanos);
+              mergeReply(reply, done);
+            },
+            cause -> {
+              context.sampleSince("memberlist.pushPullNode", startedNanos);
+              done.failed(cause);
+            });
+    streamTransport.exchange(to, request, context.timing().tcpTimeout(), handler);
+  }
+
+  /** Merges a reply. Always completes {@code done}, even after an internal error. */
+  private void mergeReply(Message reply, CompletionHandler<Void> done) {
+    if (!(reply instanceof Message.PushPull remote)) {
+      done.failed(new SwimException("the reply is not a push/pull"));
+      return;
+    }
+    try {
+      merge(remote);
+    } catch (SwimException incompatible) {
+      done.failed(incompatible);
+      return;
+    } catch (RuntimeException defect) {
+      done.failed(new SwimException("internal error while merging: " + defect, defect));
+      throw defect;
+    }
+    CompletionHandler.succeed(done);
   }
 
   /** This member's full state, itself included. */
@@ -215,68 +252,6 @@ public final class PushPull {
       merging.run();
     } catch (MalformedMessageException e) {
       context.errors().malformed(e.causing("Dropped the " + what), "");
-    }
-  }
-
-  /** Merges the reply. {@code done} is always called, even after an internal error. */
-  private final class Reply implements CompletionHandler<Message> {
-    private final CompletionHandler<Void> done;
-    private final long startedNanos;
-
-    Reply(CompletionHandler<Void> done, long startedNanos) {
-      this.done = done;
-      this.startedNanos = startedNanos;
-    }
-
-    @Override
-    public void succeeded(Message reply) {
-      context.sampleSince("memberlist.pushPullNode", startedNanos);
-      if (!(reply instanceof Message.PushPull remote)) {
-        done.failed(new SwimException("the reply is no push/pull"));
-        return;
-      }
-      try {
-        merge(remote);
-      } catch (SwimException incompatible) {
-        done.failed(incompatible);
-        return;
-      } catch (RuntimeException defect) {
-        done.failed(new SwimException("internal error while merging: " + defect, defect));
-        throw defect;
-      }
-      CompletionHandler.succeed(done);
-    }
-
-    @Override
-    public void failed(SwimException cause) {
-      context.sampleSince("memberlist.pushPullNode", startedNanos);
-      done.failed(cause);
-    }
-  }
-
-  /** A push/pull that this member starts without a join. */
-  private final class Sync implements CompletionHandler<Void> {
-    private final Member peer;
-    private final Runnable done;
-
-    Sync(Member peer, Runnable done) {
-      this.peer = peer;
-      this.done = done;
-    }
-
-    @Override
-    public void succeeded(Void nothing) {
-      done.run();
-    }
-
-    @Override
-    public void failed(SwimException cause) {
-      transportFailures.add(peer.name(), TransportFailure.Transport.TCP);
-      context.log(
-          Log.Level.ERR,
-          () ->
-              "memberlist: Push/Pull with %s failed: %s"
-                  .formatted(peer.name(), cause.getMessage()));
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.kserf.swim.membership;
 
 import io.kserf.swim.Address;
-import io.kserf.swim.Pacing;
 import io.kserf.swim.gossip.Gossip;
 import io.kserf.swim.gossip.PacketSender;
 import io.kserf.swim.runtime.SwimContext;
@@ -19,9 +18,9 @@ import java.util.Arrays;
  * above the claimed one (SWIM §4.2). False claims are that it is suspect or dead, and an alive
  * message with meta or versions that it does not have.
  *
- * <p>If a member repeats an accusation that was refuted, gossip has not reached it. With {@link
- * Pacing#extendedFailureDetection} this member then sends it the refutation directly. Serf has no
- * such rule, but the messages are Serf's own.
+ * <p>If a member repeats an accusation that was refuted, gossip has not reached it. With extended
+ * failure detection this member then sends it the refutation directly. Serf has no such rule, but
+ * the messages are Serf's own.
  */
 public final class Refutation {
   /** The most refutations sent directly to accusers in a second: accusations can be forged. */
@@ -171,7 +170,7 @@ public final class Refutation {
   private void resendTo(String accuser) {
     Member receiver = table.find(accuser);
     long now = context.timers().nowNanos();
-    if (context.config().pacing().extendedFailureDetection()
+    if (context.detection().isExtended()
         && receiver != null
         && !context.isSelf(accuser)
         && resendBudget.hasAny(now)) {

@@ -1,6 +1,5 @@
 package io.kserf.swim.membership;
 
-import io.kserf.swim.Pacing;
 import io.kserf.swim.gossip.PacketSender;
 import io.kserf.swim.runtime.SwimContext;
 import io.kserf.swim.runtime.Timers;
@@ -13,9 +12,9 @@ import java.util.function.Consumer;
  * The suspicion of one member (SWIM §4.2). If it does not refute within the {@link
  * SuspicionTimeout}, it is declared dead.
  *
- * <p>With {@link Pacing#extendedFailureDetection} this member notifies the suspect directly, by
- * Serf's own message, so that it can refute in time. Gossip alone reaches each member only with
- * high probability.
+ * <p>With extended failure detection this member notifies the suspect directly, by Serf's own
+ * message, so that it can refute in time. Gossip alone reaches each member only with high
+ * probability.
  */
 final class Suspicion {
   /** The message that started a suspicion. */
@@ -60,7 +59,7 @@ final class Suspicion {
     this.isVerification = cause == Cause.DEAD_MESSAGE;
     this.onTimeout = onTimeout;
     this.roundTripNanos = context.timing().probeTimeout().toNanos();
-    this.notificationsDone = !context.config().pacing().extendedFailureDetection();
+    this.notificationsDone = !context.detection().isExtended();
     this.answerDueNanos = now();
     this.timer = schedule();
   }
@@ -80,7 +79,7 @@ final class Suspicion {
 
   /** Counts another accusation. Returns whether it was news, and should be gossiped. */
   boolean confirm(Message.Suspect accusation) {
-    boolean usesPorts = context.config().pacing().extendedFailureDetection();
+    boolean usesPorts = context.detection().isExtended();
     PortState port = usesPorts ? accusation.port() : PortState.UNKNOWN;
     if (!timeout.confirm(accusation.from(), port)) {
       return false;
@@ -97,7 +96,7 @@ final class Suspicion {
 
   /** Sends the suspicion directly to the suspect. */
   void notifySuspect() {
-    if (context.config().pacing().extendedFailureDetection()) {
+    if (context.detection().isExtended()) {
       packetSender.attemptWithoutBroadcasts(
           suspect,
           new Message.Suspect(suspect.incarnation(), suspect.name(), context.config().name()));

@@ -1,5 +1,6 @@
 package io.kserf.swim.membership;
 
+import io.kserf.swim.FailureDetection;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Timing;
 import io.kserf.swim.wire.PortState;
@@ -21,7 +22,7 @@ import java.util.Map;
  * <ul>
  *   <li>If several members find it closed, the process has exited: the suspect has failed.
  *   <li>If several members find it silent, the suspect is <em>unreachable</em>. It fails once it
- *       has been silent for {@link Timing#failureTimeout}, in a cluster of any size.
+ *       has been silent for {@link FailureDetection#failureTimeout}, in a cluster of any size.
  *   <li>If an answer has reached a member late, the suspect is not unreachable, and has {@value
  *       #OPEN_FACTOR} times as long for its refutation to cross the slow link.
  *   <li>If it is open for a member, the process exists, and may only be paused: the timeout is at
@@ -101,8 +102,9 @@ public final class SuspicionTimeout {
     int expected = expectedConfirmations(timing.suspicionMult(), living);
     // The probe that starts a suspicion has already waited for one interval.
     long silence =
-        config.pacing().extendedFailureDetection()
-            ? Math.max(0, timing.failureTimeout().minus(timing.probeInterval()).toNanos())
+        config.detection().isExtended()
+            ? Math.max(
+                0, config.detection().failureTimeout().minus(timing.probeInterval()).toNanos())
             : 0;
     return new SuspicionTimeout(
         accuser,

@@ -2,7 +2,10 @@ package io.kserf.swim.msgpack;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Arrays;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CharsetEncoder;
 
 /**
  * Strings on the wire are Go's: any bytes, by convention UTF-8. A name that is not UTF-8 must be
@@ -25,7 +28,7 @@ public final class GoString {
   public static byte[] encode(String text) {
     byte[] bytes = text.getBytes(UTF_8);
     for (int i = 0; i < text.length(); i++) {
-      if (isEscape(text, i)) {
+      if (isEscape(text.charAt(i))) {
         return encodeWithEscapes(text, bytes.length);
       }
     }
@@ -33,70 +36,27 @@ public final class GoString {
   }
 
   private static String decodeWithEscapes(byte[] bytes, int from, int to) {
-    var text = new StringBuilder(to - from);
-    int i = from;
-    while (i < to) {
-      int length = sequenceLength(bytes, i, to);
-      if (length == 0) {
-        text.append((char) (ESCAPE + (bytes[i] & 0xff)));
-        i++;
-      } else {
-        text.append(new String(bytes, i, length, UTF_8));
-        i += length;
-      }
+    var in = ByteBuffer.wrap(bytes, from, to - from);
+    var text = CharBuffer.allocate(to - from);
+    CharsetDecoder decoder = UTF_8.newDecoder();
+    while (decoder.decode(in, text, true).isError()) {
+      text.put((char) (ESCAPE + (in.get() & 0xff)));
     }
-    return text.toString();
+    return text.flip().toString();
   }
 
-  /**
-   * The length of the well-formed sequence at {@code i}, or 0: table 3-7 of the Unicode standard.
-   */
-  private static int sequenceLength(byte[] bytes, int i, int to) {
-    int first = bytes[i] & 0xff;
-    if (first < 0x80) {
-      return 1;
-    }
-    int length = first < 0xc2 ? 0 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 0;
-    if (length == 0 || i + length > to) {
-      return 0;
-    }
-    int second = bytes[i + 1] & 0xff;
-    int low = first == 0xe0 ? 0xa0 : first == 0xf0 ? 0x90 : 0x80;
-    int high = first == 0xed ? 0x9f : first == 0xf4 ? 0x8f : 0xbf;
-    if (second < low || second > high) {
-      return 0;
-    }
-    for (int k = i + 2; k < i + length; k++) {
-      if ((bytes[k] & 0xc0) != 0x80) {
-        return 0;
-      }
-    }
-    return length;
+  private static boolean isEscape(char c) {
+    return c >= ESCAPE + 0x80 && c <= ESCAPE + 0xff;
   }
 
-  private static boolean isEscape(String text, int i) {
-    char c = text.charAt(i);
-    return c >= ESCAPE + 0x80
-        && c <= ESCAPE + 0xff
-        && (i == 0 || !Character.isHighSurrogate(text.charAt(i - 1)));
-  }
-
-  private static byte[] encodeWithEscapes(String text, int maxLength) {
-    byte[] bytes = new byte[maxLength];
-    int length = 0;
-    int i = 0;
-    while (i < text.length()) {
-      if (isEscape(text, i)) {
-        bytes[length++] = (byte) (text.charAt(i) - ESCAPE);
-        i++;
-      } else {
-        int end = text.offsetByCodePoints(i, 1);
-        byte[] encoded = text.substring(i, end).getBytes(UTF_8);
-        System.arraycopy(encoded, 0, bytes, length, encoded.length);
-        length += encoded.length;
-        i = end;
-      }
+  private static byte[] encodeWithEscapes(String text, int length) {
+    var in = CharBuffer.wrap(text);
+    var bytes = ByteBuffer.allocate(length);
+    CharsetEncoder encoder = UTF_8.newEncoder();
+    while (encoder.encode(in, bytes, true).isError()) {
+      char surrogate = in.get();
+      bytes.put(isEscape(surrogate) ? (byte) (surrogate - ESCAPE) : (byte) '?');
     }
-    return Arrays.copyOf(bytes, length);
+    return bytes.array();
   }
 }

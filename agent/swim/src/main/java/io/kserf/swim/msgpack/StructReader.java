@@ -36,27 +36,14 @@ public final class StructReader {
   public boolean next() {
     while (read < count) {
       int index = read++;
-      if (positional && index < schema.count()) {
-        field = schema.name(index);
+      String known = positional ? schema.name(index) : in.fieldName(schema);
+      if (known != null) {
+        field = known;
         return true;
       }
-      if (positional) {
-        in.skip();
-      } else if (nextKey()) {
-        return true;
-      }
+      in.skip();
     }
     return false;
-  }
-
-  private boolean nextKey() {
-    String known = in.fieldName(schema);
-    if (known == null) {
-      in.skip();
-      return false;
-    }
-    field = known;
-    return true;
   }
 
   /** The name of the field whose value is to be read now: one of the {@link StructSchema}. */

@@ -28,12 +28,9 @@ public final class StructSchema {
     return new StructSchema(names.clone());
   }
 
-  int count() {
-    return names.length;
-  }
-
-  String name(int index) {
-    return names[index];
+  /** Returns the name of the field at this position, or null if the struct has fewer fields. */
+  @Nullable String name(int index) {
+    return index < names.length ? names[index] : null;
   }
 
   /** The name with exactly these bytes, or null. Compares bytes, so that no key is decoded. */

@@ -8,6 +8,7 @@ import io.kserf.swim.membership.LocalHealth;
 import io.kserf.swim.membership.MembershipState;
 import io.kserf.swim.membership.Refutation;
 import io.kserf.swim.probe.Probe.Result;
+import io.kserf.swim.runtime.SendFailedException;
 import io.kserf.swim.runtime.SwimContext;
 import io.kserf.swim.runtime.TransportFailures;
 import io.kserf.swim.table.Member;
@@ -66,7 +67,7 @@ public final class FailureDetector implements Probe.Listener {
 
   private void tick() {
     probes.tick();
-    if (context.config().pacing().extendedFailureDetection()) {
+    if (context.detection().isExtended()) {
       neighbourWatch.tick();
     }
   }
@@ -133,14 +134,14 @@ public final class FailureDetector implements Probe.Listener {
         context.delegate().onRoundTrip(target, ack.roundTripNanos(), ack.payload());
       }
       case Result.LateAck _ -> localHealth.improve();
-      case Result.StreamAck(String udpFailure) -> {
+      case Result.StreamAck(SendFailedException sendFailure) -> {
         localHealth.improve();
         transportFailures.add(target.name(), TransportFailure.Transport.UDP);
         context.log(
             Log.Level.WARN,
             () ->
                 "memberlist: Was able to connect to %s over TCP but UDP probes failed, network may be misconfigured (%s)"
-                    .formatted(target.name(), udpFailure));
+                    .formatted(target.name(), udpFailure(target, sendFailure)));
       }
       case Result.NoAck noAck -> {
         localHealth.worsen(noAck.missingNacks());
@@ -154,5 +155,16 @@ public final class FailureDetector implements Probe.Listener {
                   "memberlist: Failed to send ping to %s at %s: %s"
                       .formatted(target.name(), target.address(), cause.getMessage()));
     }
+  }
+
+  /**
+   * An unanswered ping does not prove that UDP is blocked: the TCP ping is sent later, so a member
+   * that was starved of CPU may answer only that one in time.
+   */
+  private static String udpFailure(Member target, @Nullable SendFailedException sendFailure) {
+    return sendFailure != null
+        ? String.valueOf(sendFailure.getMessage())
+        : "no ack arrived from %s/udp in time; possible causes: a firewall, packet loss, or too little CPU on either member"
+            .formatted(target.address());
   }
 }

@@ -1,7 +1,5 @@
 package io.kserf.swim.probe;
 
-import io.kserf.swim.SwimException;
-import io.kserf.swim.Timing;
 import io.kserf.swim.gossip.DisseminationRings;
 import io.kserf.swim.membership.MembershipState;
 import io.kserf.swim.membership.Refutation;
@@ -11,6 +9,7 @@ import io.kserf.swim.runtime.ConnectFailedException;
 import io.kserf.swim.table.Member;
 import io.kserf.swim.table.MemberTable;
 import io.kserf.swim.wire.PortState;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +55,8 @@ public final class NeighbourWatch {
   private final MemberTable table;
   private final MembershipState membership;
   private final Refutation refutation;
-  private final Timing timing;
+  private final Duration probeInterval;
+  private final Duration failureTimeout;
 
   /** By name. */
   private Map<String, Neighbour> neighbours = Map.of();
@@ -76,7 +76,8 @@ public final class NeighbourWatch {
     this.table = table;
     this.membership = membership;
     this.refutation = refutation;
-    this.timing = services.context().timing();
+    this.probeInterval = services.context().timing().probeInterval();
+    this.failureTimeout = services.context().detection().failureTimeout();
   }
 
   /** Called once in each probe interval. */
@@ -165,7 +166,7 @@ public final class NeighbourWatch {
 
     Neighbour(String name) {
       this.name = name;
-      this.probes = new ProbeLoop(services, timing.probeInterval()::toNanos, this::member, this);
+      this.probes = new ProbeLoop(services, probeInterval::toNanos, this::member, this);
     }
 
     /** Null if it is gone. */
@@ -200,7 +201,7 @@ public final class NeighbourWatch {
 
     private void onAnswer(Member target) {
       responds = true;
-      answerValidUntilNanos = now() + timing.failureTimeout().toNanos();
+      answerValidUntilNanos = now() + failureTimeout.toNanos();
       if (answers++ % ANSWERS_PER_CONNECTION == 0) {
         connect(target);
       }
@@ -208,9 +209,9 @@ public final class NeighbourWatch {
 
     @Override
     public void onAckAfterEnd(Member target) {
-      answerValidUntilNanos = now() + timing.failureTimeout().toNanos();
+      answerValidUntilNanos = now() + failureTimeout.toNanos();
       // Until the next late ack is due, with one interval to spare.
-      lateUntilNanos = now() + 2 * timing.probeInterval().toNanos();
+      lateUntilNanos = now() + 2 * probeInterval.toNanos();
       membership.onLateAnswer(target);
     }
 
@@ -233,46 +234,27 @@ public final class NeighbourWatch {
      */
     private void awaitLateConnection(Member target) {
       isAwaitingLateConnection = true;
+      CompletionHandler<Void> done =
+          CompletionHandler.of(
+              _ -> onLateConnection(target, true),
+              cause -> onLateConnection(target, !(cause instanceof ConnectFailedException)));
       services
           .streamTransport()
-          .verifyName(
-              target.address(),
-              name,
-              timing.failureTimeout().dividedBy(2),
-              new CompletionHandler<>() {
-                @Override
-                public void succeeded(Void none) {
-                  isAwaitingLateConnection = false;
-                  membership.onLateAnswer(target);
-                }
+          .verifyName(target.address(), name, failureTimeout.dividedBy(2), done);
+    }
 
-                @Override
-                public void failed(SwimException cause) {
-                  isAwaitingLateConnection = false;
-                  if (!(cause instanceof ConnectFailedException)) {
-                    membership.onLateAnswer(target);
-                  }
-                }
-              });
+    private void onLateConnection(Member target, boolean wasAccepted) {
+      isAwaitingLateConnection = false;
+      if (wasAccepted) {
+        membership.onLateAnswer(target);
+      }
     }
 
     private void connect(Member target) {
-      services
-          .streamTransport()
-          .verifyName(
-              target.address(),
-              name,
-              new CompletionHandler<>() {
-                @Override
-                public void succeeded(Void none) {
-                  hasAcceptedConnection = true;
-                }
-
-                @Override
-                public void failed(SwimException cause) {
-                  hasAcceptedConnection = false;
-                }
-              });
+      CompletionHandler<Void> done =
+          CompletionHandler.of(
+              _ -> hasAcceptedConnection = true, _ -> hasAcceptedConnection = false);
+      services.streamTransport().verifyName(target.address(), name, done);
     }
   }
 }

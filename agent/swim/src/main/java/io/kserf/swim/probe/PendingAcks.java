@@ -45,8 +45,4 @@ public final class PendingAcks {
       waiter.onNack();
     }
   }
-
-  int size() {
-    return waiters.size();
-  }
 }

@@ -123,9 +123,7 @@ public final class PingResponder {
      * the settings of most profiles, and it takes itself for cut off.
      */
     private long nackDelay(long probeTimeout) {
-      return context.config().pacing().extendedFailureDetection()
-          ? probeTimeout * 4 / 5
-          : probeTimeout;
+      return context.detection().isExtended() ? probeTimeout * 4 / 5 : probeTimeout;
     }
 
     void ping(Address target) {

@@ -19,6 +19,7 @@ import io.kserf.swim.wire.PortState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One probe of one member (SWIM §3.1). It starts with a direct ping. If no ack arrives in time,
@@ -42,9 +43,9 @@ public final class Probe implements PendingAcks.Waiter {
     /**
      * Only the ping over TCP was answered.
      *
-     * @param udpFailure why the direct one failed, or what to check
+     * @param sendFailure why the UDP ping could not be sent, or null if it was sent
      */
-    record StreamAck(String udpFailure) implements Result {}
+    record StreamAck(@Nullable SendFailedException sendFailure) implements Result {}
 
     /**
      * No ping was answered.
@@ -74,16 +75,15 @@ public final class Probe implements PendingAcks.Waiter {
   private final SwimContext context;
   private final PendingAcks acks;
   private final PacketSender packetSender;
-  private final StreamTransport streamTransport;
-  private final PeerSelector peers;
-  private final boolean withPayload;
+  private final Services services;
 
   /** The target's record when the probe started. */
   private final Member target;
 
   private final Listener listener;
+  private final Runnable onEnd;
   private final List<Timers.ScheduledTask> timers = new ArrayList<>(2);
-  private String udpFailure;
+  private @Nullable SendFailedException sendFailure;
   private long seqNo;
   private long startedNanos;
   private long pingSentNanos;
@@ -110,30 +110,25 @@ public final class Probe implements PendingAcks.Waiter {
     Services withoutPayload() {
       return new Services(context, acks, packetSender, streamTransport, peers, false);
     }
-
-    /**
-     * Starts a probe.
-     *
-     * @param intervalNanos limits the whole probe, with all of its pings
-     */
-    void start(Member target, long intervalNanos, Listener listener) {
-      new Probe(this, target, listener).start(intervalNanos);
-    }
   }
 
-  private Probe(Services services, Member target, Listener listener) {
+  /**
+   * @param onEnd runs after the listener has received the result, even if the listener throws
+   */
+  Probe(Services services, Member target, Listener listener, Runnable onEnd) {
+    this.services = services;
     this.context = services.context;
     this.acks = services.acks;
     this.packetSender = services.packetSender;
-    this.streamTransport = services.streamTransport;
-    this.peers = services.peers;
-    this.withPayload = services.withPayload;
     this.target = target;
     this.listener = listener;
-    this.udpFailure = "is %s/udp open?".formatted(target.address());
+    this.onEnd = onEnd;
   }
 
-  private void start(long intervalNanos) {
+  /**
+   * @param intervalNanos the time limit for the whole probe, including all of its pings
+   */
+  void start(long intervalNanos) {
     startedNanos = context.timers().nowNanos();
     deadlineNanos = startedNanos + intervalNanos;
     seqNo = acks.register(this);
@@ -143,7 +138,7 @@ public final class Probe implements PendingAcks.Waiter {
       pingSentNanos = packetSender.lastSentNanos();
     } catch (SendFailedException unreachable) {
       context.errors().sendFailed(target.address(), unreachable);
-      udpFailure = String.valueOf(unreachable.getMessage());
+      sendFailure = unreachable;
       probeIndirectly();
       return;
     } catch (SwimException notSent) {
@@ -160,7 +155,7 @@ public final class Probe implements PendingAcks.Waiter {
    */
   private void ping() {
     Message.Ping ping = context.pingMessage(seqNo, target.name());
-    if (!withPayload) {
+    if (!services.withPayload) {
       ping = ping.withoutPayload();
     }
     if (target.state() == MemberState.ALIVE) {
@@ -174,14 +169,14 @@ public final class Probe implements PendingAcks.Waiter {
 
   private void probeIndirectly() {
     isIndirect = true;
-    for (Member peer : peers.random(context.timing().indirectChecks(), this::canRelay)) {
+    for (Member peer : services.peers.random(context.timing().indirectChecks(), this::canRelay)) {
       boolean supportsNacks = peer.maxProtocol() >= NACK_PROTOCOL;
       if (supportsNacks) {
         expectedNacks++;
       }
       packetSender.attempt(peer.address(), indirectPing(supportsNacks));
     }
-    if (context.timing().tcpPings() && target.maxProtocol() >= STREAM_PING_PROTOCOL) {
+    if (target.maxProtocol() >= STREAM_PING_PROTOCOL) {
       pingByStream();
     }
     listener.onOverdue(target);
@@ -211,35 +206,31 @@ public final class Probe implements PendingAcks.Waiter {
     long margin = context.timing().probeTimeout().toNanos() / STREAM_MARGIN;
     long remaining = deadlineNanos - context.timers().nowNanos() - margin;
     if (remaining > 0) {
-      streamTransport.exchange(
+      services.streamTransport.exchange(
           target.address(),
           context.pingMessage(seqNo, target.name()),
           Duration.ofNanos(remaining),
-          new StreamPing());
+          CompletionHandler.of(this::onStreamReply, this::onStreamFailure));
     }
   }
 
   /** An ack over TCP counts only at the end: until then a UDP ack may still arrive. */
-  private final class StreamPing implements CompletionHandler<Message> {
-    @Override
-    public void succeeded(Message reply) {
-      if (reply instanceof Message.Ack ack && ack.seqNo() == seqNo) {
-        isAnsweredByStream = true;
-      } else {
-        failed(new SwimException("the reply is not the ack of this ping"));
-      }
+  private void onStreamReply(Message reply) {
+    if (reply instanceof Message.Ack ack && ack.seqNo() == seqNo) {
+      isAnsweredByStream = true;
+    } else {
+      onStreamFailure(new SwimException("the reply is not the ack of this ping"));
     }
+  }
 
-    @Override
-    public void failed(SwimException cause) {
-      // Any other error means that something accepted the connection, so the port is open.
-      port = cause instanceof ConnectFailedException e ? e.port() : PortState.OPEN;
-      context.log(
-          Log.Level.DEBUG,
-          () ->
-              "memberlist: Failed fallback TCP ping: %s at %s: %s"
-                  .formatted(target.name(), target.address(), cause.getMessage()));
-    }
+  private void onStreamFailure(SwimException cause) {
+    // Any other error means that something accepted the connection, so the port is open.
+    port = cause instanceof ConnectFailedException e ? e.port() : PortState.OPEN;
+    context.log(
+        Log.Level.DEBUG,
+        () ->
+            "memberlist: Failed fallback TCP ping: %s at %s: %s"
+                .formatted(target.name(), target.address(), cause.getMessage()));
   }
 
   @Override
@@ -262,22 +253,26 @@ public final class Probe implements PendingAcks.Waiter {
   private void expire() {
     end(
         isAnsweredByStream
-            ? new Result.StreamAck(udpFailure)
+            ? new Result.StreamAck(sendFailure)
             : new Result.NoAck(expectedNacks == 0 ? 1 : Math.max(0, expectedNacks - nacks), port));
   }
 
   private void end(Result result) {
     Invariant.check(!isOver, "a probe ends once");
     isOver = true;
-    if (result instanceof Result.NoAck && context.config().pacing().extendedFailureDetection()) {
+    if (result instanceof Result.NoAck && context.detection().isExtended()) {
       // A packet may take up to the failure timeout in each direction.
-      long patience = 2 * context.timing().failureTimeout().toNanos();
+      long patience = 2 * context.detection().failureTimeout().toNanos();
       context.timers().after(patience, () -> acks.forget(seqNo));
     } else {
       acks.forget(seqNo);
     }
     timers.forEach(Timers.ScheduledTask::cancel);
     context.sampleSince("memberlist.probeNode", startedNanos);
-    listener.onResult(target, result);
+    try {
+      listener.onResult(target, result);
+    } finally {
+      onEnd.run();
+    }
   }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Probes that never overlap. If ticks come during a long one, one more probe follows it directly.
  */
-final class ProbeLoop implements Probe.Listener {
+final class ProbeLoop {
   private final Probe.Services services;
   private final LongSupplier intervalNanos;
   private final Supplier<@Nullable Member> nextTarget;
@@ -45,30 +45,14 @@ final class ProbeLoop implements Probe.Listener {
     Member target = nextTarget.get();
     if (target != null) {
       isProbing = true;
-      services.start(target, intervalNanos.getAsLong(), this);
+      new Probe(services, target, listener, this::onProbeEnded).start(intervalNanos.getAsLong());
     }
   }
 
-  @Override
-  public void onOverdue(Member target) {
-    listener.onOverdue(target);
-  }
-
-  @Override
-  public void onAckAfterEnd(Member target) {
-    listener.onAckAfterEnd(target);
-  }
-
-  /** If a tick was missed, the next probe starts even if the listener throws. */
-  @Override
-  public void onResult(Member target, Probe.Result result) {
+  private void onProbeEnded() {
     isProbing = false;
-    try {
-      listener.onResult(target, result);
-    } finally {
-      if (missedTick) {
-        probeNext();
-      }
+    if (missedTick) {
+      probeNext();
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.kserf.swim.runtime;
 
 import io.kserf.swim.SwimException;
+import java.util.function.Consumer;
 
 /**
  * The outcome of an operation that takes time: exactly one of the two methods is called, once, on
@@ -12,6 +13,21 @@ public interface CompletionHandler<T> {
   void succeeded(T result);
 
   void failed(SwimException cause);
+
+  /** Creates a handler from two callbacks. */
+  static <T> CompletionHandler<T> of(Consumer<T> onSuccess, Consumer<SwimException> onFailure) {
+    return new CompletionHandler<>() {
+      @Override
+      public void succeeded(T result) {
+        onSuccess.accept(result);
+      }
+
+      @Override
+      public void failed(SwimException cause) {
+        onFailure.accept(cause);
+      }
+    };
+  }
 
   /** Reports the success of an operation without a result. */
   @SuppressWarnings("NullAway") // Void has no value but null.

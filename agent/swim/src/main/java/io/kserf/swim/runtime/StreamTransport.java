@@ -7,6 +7,7 @@ import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.StreamCodec;
 import io.kserf.swim.wire.StreamRole;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /** Exchanges one message each way over a stream, as client and as server. */
 public final class StreamTransport {
@@ -24,7 +25,11 @@ public final class StreamTransport {
    */
   public void exchange(
       Address to, Message request, Duration timeout, CompletionHandler<Message> reply) {
-    context.network().exchange(to, encode(request, StreamRole.CLIENT), timeout, new Reply(reply));
+    CompletionHandler<byte[]> handler =
+        CompletionHandler.of(
+            bytes -> deliver(() -> onReply(bytes, reply)),
+            cause -> deliver(() -> reply.failed(cause)));
+    context.network().exchange(to, encode(request, StreamRole.CLIENT), timeout, handler);
   }
 
   /**
@@ -37,25 +42,19 @@ public final class StreamTransport {
 
   public void verifyName(
       Address address, String name, Duration timeout, CompletionHandler<Void> done) {
+    Consumer<Message> onReply =
+        reply -> {
+          if (reply instanceof Message.Ack) {
+            CompletionHandler.succeed(done);
+          } else {
+            done.failed(new SwimException("the reply is not an ack"));
+          }
+        };
     exchange(
         address,
         context.pingMessage(0, name),
         timeout,
-        new CompletionHandler<>() {
-          @Override
-          public void succeeded(Message reply) {
-            if (reply instanceof Message.Ack) {
-              CompletionHandler.succeed(done);
-            } else {
-              failed(new SwimException("the reply is no ack"));
-            }
-          }
-
-          @Override
-          public void failed(SwimException cause) {
-            done.failed(cause);
-          }
-        });
+        CompletionHandler.of(onReply, done::failed));
   }
 
   /**
@@ -84,53 +83,27 @@ public final class StreamTransport {
     return bytes;
   }
 
-  private Message decodeReply(byte[] bytes) {
+  private void onReply(byte[] bytes, CompletionHandler<Message> handler) {
     Message message;
     try {
       message = codec.decode(bytes, StreamRole.SERVER);
     } catch (MalformedMessageException e) {
-      throw new SwimException("unreadable reply: " + e.getMessage(), e);
+      handler.failed(new SwimException("unreadable reply: " + e.getMessage(), e));
+      return;
     }
     if (message instanceof Message.ErrorResponse refusal) {
-      throw new SwimException("remote error: " + refusal.error());
+      handler.failed(new SwimException("remote error: " + refusal.error()));
+    } else {
+      handler.succeeded(message);
     }
-    return message;
   }
 
   /**
-   * Passes a reply from the shell to its handler. Exceptions of the handler do not reach the shell.
+   * Runs a callback for the shell, so that an exception in the callback does not reach the shell.
    */
-  private final class Reply implements CompletionHandler<byte[]> {
-    private final CompletionHandler<Message> handler;
-
-    Reply(CompletionHandler<Message> handler) {
-      this.handler = handler;
-    }
-
-    @Override
-    public void succeeded(byte[] bytes) {
-      deliver(
-          () -> {
-            Message message;
-            try {
-              message = decodeReply(bytes);
-            } catch (SwimException unusable) {
-              handler.failed(unusable);
-              return;
-            }
-            handler.succeeded(message);
-          });
-    }
-
-    @Override
-    public void failed(SwimException cause) {
-      deliver(() -> handler.failed(cause));
-    }
-
-    private void deliver(Runnable outcome) {
-      if (!context.timers().isStopped()) {
-        context.errorBoundary().run("the reply on a stream", outcome);
-      }
+  private void deliver(Runnable outcome) {
+    if (!context.timers().isStopped()) {
+      context.errorBoundary().run("the reply on a stream", outcome);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.kserf.swim.runtime;
 
 import io.kserf.swim.Address;
+import io.kserf.swim.FailureDetection;
 import io.kserf.swim.Log;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Telemetry;
@@ -30,6 +31,10 @@ public record SwimContext(
 
   public Timing timing() {
     return config.timing();
+  }
+
+  public FailureDetection detection() {
+    return config.detection();
   }
 
   public boolean isSelf(String name) {

@@ -1,8 +1,10 @@
 package io.kserf.swim.runtime;
 
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All timers of one instance. {@link #stop()} cancels them together. An exception in a task affects
@@ -14,7 +16,7 @@ public final class TimerScope implements Timers {
 
   private final Timers shell;
   private final Consumer<Runnable> guard;
-  private @Nullable Pending first;
+  private final Set<Pending> waiting = new LinkedHashSet<>();
   private boolean stopped;
 
   /**
@@ -67,60 +69,31 @@ public final class TimerScope implements Timers {
   /** Cancels all waiting tasks, and accepts no new ones. */
   public void stop() {
     stopped = true;
-    while (first != null) {
-      first.cancel();
-    }
+    List.copyOf(waiting).forEach(Pending::cancel);
   }
 
-  /** A waiting task, in a linked list of all: a member sets and cancels several a second. */
   private final class Pending implements ScheduledTask, Runnable {
     private final Runnable task;
     private final ScheduledTask timer;
-    private boolean isWaiting = true;
-    private @Nullable Pending previous;
-    private @Nullable Pending next = first;
 
     Pending(long delayNanos, Runnable task) {
       this.task = task;
-      if (next != null) {
-        next.previous = this;
-      }
-      first = this;
       this.timer = shell.after(delayNanos, this);
+      waiting.add(this);
     }
 
     @Override
     public void run() {
-      if (unlink()) {
+      if (waiting.remove(this)) {
         guard.accept(task);
       }
     }
 
     @Override
     public void cancel() {
-      if (unlink()) {
+      if (waiting.remove(this)) {
         timer.cancel();
       }
-    }
-
-    /** Removes the task from the list; false if it has run or was cancelled before. */
-    private boolean unlink() {
-      if (!isWaiting) {
-        return false;
-      }
-      isWaiting = false;
-      if (previous == null) {
-        first = next;
-      } else {
-        previous.next = next;
-      }
-      if (next != null) {
-        next.previous = previous;
-      }
-      // A reference to this task must not keep its former neighbours in memory.
-      previous = null;
-      next = null;
-      return true;
     }
   }
 }

@@ -46,9 +46,4 @@ public record Member(Identity identity, long incarnation, MemberState state, lon
   public Member withState(MemberState newState, long newIncarnation, long sinceNanos) {
     return new Member(identity, newIncarnation, newState, sinceNanos);
   }
-
-  /** Name and address for a log line. */
-  public String describe() {
-    return identity.toString();
-  }
 }

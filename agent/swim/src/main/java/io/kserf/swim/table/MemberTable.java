@@ -24,15 +24,17 @@ public final class MemberTable {
   private final List<String> probeOrder = new ArrayList<>();
   private final int[] counts = new int[MemberState.values().length];
   private final int limit;
-  private final MemberIpIndex memberIps;
+  private final boolean indexesHosts;
+  private final Map<Address, Integer> membersPerHost = new HashMap<>();
 
   /**
    * @param limit the most members that it takes
-   * @param memberIps updated with the members' addresses
+   * @param indexesHosts whether {@link #hasHost} is needed; its index takes about 100 bytes per
+   *     address
    */
-  public MemberTable(int limit, MemberIpIndex memberIps) {
+  public MemberTable(int limit, boolean indexesHosts) {
     this.limit = limit;
-    this.memberIps = memberIps;
+    this.indexesHosts = indexesHosts;
   }
 
   public int size() {
@@ -120,18 +122,27 @@ public final class MemberTable {
     Invariant.check(replaced == null, "a member is inserted once");
     probeOrder.add(member.name());
     Collections.swap(probeOrder, size() - 1, random.nextInt(size()));
-    counts[member.state().ordinal()]++;
-    memberIps.add(member.address());
+    adjustCounts(member, 1);
   }
 
   /** Replaces the record of a member that is in the table. */
   public void update(Member member) {
     Member replaced = get(member.name());
     members.put(member.name(), member);
-    counts[replaced.state().ordinal()]--;
-    counts[member.state().ordinal()]++;
-    memberIps.remove(replaced.address());
-    memberIps.add(member.address());
+    adjustCounts(replaced, -1);
+    adjustCounts(member, 1);
+  }
+
+  private void adjustCounts(Member member, int change) {
+    counts[member.state().ordinal()] += change;
+    if (indexesHosts) {
+      membersPerHost.merge(member.address().host(), change, (a, b) -> a + b == 0 ? null : a + b);
+    }
+  }
+
+  /** Returns whether any member has this IP address. Requires {@code indexesHosts}. */
+  public boolean hasHost(Address address) {
+    return membersPerHost.containsKey(address.host());
   }
 
   /**
@@ -141,8 +152,7 @@ public final class MemberTable {
   public void reapAndShuffle(Predicate<Member> isExpired, RandomGenerator random) {
     for (Member member : members.values().stream().filter(isExpired).toList()) {
       members.remove(member.name());
-      counts[member.state().ordinal()]--;
-      memberIps.remove(member.address());
+      adjustCounts(member, -1);
     }
     probeOrder.removeIf(name -> !members.containsKey(name));
     Collections.shuffle(probeOrder, random);

@@ -13,23 +13,8 @@ public final class Compression {
 
   private Compression() {}
 
-  /**
-   * As {@link #wrap(byte[], int)} with a fixed secret, for tools that compress only their own data.
-   */
-  static byte[] wrap(byte[] message) {
-    return wrap(message, 0x9e3779b9);
-  }
-
-  /**
-   * Compresses a message, even if that makes it longer: for streams.
-   *
-   * @param secret see {@link Lzw.Compressor}
-   */
-  static byte[] wrap(byte[] message, int secret) {
-    return wrap(message, new Lzw.Compressor(secret));
-  }
-
-  private static byte[] wrap(byte[] message, Lzw.Compressor lzw) {
+  /** Compresses a message, even if the result is longer. */
+  static byte[] wrap(byte[] message, Lzw.Compressor lzw) {
     byte[] data = lzw.run(message);
     return new MsgpackWriter(IntegerEncoding.UNSIGNED, data.length + 24)
         .rawByte(MessageType.COMPRESS)
@@ -39,12 +24,6 @@ public final class Compression {
         .field("Buf")
         .bytes(data)
         .toByteArray();
-  }
-
-  /** Compresses a message only if that makes it strictly shorter: for datagrams. */
-  static byte[] wrapIfShorter(byte[] message, Lzw.Compressor lzw) {
-    byte[] wrapped = wrap(message, lzw);
-    return wrapped.length < message.length ? wrapped : message;
   }
 
   /** As the other method with a new decompressor, for rare messages. */

@@ -26,7 +26,7 @@ final class CompressionCache {
   }
 
   /**
-   * As {@link Compression#wrapIfShorter}; the argument and the result must not be changed
+   * Compresses a message if that makes it shorter. The argument and the result must not be changed
    * afterwards.
    */
   byte[] wrapIfShorter(byte[] message) {
@@ -38,7 +38,8 @@ final class CompressionCache {
         return wrapped[i];
       }
     }
-    byte[] result = Compression.wrapIfShorter(message, lzw);
+    byte[] compressed = Compression.wrap(message, lzw);
+    byte[] result = compressed.length < message.length ? compressed : message;
     plain[oldest] = message;
     wrapped[oldest] = result;
     oldest = (oldest + 1) % MAX_ENTRIES;

@@ -2,6 +2,7 @@ package io.kserf.swim.wire;
 
 import io.kserf.swim.DropReason;
 import io.kserf.swim.MalformedMessageException;
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
 /** The checksum layer: IEEE CRC-32, big endian, over all bytes after it. Datagrams only. */
@@ -11,14 +12,9 @@ public final class Crc {
   private Crc() {}
 
   static byte[] wrap(byte[] message) {
-    int sum = checksum(message, 0, message.length);
-    byte[] wrapped = new byte[HEADER_BYTES + message.length];
-    wrapped[0] = MessageType.HAS_CRC;
-    for (int i = 0; i < 4; i++) {
-      wrapped[1 + i] = (byte) (sum >>> 24 - 8 * i);
-    }
-    System.arraycopy(message, 0, wrapped, HEADER_BYTES, message.length);
-    return wrapped;
+    var wrapped = ByteBuffer.allocate(HEADER_BYTES + message.length);
+    wrapped.put((byte) MessageType.HAS_CRC).putInt(checksum(message, 0, message.length));
+    return wrapped.put(message).array();
   }
 
   /** Whether the bytes begin with a checksum. */
@@ -41,11 +37,7 @@ public final class Crc {
 
   /** The sum in the header. */
   public static int claimed(byte[] bytes, int from) {
-    int claimed = 0;
-    for (int i = 1; i < HEADER_BYTES; i++) {
-      claimed = claimed << 8 | bytes[from + i] & 0xff;
-    }
-    return claimed;
+    return ByteBuffer.wrap(bytes).getInt(from + 1);
   }
 
   private static int checksum(byte[] bytes, int from, int length) {

@@ -1,8 +1,6 @@
 package io.kserf.swim.wire;
 
 import io.kserf.swim.Keyring;
-import io.kserf.swim.MalformedMessageException;
-import java.util.Arrays;
 import javax.crypto.SecretKey;
 
 /**
@@ -16,17 +14,6 @@ import javax.crypto.SecretKey;
  */
 public record EncryptionDetails(
     int version, SecretKey secret, byte[] nonce, byte[] associatedData, byte[] plaintext) {
-
-  /**
-   * @throws MalformedMessageException with Serf's error text
-   */
-  public static EncryptionDetails open(
-      PacketEncryption encryption, byte[] bytes, int from, int length, byte[] associatedData) {
-    PacketEncryption.Opened opened = encryption.openWithKey(bytes, from, length, associatedData);
-    byte[] nonce = Arrays.copyOfRange(bytes, from + 1, from + 1 + Aead.NONCE_BYTES);
-    return new EncryptionDetails(
-        bytes[from] & 0xff, opened.key(), nonce, associatedData, opened.plaintext());
-  }
 
   /** How many bytes the encrypted message has, with nonce, tag and padding. */
   public int length() {

@@ -27,15 +27,8 @@ public final class Label {
       throw new IllegalArgumentException(
           "label %s has %d bytes, more than %d".formatted(text, bytes.length, MAX_BYTES));
     }
-    this.header = bytes.length == 0 ? bytes : header(bytes);
-  }
-
-  private static byte[] header(byte[] label) {
-    byte[] header = new byte[HEADER_BYTES + label.length];
-    header[0] = (byte) MessageType.HAS_LABEL;
-    header[1] = (byte) label.length;
-    System.arraycopy(label, 0, header, HEADER_BYTES, label.length);
-    return header;
+    byte[] prefix = {(byte) MessageType.HAS_LABEL, (byte) bytes.length};
+    this.header = bytes.length == 0 ? bytes : Bytes.concat(prefix, bytes);
   }
 
   public String text() {
@@ -52,11 +45,6 @@ public final class Label {
    */
   public byte[] header() {
     return header;
-  }
-
-  private static String textIn(byte[] data, int from, int after) {
-    int start = from + HEADER_BYTES;
-    return after == from ? "" : GoString.decode(data, start, after - start);
   }
 
   /**
@@ -77,14 +65,14 @@ public final class Label {
    * @throws MalformedMessageException if the label of the bytes is not this one, missing where one
    *     is expected, or present where none is
    */
-  public int strip(byte[] data, int from, int length) {
-    return strip(data, from, length, "packet");
+  public int strip(byte[] data) {
+    return strip(data, "packet");
   }
 
   /** As {@link #strip}, for the client's side of a stream. */
   int stripStream(byte[] data) {
     try {
-      return strip(data, 0, data.length, "stream");
+      return strip(data, "stream");
     } catch (MalformedMessageException e) {
       throw e.reason() == DropReason.LABEL
           ? e
@@ -96,28 +84,23 @@ public final class Label {
     return new MalformedMessageException("label header cannot be empty when present");
   }
 
-  private int strip(byte[] data, int from, int length, String carrier) {
-    int after = from;
-    if (length > 0 && (data[from] & 0xff) == MessageType.HAS_LABEL) {
-      int labelLength = length < HEADER_BYTES ? 0 : data[from + 1] & 0xff;
-      after = from + HEADER_BYTES + labelLength;
-      if (length < HEADER_BYTES || after > from + length) {
+  private int strip(byte[] data, String carrier) {
+    int after = 0;
+    if (data.length > 0 && (data[0] & 0xff) == MessageType.HAS_LABEL) {
+      after = HEADER_BYTES + (data.length < HEADER_BYTES ? 0 : data[1] & 0xff);
+      if (after > data.length) {
         throw new MalformedMessageException(
             "cannot decode label; %s has been truncated".formatted(carrier));
       }
-      if (labelLength == 0) {
+      if (after == HEADER_BYTES) {
         throw empty();
       }
     }
-    boolean same =
-        after == from
-            ? bytes.length == 0
-            : Arrays.equals(data, from + HEADER_BYTES, after, bytes, 0, bytes.length);
-    if (!same) {
+    if (!Arrays.equals(data, 0, after, header, 0, header.length)) {
       throw new MalformedMessageException(
           DropReason.LABEL,
           "discarding %s with unacceptable label \"%s\": this cluster has \"%s\""
-              .formatted(carrier, textIn(data, from, after), text));
+              .formatted(carrier, textIn(data), text));
     }
     return after;
   }

@@ -95,7 +95,7 @@ public final class PacketCodec {
     int from;
     int length;
     try {
-      from = label.strip(bytes, 0, bytes.length);
+      from = label.strip(bytes);
       if (keyring.isEnabled()) {
         byte[] opened = decrypt(bytes, from);
         from = opened == bytes ? from : 0;
@@ -117,7 +117,7 @@ public final class PacketCodec {
   /** The decrypted bytes, or the same array if they are in clear and that is allowed. */
   private byte[] decrypt(byte[] bytes, int from) {
     try {
-      return encryption.open(bytes, from, bytes.length - from, label.bytes());
+      return encryption.open(bytes, from, bytes.length - from, label.bytes()).plaintext();
     } catch (MalformedMessageException e) {
       // As in memberlist: only a key that fits distinguishes an encrypted datagram from a clear
       // one.

@@ -3,10 +3,13 @@ package io.kserf.swim.wire;
 import io.kserf.swim.DropReason;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.MalformedMessageException;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
+import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
+import javax.crypto.spec.GCMParameterSpec;
 
 /**
  * The encryption layer: a version byte, a nonce of 12 bytes, and AES-GCM's ciphertext with its tag
@@ -17,7 +20,9 @@ public final class PacketEncryption {
   static final int VERSION = 1;
 
   private static final int BLOCK_BYTES = 16;
-  private static final int OVERHEAD_BYTES = 1 + Aead.NONCE_BYTES + Aead.TAG_BYTES;
+  private static final int NONCE_BYTES = 12;
+  private static final int TAG_BYTES = 16;
+  private static final int OVERHEAD_BYTES = 1 + NONCE_BYTES + TAG_BYTES;
 
   /** For instances that only decrypt. */
   static final RandomGenerator NO_NONCES =
@@ -27,11 +32,16 @@ public final class PacketEncryption {
 
   private final Keyring keyring;
   private final RandomGenerator nonces;
-  private final Aead aead = new Aead();
+  private final Cipher cipher;
 
   PacketEncryption(Keyring keyring, RandomGenerator nonces) {
     this.keyring = keyring;
     this.nonces = nonces;
+    try {
+      this.cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this JDK does not provide AES/GCM", e);
+    }
   }
 
   /** An instance that only decrypts. */
@@ -56,28 +66,24 @@ public final class PacketEncryption {
    * @param prefix precedes the result, in clear
    */
   byte[] seal(int version, byte[] prefix, byte[] plaintext, byte[] associatedData) {
-    byte[] nonce = new byte[Aead.NONCE_BYTES];
+    byte[] nonce = new byte[NONCE_BYTES];
     nonces.nextBytes(nonce);
-    SecretKey key = keyring.secrets().getFirst();
-    return seal(aead, version, key, nonce, prefix, plaintext, associatedData);
+    byte[] padded = version == 0 ? pad(plaintext) : plaintext;
+    var out = ByteBuffer.allocate(prefix.length + OVERHEAD_BYTES + padded.length);
+    out.put(prefix).put((byte) version).put(nonce);
+    try {
+      init(Cipher.ENCRYPT_MODE, keyring.secrets().getFirst(), nonce, associatedData);
+      cipher.doFinal(padded, 0, padded.length, out.array(), out.position());
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("AES-GCM rejected the primary key", e);
+    }
+    return out.array();
   }
 
-  /** Encrypts with the given key and nonce. */
-  static byte[] seal(
-      Aead aead,
-      int version,
-      SecretKey key,
-      byte[] nonce,
-      byte[] prefix,
-      byte[] plaintext,
-      byte[] associatedData) {
-    byte[] padded = version == 0 ? pad(plaintext) : plaintext;
-    byte[] out = new byte[prefix.length + sealedLength(version, plaintext.length)];
-    System.arraycopy(prefix, 0, out, 0, prefix.length);
-    out[prefix.length] = (byte) version;
-    System.arraycopy(nonce, 0, out, prefix.length + 1, nonce.length);
-    aead.seal(key, nonce, associatedData, padded, out, prefix.length + 1 + nonce.length);
-    return out;
+  private void init(int mode, SecretKey key, byte[] nonce, byte[] associatedData)
+      throws GeneralSecurityException {
+    cipher.init(mode, key, new GCMParameterSpec(8 * TAG_BYTES, nonce));
+    cipher.updateAAD(associatedData);
   }
 
   private static byte[] pad(byte[] plaintext) {
@@ -92,15 +98,7 @@ public final class PacketEncryption {
    *
    * @throws MalformedMessageException with Serf's error text
    */
-  byte[] open(byte[] bytes, int from, int length, byte[] associatedData) {
-    return openWithKey(bytes, from, length, associatedData).plaintext();
-  }
-
-  /** The decrypted bytes, and the key that fitted. */
-  record Opened(SecretKey key, byte[] plaintext) {}
-
-  /** As {@link #open}. */
-  Opened openWithKey(byte[] bytes, int from, int length, byte[] associatedData) {
+  public EncryptionDetails open(byte[] bytes, int from, int length, byte[] associatedData) {
     int version = length == 0 ? -1 : bytes[from] & 0xff;
     if (version != 0 && version != 1) {
       throw MalformedMessageException.reportedToPeer(
@@ -113,10 +111,14 @@ public final class PacketEncryption {
       throw MalformedMessageException.reportedToPeer(
           DropReason.UNDECRYPTABLE, "payload is too small to decrypt: " + length);
     }
+    int body = from + 1 + NONCE_BYTES;
+    byte[] nonce = Arrays.copyOfRange(bytes, from + 1, body);
     for (SecretKey key : keyring.secrets()) {
       try {
-        byte[] plaintext = aead.open(key, bytes, from + 1, length - 1, associatedData);
-        return new Opened(key, version == 0 ? unpad(plaintext) : plaintext);
+        init(Cipher.DECRYPT_MODE, key, nonce, associatedData);
+        byte[] padded = cipher.doFinal(bytes, body, from + length - body);
+        byte[] plaintext = version == 0 ? unpad(padded) : padded;
+        return new EncryptionDetails(version, key, nonce, associatedData, plaintext);
       } catch (GeneralSecurityException e) {
         // Try the next key.
       }

@@ -24,25 +24,18 @@ final class PushPullCodec {
   private static final StructSchema NODE =
       StructSchema.of("Name", "Addr", "Port", "Meta", "Incarnation", "State", "Vsn");
 
-  private final IntegerEncoding integerEncoding;
+  private PushPullCodec() {}
 
-  PushPullCodec(IntegerEncoding integerEncoding) {
-    this.integerEncoding = integerEncoding;
-  }
-
-  byte[] encode(PushPull message) {
+  static byte[] encode(PushPull message, IntegerEncoding integerEncoding) {
     int expected = 64 + 128 * message.nodes().size() + message.userState().length;
     var out = new MsgpackWriter(integerEncoding, expected).rawByte(MessageType.PUSH_PULL);
-    writeHeader(out, message.join(), message.nodes().size(), message.userState().length);
+    out.mapHeader(3).field("Join").bool(message.join());
+    out.field("Nodes").signed(message.nodes().size());
+    out.field("UserStateLen").signed(message.userState().length);
     for (NodeState node : message.nodes()) {
       encode(out, node);
     }
     return out.rawBytes(message.userState()).toByteArray();
-  }
-
-  private static void writeHeader(MsgpackWriter out, boolean join, int nodes, int userStateLength) {
-    out.mapHeader(3).field("Join").bool(join);
-    out.field("Nodes").signed(nodes).field("UserStateLen").signed(userStateLength);
   }
 
   private static void encode(MsgpackWriter out, NodeState node) {

@@ -10,6 +10,7 @@ import io.kserf.swim.msgpack.StructSchema;
 import io.kserf.swim.wire.Compression.DecompressedMessage;
 import io.kserf.swim.wire.Message.PushPull;
 import io.kserf.swim.wire.Message.User;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -72,28 +73,24 @@ public final class StreamCodec {
   public byte[] encode(Message message, StreamRole writer) {
     byte[] header = writer == StreamRole.CLIENT ? label.header() : new byte[0];
     byte[] body =
-        compression ? Compression.wrap(encode(message), nonces.nextInt()) : encode(message);
+        compression
+            ? Compression.wrap(encode(message), new Lzw.Compressor(nonces.nextInt()))
+            : encode(message);
     return keyring.encrypts()
         ? encrypt(PacketEncryption.VERSION, header, body)
         : Bytes.concat(header, body);
   }
 
   byte[] encrypt(int version, byte[] labelHeader, byte[] body) {
-    byte[] encryptionHeader = encryptionHeader(PacketEncryption.sealedLength(version, body.length));
+    int length = PacketEncryption.sealedLength(version, body.length);
+    byte[] encryptionHeader =
+        ByteBuffer.allocate(ENCRYPTED_HEADER_BYTES)
+            .put((byte) MessageType.ENCRYPT)
+            .putInt(length)
+            .array();
     byte[] associatedData = Bytes.concat(encryptionHeader, label.bytes());
     return encryption.seal(
         version, Bytes.concat(labelHeader, encryptionHeader), body, associatedData);
-  }
-
-  /** The header of an encrypted message of this length. */
-  static byte[] encryptionHeader(int length) {
-    return new MsgpackWriter()
-        .rawByte(MessageType.ENCRYPT)
-        .rawByte(length >>> 24)
-        .rawByte(length >>> 16)
-        .rawByte(length >>> 8)
-        .rawByte(length)
-        .toByteArray();
   }
 
   /**
@@ -150,14 +147,11 @@ public final class StreamCodec {
           DropReason.UNDECRYPTABLE, "remote state is encrypted and encryption is not configured");
     }
     var in = new MsgpackReader(bytes, from + 1, bytes.length - from - 1);
-    long length = 0;
-    for (int i = 1; i < ENCRYPTED_HEADER_BYTES; i++) {
-      length = length << 8 | in.rawByte();
-    }
+    long length = Integer.toUnsignedLong(ByteBuffer.wrap(in.rawBytes(Integer.BYTES)).getInt());
     int body = in.advance((int) boundedEncryptedLength(length));
     byte[] encryptionHeader = Arrays.copyOfRange(bytes, from, body);
-    return EncryptionDetails.open(
-        encryption, bytes, body, (int) length, Bytes.concat(encryptionHeader, label.bytes()));
+    return encryption.open(
+        bytes, body, (int) length, Bytes.concat(encryptionHeader, label.bytes()));
   }
 
   /** Returns the claimed length of an encrypted message if it is within the limit. */
@@ -184,18 +178,14 @@ public final class StreamCodec {
   }
 
   byte[] encode(Message message) {
-    return encode(message, integerEncoding);
-  }
-
-  static byte[] encode(Message message, IntegerEncoding integerEncoding) {
     return switch (message) {
-      case PushPull m -> new PushPullCodec(integerEncoding).encode(m);
-      case User m -> encodeUser(m, integerEncoding);
+      case PushPull m -> PushPullCodec.encode(m, integerEncoding);
+      case User m -> encodeUser(m);
       default -> MessageCodec.encode(message);
     };
   }
 
-  private static byte[] encodeUser(User m, IntegerEncoding integerEncoding) {
+  private byte[] encodeUser(User m) {
     return new MsgpackWriter(integerEncoding, m.payload().length + 24)
         .rawByte(MessageType.USER)
         .mapHeader(1)
@@ -211,7 +201,7 @@ public final class StreamCodec {
     try {
       return switch (type) {
         case MessageType.PUSH_PULL -> PushPullCodec.decode(in);
-        case MessageType.USER -> decodeUser(in);
+        case MessageType.USER -> new User(in.rawBytes(readUserLength(in)));
         case MessageType.PING, MessageType.ACK, MessageType.ERROR ->
             MessageCodec.decode(bytes, from, length);
         default -> throw unknownType(type);
@@ -235,10 +225,6 @@ public final class StreamCodec {
       case MessageType.HAS_LABEL -> "failed to receive and remove the stream label header";
       default -> "";
     };
-  }
-
-  private static User decodeUser(MsgpackReader in) {
-    return new User(in.rawBytes(readUserLength(in)));
   }
 
   /** Reads the header of a user message. */

@@ -27,8 +27,7 @@ class DeepQueueTest {
         settings -> {
           settings.probeInterval = Duration.ZERO;
           settings.pacing =
-              new Pacing(
-                  Duration.ZERO, 0, PACKETS, extraBytesPerSecond, true, true, false, false, 0);
+              new Pacing(Duration.ZERO, 0, PACKETS, extraBytesPerSecond, true, true, false, 0);
         });
   }
 

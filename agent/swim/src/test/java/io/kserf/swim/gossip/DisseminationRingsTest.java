@@ -3,7 +3,6 @@ package io.kserf.swim.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.swim.table.Member;
-import io.kserf.swim.table.MemberIpIndex;
 import io.kserf.swim.table.MemberState;
 import io.kserf.swim.table.MemberTable;
 import io.kserf.swim.table.PeerSelectorTest;
@@ -29,7 +28,7 @@ class DisseminationRingsTest {
     for (int number = members.size(); number < size; number++) {
       Member newcomer = PeerSelectorTest.member(number);
       // Each member has its own order of the same members.
-      var table = new MemberTable(MemberTable.MAX_MEMBERS, new MemberIpIndex(false));
+      var table = new MemberTable(MemberTable.MAX_MEMBERS, false);
       members.forEach(member -> table.insert(member, new Random(newcomer.name().hashCode())));
       members.add(newcomer);
       tables.put(newcomer.name(), table);

@@ -26,8 +26,7 @@ class EagerGossipTest {
   private static final long DELAY_MILLIS = Pacing.EAGER.eagerDelay().toMillis();
 
   /**
-   * Without {@code extendedFailureDetection}: these tests gossip deaths that must not be verified
-   * first.
+   * Without extended failure detection: these tests gossip deaths that must not be verified first.
    */
   private static final Pacing WITHOUT_VERIFICATION =
       new Pacing(
@@ -37,7 +36,6 @@ class EagerGossipTest {
           Pacing.EXTRA_BYTES_PER_SECOND,
           true,
           true,
-          false,
           false,
           0);
 

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Membership and the delegate's messages in the same packets. */
 class FairQueueingTest {
-  private static final Pacing FAIR =
-      new Pacing(Duration.ZERO, 0, 1, 0, false, true, false, false, 0);
+  private static final Pacing FAIR = new Pacing(Duration.ZERO, 0, 1, 0, false, true, false, 0);
 
   private Instance self = startedWith(FAIR);
 

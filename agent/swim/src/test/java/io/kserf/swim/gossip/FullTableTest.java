@@ -21,7 +21,6 @@ import io.kserf.swim.runtime.StreamTransport;
 import io.kserf.swim.runtime.SwimContext;
 import io.kserf.swim.runtime.TimerScope;
 import io.kserf.swim.table.Identities;
-import io.kserf.swim.table.MemberIpIndex;
 import io.kserf.swim.table.MemberTable;
 import io.kserf.swim.table.PeerSelector;
 import io.kserf.swim.wire.PacketCodec;
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class FullTableTest {
   private final ArrayList<String> log = new ArrayList<>();
-  private final MemberTable table = new MemberTable(2, new MemberIpIndex(false));
+  private final MemberTable table = new MemberTable(2, false);
   private final RecordingDelegate delegate = new RecordingDelegate();
   private final MembershipState membership = membership();
 

@@ -167,21 +167,6 @@ class AliveTest {
   }
 
   @Test
-  void aNameThatHasDiedMayBeReclaimedAfterTheReclaimTime() {
-    var patient =
-        Instance.started(settings -> settings.deadNodeReclaimTime = Duration.ofSeconds(10));
-    patient.receive(alive(2, 1));
-    patient.receive(dead(2, 1));
-    patient.time.advance(Duration.ofSeconds(10));
-    patient.receive(alive("m2", address(22), 1, META));
-    assertThat(patient.stateOf("m2")).isEqualTo("dead@1");
-
-    patient.time.advanceMillis(1);
-    patient.receive(alive("m2", address(22), 1, META));
-    assertThat(patient.swim.member("m2").address()).isEqualTo(address(22));
-  }
-
-  @Test
   void aPortOfZeroMeansTheDefaultPort() {
     self.receive(alive("m2", address(2).withPort(0), 1, META));
 

@@ -210,7 +210,7 @@ class JoinTest {
     join(address(9));
     self.answer(self.exchanges.getLast(), new Ping(1, "self", null, 0, ""));
 
-    assertThat(outcome.all()).singleElement().asString().contains("the reply is no push/pull");
+    assertThat(outcome.all()).singleElement().asString().contains("the reply is not a push/pull");
   }
 
   @Test

@@ -170,16 +170,6 @@ class ProbeTest {
   }
 
   @Test
-  void noStreamIsTriedIfConfiguredOff() {
-    var quiet = Instance.started(settings -> settings.tcpPings = false);
-    quiet.addMembers(2);
-    quiet.time.advance(Duration.ofSeconds(2));
-
-    assertThat(quiet.sent(Message.Ping.class)).isNotEmpty();
-    assertThat(quiet.exchanges).isEmpty();
-  }
-
-  @Test
   void aRelayedAckKeepsTheTargetAliveButIsNoRoundTrip() {
     self.addMembers(2, 3, 4);
     var ping = awaitPing();

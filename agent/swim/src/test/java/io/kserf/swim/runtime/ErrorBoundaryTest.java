@@ -34,7 +34,7 @@ class ErrorBoundaryTest {
         .matches(
             "ERR kserf: internal error while handling a packet from 10\\.0\\.0\\.1:7946:"
                 + " java\\.lang\\.IllegalStateException: broken at"
-                + " io\\.kserf\\.swim\\.ErrorBoundaryTest\\..* \\(please report it\\)");
+                + " io\\.kserf\\.swim\\.runtime\\.ErrorBoundaryTest\\..* \\(please report it\\)");
   }
 
   @Test

@@ -15,8 +15,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class MemberTableTest {
-  private final MemberTable table =
-      new MemberTable(MemberTable.MAX_MEMBERS, new MemberIpIndex(false));
+  private final MemberTable table = new MemberTable(MemberTable.MAX_MEMBERS, false);
   private final Random random = new Random(1);
 
   @Test
@@ -42,7 +41,7 @@ class MemberTableTest {
 
   @Test
   void aFullTableRefusesMoreMembers() {
-    var small = new MemberTable(2, new MemberIpIndex(false));
+    var small = new MemberTable(2, false);
     small.insert(member("a", MemberState.ALIVE, 1), random);
     assertThat(small.isFull()).isFalse();
     small.insert(member("b", MemberState.ALIVE, 1), random);
@@ -74,7 +73,7 @@ class MemberTableTest {
   void aNewMemberIsInsertedAtARandomPosition() {
     var places = new HashSet<Integer>();
     for (int seed = 0; seed < 200; seed++) {
-      var ring = new MemberTable(MemberTable.MAX_MEMBERS, new MemberIpIndex(false));
+      var ring = new MemberTable(MemberTable.MAX_MEMBERS, false);
       var dice = new Random(seed);
       for (String name : List.of("a", "b", "c", "new")) {
         ring.insert(member(name, MemberState.ALIVE, 1), dice);
@@ -97,7 +96,7 @@ class MemberTableTest {
   /** Compares the table with a plain map during growth, updates and reaping. */
   @Property(tries = 100)
   void theTableBehavesLikeAMap(@ForAll long seed, @ForAll @IntRange(min = 1, max = 400) int steps) {
-    var ring = new MemberTable(MemberTable.MAX_MEMBERS, new MemberIpIndex(false));
+    var ring = new MemberTable(MemberTable.MAX_MEMBERS, false);
     var dice = new Random(seed);
     Map<String, Member> expected = new LinkedHashMap<>();
     for (int i = 0; i < steps; i++) {

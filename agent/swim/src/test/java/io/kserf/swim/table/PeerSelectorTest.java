@@ -14,8 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 public class PeerSelectorTest {
-  private final MemberTable table =
-      new MemberTable(MemberTable.MAX_MEMBERS, new MemberIpIndex(false));
+  private final MemberTable table = new MemberTable(MemberTable.MAX_MEMBERS, false);
   private final PeerSelector peers = new PeerSelector(table, new Random(1));
 
   public static Member member(int number) {

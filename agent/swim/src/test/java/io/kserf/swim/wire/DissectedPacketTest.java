@@ -39,7 +39,7 @@ class DissectedPacketTest {
 
   @Test
   void allCompressedPartsTogetherInflateToABoundedSize() {
-    byte[] part = Compression.wrap(MessageCodec.encode(new Message.User(new byte[100_000])));
+    byte[] part = Golden.compressed(MessageCodec.encode(new Message.User(new byte[100_000])));
     assertThat(open(Compound.of(List.of(part, part))).content().type())
         .isEqualTo(MessageType.COMPOUND);
     assertThatThrownBy(() -> open(Compound.of(List.of(part, part, part))))

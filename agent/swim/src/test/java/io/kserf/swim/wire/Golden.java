@@ -141,4 +141,8 @@ final class Golden {
         f.path("State").intValue(),
         bytes(f.path("Vsn")));
   }
+
+  static byte[] compressed(byte[] message) {
+    return Compression.wrap(message, new Lzw.Compressor(0x9e3779b9));
+  }
 }

@@ -42,14 +42,15 @@ class GoldenDatagramTest {
     var label = new Label(decoded.path("label").asText(""));
     JsonNode layer = decoded.path("encryption");
 
-    int from = label.strip(datagram, 0, datagram.length);
+    int from = label.strip(datagram);
     if (layer.isMissingNode()) {
       byte[] message = rewrap(tail(datagram, from), decoded.path("message"));
       assertThat(Bytes.concat(label.header(), message)).asHexString().isEqualTo(text(datagram));
       return;
     }
     var encryption = new PacketEncryption(ring(layer, keys), Golden.recordedNonce(layer));
-    byte[] plain = encryption.open(datagram, from, datagram.length - from, label.bytes());
+    byte[] plain =
+        encryption.open(datagram, from, datagram.length - from, label.bytes()).plaintext();
     assertThat(plain).asHexString().isEqualTo(text(hex(layer.path("plaintext_hex"))));
     byte[] message = rewrap(plain, decoded.path("message"));
     int version = layer.path("version").intValue();
@@ -70,7 +71,7 @@ class GoldenDatagramTest {
       case MessageType.COMPRESS -> {
         byte[] plain = Compression.unwrap(bytes, 0, bytes.length, 65_536).plain();
         assertThat(plain).asHexString().isEqualTo(text(hex(expected.path("plain_hex"))));
-        return Compression.wrap(rewrap(plain, expected.path("inner")));
+        return Golden.compressed(rewrap(plain, expected.path("inner")));
       }
       case MessageType.COMPOUND -> {
         return rewrapCompound(bytes, expected.path("parts"));

@@ -71,8 +71,8 @@ class KnownCrashInputsTest {
 
   @Test
   void aBombInADatagramInflatesToAQuarterMebibyteAtMost() {
-    byte[] bomb = Compression.wrap(new byte[20 << 20]);
-    byte[] bombInABomb = Compression.wrap(bomb);
+    byte[] bomb = Golden.compressed(new byte[20 << 20]);
+    byte[] bombInABomb = Golden.compressed(bomb);
 
     for (byte[] datagram : List.of(bomb, bombInABomb)) {
       assertCheap(() -> open(datagram));
@@ -83,7 +83,7 @@ class KnownCrashInputsTest {
 
   @Test
   void manyBombsInOneDatagramShareOneBound() {
-    byte[] bomb = Compression.wrap(new byte[200_000]);
+    byte[] bomb = Golden.compressed(new byte[200_000]);
     open(Compound.packet(Collections.nCopies(50, bomb)));
 
     assertThat(refusals.stream().filter(refusal -> refusal.contains("inflates to more than")))
@@ -92,7 +92,7 @@ class KnownCrashInputsTest {
 
   @Test
   void aBombInAStreamInflatesToFortyMebibytesAtMost() {
-    byte[] bomb = Compression.wrap(new byte[(40 << 20) + 1]);
+    byte[] bomb = Golden.compressed(new byte[(40 << 20) + 1]);
 
     assertThat(bomb).hasSizeLessThan(SMALL_BOMB);
     assertThatThrownBy(() -> streams.decode(bomb, StreamRole.CLIENT))
@@ -104,7 +104,7 @@ class KnownCrashInputsTest {
   void emptyBuffersAreRefused(int kind) {
     byte[] datagram =
         switch (kind) {
-          case 0 -> Compression.wrap(new byte[0]);
+          case 0 -> Golden.compressed(new byte[0]);
           case 1 -> Compound.packet(List.of(new byte[0], new byte[0]));
           default -> new byte[] {MessageType.COMPOUND, 1, 0, 0};
         };
@@ -125,7 +125,7 @@ class KnownCrashInputsTest {
   void anEmptyStreamIsRefused() {
     assertThatThrownBy(() -> streams.decode(new byte[0], StreamRole.CLIENT))
         .hasMessage("missing message type byte");
-    assertThatThrownBy(() -> streams.decode(Compression.wrap(new byte[0]), StreamRole.CLIENT))
+    assertThatThrownBy(() -> streams.decode(Golden.compressed(new byte[0]), StreamRole.CLIENT))
         .hasMessage("decompressed message is empty");
   }
 

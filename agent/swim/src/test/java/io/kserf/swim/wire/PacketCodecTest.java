@@ -200,7 +200,7 @@ class PacketCodecTest {
 
   @Test
   void aChecksumInsideOfCompressionIsAnUnknownMessage() {
-    open(plain(), Compression.wrap(Crc.wrap(nack(1))));
+    open(plain(), Golden.compressed(Crc.wrap(nack(1))));
 
     assertThat(errors).containsExactly("msg type (12) not supported");
   }
@@ -208,7 +208,7 @@ class PacketCodecTest {
   @Test
   void aFewBytesCannotContainThousandsOfMessages() {
     byte[] many = Compound.of(Collections.nCopies(255, nack(1)));
-    open(plain(), Compression.wrap(Compound.of(Collections.nCopies(90, many))));
+    open(plain(), Golden.compressed(Compound.of(Collections.nCopies(90, many))));
 
     assertThat(messages).hasSizeBetween(255, PacketCodec.MAX_PARTS);
     assertThat(errors).containsExactly("a datagram has more than 271 parts");
@@ -218,10 +218,10 @@ class PacketCodecTest {
   void layersMayNestButNotWithoutEnd() {
     byte[] packet = nack(1);
     for (int i = 0; i < 8; i++) {
-      packet = Compression.wrap(Compound.of(List.of(packet)));
+      packet = Golden.compressed(Compound.of(List.of(packet)));
     }
     open(plain(), packet);
-    open(plain(), Compression.wrap(packet));
+    open(plain(), Golden.compressed(packet));
 
     assertThat(messages).containsExactly(new Nack(1));
     assertThat(errors).containsExactly("layers are nested deeper than 16");
@@ -229,7 +229,7 @@ class PacketCodecTest {
 
   @Test
   void allPartsOfADatagramTogetherInflateToABoundedSize() {
-    byte[] bomb = Compression.wrap(MessageCodec.encode(new Message.User(new byte[100_000])));
+    byte[] bomb = Golden.compressed(MessageCodec.encode(new Message.User(new byte[100_000])));
     assertThat(bomb).hasSizeLessThan(1_000);
     open(plain(), Compound.of(List.of(bomb, bomb, bomb)));
 

@@ -126,15 +126,15 @@ class StreamCodecTest {
   void compressionMayHoldAMessageAndNothingElse() {
     var codec = codec("", false, Keyring.disabled());
     byte[] ack = MessageCodec.encode(ACK);
-    assertThat(codec.decode(Compression.wrap(ack), CLIENT)).isEqualTo(ACK);
+    assertThat(codec.decode(Golden.compressed(ack), CLIENT)).isEqualTo(ACK);
     assertRefused(
         codec,
-        Compression.wrap(Compression.wrap(ack)),
+        Golden.compressed(Golden.compressed(ack)),
         CLIENT,
         false,
         "Received invalid msgType (9)");
     assertRefused(
-        codec, Compression.wrap(new byte[0]), CLIENT, true, "decompressed message is empty");
+        codec, Golden.compressed(new byte[0]), CLIENT, true, "decompressed message is empty");
   }
 
   @Test

@@ -58,7 +58,8 @@ final class MeasuredMember implements Network, Timers {
                 lan.wireOptions(),
                 timing(lan.timing(), probes),
                 lan.allowedSources(),
-                lan.pacing()),
+                lan.pacing(),
+                lan.detection()),
             Keyring.disabled(),
             Snapshot.none(),
             this,
@@ -89,10 +90,7 @@ final class MeasuredMember implements Network, Timers {
         lan.awarenessMaxMultiplier(),
         lan.gossipInterval(),
         lan.gossipNodes(),
-        lan.gossipToTheDeadTime(),
-        lan.tcpPings(),
-        lan.deadNodeReclaimTime(),
-        lan.failureTimeout());
+        lan.gossipToTheDeadTime());
   }
 
   /** Receives a push/pull, and runs until all its changes were gossiped and reported as events. */

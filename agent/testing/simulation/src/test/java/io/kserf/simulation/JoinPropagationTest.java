@@ -25,7 +25,11 @@ class JoinPropagationTest {
    * whatever the pacing.
    */
   private static int medianMillisOfAJoin(Pacing pacing) {
-    var cluster = new VirtualCluster(1, SIZE, lan -> lan.withPacing(pacing));
+    var cluster =
+        new VirtualCluster(
+            1,
+            SIZE,
+            lan -> lan.withPacing(pacing).withExtendedDetection(pacing.equals(Pacing.EAGER)));
     cluster.form(Duration.ofMillis(20));
     assertThat(cluster.runUntilViewsAgree(Duration.ofMinutes(2))).isTrue();
     return IntStream.range(0, JOINS)

@@ -128,7 +128,9 @@ class UnreachableTest {
     trials(
         5,
         config ->
-            List.of("n3", "n4").contains(config.name()) ? config.withPacing(Pacing.SERF) : config,
+            List.of("n3", "n4").contains(config.name())
+                ? config.withPacing(Pacing.SERF).withExtendedDetection(false)
+                : config,
         trial -> {
           trial.cluster.network().setDelay(trial.victim, Duration.ofSeconds(3));
           trial.cluster.run(LONG_ENOUGH);

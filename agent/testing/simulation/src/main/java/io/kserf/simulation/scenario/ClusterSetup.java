@@ -80,10 +80,7 @@ final class ClusterSetup {
             awarenessMaxMultiplier,
             t.gossipInterval(),
             t.gossipNodes(),
-            t.gossipToTheDeadTime(),
-            t.tcpPings(),
-            t.deadNodeReclaimTime(),
-            t.failureTimeout());
+            t.gossipToTheDeadTime());
     return new SwimConfig(
         config.name(),
         config.advertise(),
@@ -91,7 +88,8 @@ final class ClusterSetup {
         config.wireOptions(),
         timing,
         config.allowedSources(),
-        config.pacing());
+        config.pacing(),
+        config.detection());
   }
 
   /** Hosts on which nothing runs yet. */
@@ -100,7 +98,11 @@ final class ClusterSetup {
     UnaryOperator<SwimConfig> settings =
         lan -> {
           var config = SwimConfig.of(options.profile(), lan.name(), lan.advertise());
-          return changes.apply(config.withWireOptions(wireOptions).withPacing(options.pacing()));
+          return changes.apply(
+              config
+                  .withWireOptions(wireOptions)
+                  .withPacing(options.pacing())
+                  .withExtendedDetection(!options.serfPacing()));
         };
     var cluster = new VirtualCluster(seed, options.nodes(), settings);
     cluster.forgetEvents();

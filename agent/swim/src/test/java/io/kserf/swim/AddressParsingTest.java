@@ -10,7 +10,7 @@ import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class AddressTextTest {
+class AddressParsingTest {
   @Property
   void aPrintedIpv4AddressCanBeParsed(
       @ForAll @Size(4) byte[] ip, @ForAll @IntRange(max = 65535) int port) {
