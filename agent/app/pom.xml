@@ -80,33 +80,6 @@
   </dependencies>
 
   <build>
-    <testResources>
-      <testResource>
-        <directory>src/test/resources</directory>
-      </testResource>
-      <testResource>
-        <!-- Gossip that was captured from HashiCorp's serf -->
-        <directory>../swim/src/test/resources</directory>
-        <includes>
-          <include>vectors/udp-*.json</include>
-          <include>vectors/tcp-gossip.json</include>
-        </includes>
-      </testResource>
-      <testResource>
-        <!-- RPC sessions with HashiCorp's agent -->
-        <directory>../rpc/src/test/resources</directory>
-        <includes>
-          <include>vectors/rpc*.json</include>
-        </includes>
-      </testResource>
-      <testResource>
-        <!-- Files that HashiCorp's agent has written -->
-        <directory>../serf/src/test/resources</directory>
-        <includes>
-          <include>vectors/files.json</include>
-        </includes>
-      </testResource>
-    </testResources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -128,28 +101,7 @@
   </build>
 
   <profiles>
-    <!-- A container has one program for the agent and the commands. -->
-    <profile>
-      <id>images</id>
-      <properties>
-        <quarkus.package.main-class>io.kserf.app.Kserf</quarkus.package.main-class>
-      </properties>
-    </profile>
-    <!-- So have packages. -->
-    <profile>
-      <id>packages</id>
-      <properties>
-        <quarkus.package.main-class>io.kserf.app.Kserf</quarkus.package.main-class>
-      </properties>
-    </profile>
-    <!-- Makes images, too. -->
-    <profile>
-      <id>e2e</id>
-      <properties>
-        <quarkus.package.main-class>io.kserf.app.Kserf</quarkus.package.main-class>
-      </properties>
-    </profile>
-    <!-- What the JVM notes of a first start, for all later ones; after Quarkus has built the application. -->
+    <!-- Builds the AOT caches from training runs, after Quarkus has built the application. -->
     <profile>
       <id>aot</id>
       <activation>
@@ -164,7 +116,7 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>record-starts</id>
+                <id>build-aot-caches</id>
                 <phase>package</phase>
                 <goals>
                   <goal>exec</goal>
@@ -184,8 +136,8 @@
       </build>
     </profile>
     <!--
-      One executable for the agent and the commands, where GRAALVM_HOME is a GraalVM or Mandrel for Java 25:
-      ./mvnw -Pnative -pl agent/daemon -am package -DskipTests
+      Builds a native executable. GRAALVM_HOME must be a GraalVM or Mandrel for Java 25:
+      ./mvnw -Pnative -pl agent/app -am package -DskipTests
     -->
     <profile>
       <id>native</id>
@@ -193,25 +145,25 @@
         <kserf.aot.skip>true</kserf.aot.skip>
         <quarkus.native.enabled>true</quarkus.native.enabled>
         <quarkus.native.container-build>false</quarkus.native.container-build>
-        <!-- The default needs AVX2 or ARMv8.1, which many virtual machines and small boards lack. AES instructions are found at run time. -->
+        <!-- The default requires AVX2 or ARMv8.1, which many virtual machines and small boards lack. AES instructions are detected at run time. -->
         <quarkus.native.march>compatibility</quarkus.native.march>
-        <!-- By default SIGUSR1 writes a heap dump, but an agent prints its metrics then. -->
+        <!-- By default SIGUSR1 writes a heap dump, but the agent uses that signal to print its metrics. -->
         <quarkus.native.monitoring>none</quarkus.native.monitoring>
-        <!-- A small file: less inlining, less padding between methods, a coarser index of the code, and no file systems for archives. -->
+        <!-- Reduces the file size: less inlining, less padding between methods, a coarser code index, and no archive file systems. -->
         <native.size>-Os,-H:MaxNodesInTrivialMethod=10,-H:MaxNodesInTrivialLeafMethod=20,-H:CodeAlignment=4,-H:CodeInfoIndexGranularity=1024,-H:-AddAllFileSystemProviders</native.size>
         <!--
-          A heap whose young part follows the machine's memory would take twice as much as all the rest, and it grows and shrinks by whole chunks.
-          By default the first collection looks at all of the heap, which takes several times as long, and is due when there is most to do.
+          By default the young generation scales with the machine's memory and would be twice as large as the rest of the process.
+          The heap grows and shrinks by whole chunks, so the chunks are small. With the default policy, the first collection is a full one,
+          which takes several times as long and happens when the agent is busiest.
         -->
         <native.heap>-R:MaxHeapSize=256m,-R:MaxNewSize=2m,-H:AlignedHeapChunkSize=131072,-H:LargeArrayThreshold=32768,-H:InitialCollectionPolicy=BySpaceAndTime</native.heap>
         <!--
-          Of the machine's libraries only libc is left for the start. Paths are encoded by the locale of the build. SIGQUIT prints the threads.
-          By default the executable takes each argument that begins with -D or -X as its own, also the payload of an event.
+          Only libc is linked dynamically. The locale of the build sets the encoding of paths. SIGQUIT prints a thread dump.
+          By default the executable would consume every argument that starts with -D or -X, even the payload of an event.
         -->
         <quarkus.native.additional-build-args>--static-nolibc,-ELC_ALL=C.UTF-8,--enable-monitoring=threaddump,-H:+UnlockExperimentalVMOptions,-H:-ParseRuntimeOptions,${native.size},${native.heap}</quarkus.native.additional-build-args>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
         <quarkus.package.jar.aot.enabled>false</quarkus.package.jar.aot.enabled>
-        <quarkus.package.main-class>io.kserf.app.Kserf</quarkus.package.main-class>
         <quarkus.package.output-name>kserf</quarkus.package.output-name>
         <quarkus.package.jar.add-runner-suffix>false</quarkus.package.jar.add-runner-suffix>
       </properties>

@@ -16,6 +16,13 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-daemon</artifactId>
+      <exclusions>
+        <!-- No command uses Quarkus, and its hundred jars would slow the start of every command. -->
+        <exclusion>
+          <groupId>io.quarkus</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
@@ -39,6 +46,12 @@
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.quarkus</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.msgpack</groupId>
@@ -98,6 +111,19 @@
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- agent/bin/kserf runs commands from this jar. Its manifest lists the dependencies by the names that Quarkus gives them in lib/main. -->
+            <id>default-jar</id>
+            <configuration>
+              <archive>
+                <manifest>
+                  <addClasspath>true</addClasspath>
+                  <classpathLayoutType>custom</classpathLayoutType>
+                  <customClasspathLayout>$${artifact.groupId}.$${artifact.artifactId}-$${artifact.baseVersion}.jar</customClasspathLayout>
+                </manifest>
+              </archive>
+            </configuration>
+          </execution>
           <execution>
             <goals>
               <goal>test-jar</goal>

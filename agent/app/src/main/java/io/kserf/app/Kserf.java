@@ -3,13 +3,15 @@ package io.kserf.app;
 import io.kserf.cli.CliMain;
 import io.kserf.daemon.AgentMain;
 import io.quarkus.runtime.ImageMode;
+import io.quarkus.runtime.annotations.QuarkusMain;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Main class of native executables and containers: runs the agent or a command. Elsewhere the
- * launcher makes this choice, because commands need fewer classes.
+ * The application's main class, which runs the agent or a command. The launcher script bypasses it
+ * for commands, which start faster from a short class path.
  */
+@QuarkusMain
 public final class Kserf {
   private static final Set<String> HELP_AND_VERSION_FLAGS =
       Set.of("-v", "--version", "-h", "-help", "--help");

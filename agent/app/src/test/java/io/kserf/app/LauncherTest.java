@@ -40,17 +40,10 @@ class LauncherTest {
   void makeAnApplicationAndAJvm() throws IOException {
     Path app = Files.createDirectories(folder.resolve("my app"));
     Files.createFile(app.resolve("quarkus-run.jar"));
-    Files.createFile(Files.createDirectories(app.resolve("app")).resolve("kserf-daemon-1.jar"));
+    Files.createFile(Files.createDirectories(app.resolve("app")).resolve("kserf-app-1.jar"));
     Path lib = Files.createDirectories(app.resolve("lib/main"));
-    Files.createFile(lib.resolve("io.kserf.kserf-rpc-1.jar"));
-    Files.createFile(lib.resolve("io.kserf.kserf-serf-1.jar"));
+    Files.createFile(lib.resolve("io.kserf.kserf-cli-1.jar"));
     Files.createFile(lib.resolve("io.kserf.kserf-swim-1.jar"));
-    Files.createFile(lib.resolve("io.kserf.kserf-node-1.jar"));
-    Files.createFile(lib.resolve("io.kserf.kserf-spectator-1.jar"));
-    Files.createFile(lib.resolve("io.kserf.kserf-ui-1.jar"));
-    Files.createFile(lib.resolve("com.fasterxml.jackson.core.jackson-core-2.jar"));
-    Files.createFile(lib.resolve("com.google.re2j.re2j-1.jar"));
-    Files.createFile(lib.resolve("io.quarkus.quarkus-core-1.jar"));
     Path jdk = Files.createDirectories(folder.resolve("jdk"));
     Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
     Path java = Files.createDirectories(jdk.resolve("bin")).resolve("java");
@@ -118,65 +111,16 @@ class LauncherTest {
   }
 
   @Test
-  void everyOtherCommandLoadsOnlyWhatItNeeds() throws Exception {
-    Outcome outcome = run(LAUNCHER, "event", "deploy", "");
-    String lib = folder + "/my app/lib/main/";
-    assertThat(outcome.out)
-        .endsWith(
-            "-cp",
-            folder
-                + "/my app/app/kserf-daemon-1.jar:"
-                + (lib + "io.kserf.kserf-rpc-1.jar:")
-                + (lib + "io.kserf.kserf-swim-1.jar"),
-            "io.kserf.cli.CliMain",
-            "event",
-            "deploy",
-            "");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"doctor", "members -spectate=db1", "monitor --spectate db1"})
-  void onlyTheDoctorAndSpectatorsLoadTheEngineAndWhatReadsFiles(String command) throws Exception {
-    String lib = folder + "/my app/lib/main/";
-    assertThat(run(LAUNCHER, command.split(" ")).out)
-        .contains("-Xmx256m")
-        .anyMatch(
-            word ->
-                word.endsWith(
-                    lib
-                        + "io.kserf.kserf-serf-1.jar:"
-                        + lib
-                        + "io.kserf.kserf-node-1.jar:"
-                        + lib
-                        + "io.kserf.kserf-spectator-1.jar:"
-                        + lib
-                        + "com.fasterxml.jackson.core.jackson-core-2.jar:"
-                        + lib
-                        + "com.google.re2j.re2j-1.jar"));
+  void everyOtherCommandRunsFromTheCliJar() throws Exception {
+    String jar = folder + "/my app/lib/main/io.kserf.kserf-cli-1.jar";
+    assertThat(run(LAUNCHER, "event", "deploy", "").out)
+        .endsWith("-cp", jar, "io.kserf.cli.CliMain", "event", "deploy", "");
   }
 
   @Test
-  void onlyPacketLoadsTheEngineAloneAndMayTakeMoreMemory() throws Exception {
-    String lib = folder + "/my app/lib/main/io.kserf.kserf-";
-    String engine = lib + "swim-1.jar:" + lib + "serf-1.jar";
-    assertThat(run(LAUNCHER, "packet", "decode").out)
-        .contains("-Xmx1g")
-        .anyMatch(word -> word.endsWith(engine));
-    assertThat(run(LAUNCHER, "help", "packet").out).anyMatch(word -> word.endsWith(engine));
-    assertThat(run(LAUNCHER, "members", "packet").out)
-        .contains("-Xmx256m")
-        .noneMatch(word -> word.contains(engine));
-  }
-
-  @Test
-  void onlyUiLoadsTheWebPage() throws Exception {
-    String page =
-        "/com.fasterxml.jackson.core.jackson-core-2.jar:"
-            + folder
-            + "/my app/lib/main/io.kserf.kserf-ui-1.jar";
-    assertThat(run(LAUNCHER, "ui").out).anyMatch(word -> word.endsWith(page));
-    assertThat(run(LAUNCHER, "kubectl", "ui").out).anyMatch(word -> word.endsWith(page));
-    assertThat(run(LAUNCHER, "members").out).noneMatch(word -> word.contains(page));
+  void onlyPacketMayTakeMoreMemory() throws Exception {
+    assertThat(run(LAUNCHER, "packet", "decode").out).contains("-Xmx1g");
+    assertThat(run(LAUNCHER, "members", "packet").out).contains("-Xmx256m");
   }
 
   @Test
@@ -245,7 +189,7 @@ class LauncherTest {
    * compared, too.
    */
   @ParameterizedTest
-  @ValueSource(strings = {"app/kserf-daemon-1.jar", "lib/main/io.kserf.kserf-swim-1.jar"})
+  @ValueSource(strings = {"app/kserf-app-1.jar", "lib/main/io.kserf.kserf-swim-1.jar"})
   void aRecordingIsNotUsedOnceAnyLibraryWasReplaced(String replaced) throws Exception {
     record("command");
     Path jar = Path.of(environment.get("KSERF_APP")).resolve(replaced);

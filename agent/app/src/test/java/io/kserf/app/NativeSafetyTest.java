@@ -26,26 +26,40 @@ import org.junit.jupiter.api.Test;
 class NativeSafetyTest {
   @ArchTest static final ArchTests RULES = ArchTests.in(NativeSafety.class);
 
-  private static final Path MAIN = Repository.path("agent/daemon/src/main");
-  private static final String METADATA =
-      "resources/META-INF/native-image/io.kserf/kserf-daemon/reachability-metadata.json";
   private static final Pattern DESCRIPTOR =
       Pattern.compile("FunctionDescriptor\\.of(Void)?\\(([^)]*)\\)");
 
-  /** A native executable can call C functions only with signatures that its build knew. */
+  /** A native executable can call a C function only if its build knew the signature. */
   @Test
-  void theMetadataListsTheSignatureOfEachCFunctionThatIsCalled() throws IOException {
-    Set<List<String>> called = new HashSet<>();
-    try (var files = Files.walk(MAIN.resolve("java"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        DESCRIPTOR.matcher(Files.readString(file)).results().forEach(d -> called.add(types(d)));
+  void eachModuleListsTheSignaturesOfTheCFunctionsThatItCalls() throws IOException {
+    Set<List<String>> all = new HashSet<>();
+    try (var modules = Files.list(Repository.path("agent"))) {
+      for (Path module : modules.toList()) {
+        Set<List<String>> called = new HashSet<>();
+        Set<List<String>> listed = new HashSet<>();
+        for (Path file : mainFiles(module)) {
+          if (file.toString().endsWith(".java")) {
+            DESCRIPTOR.matcher(Files.readString(file)).results().forEach(d -> called.add(types(d)));
+          } else if (file.endsWith("reachability-metadata.json")) {
+            JsonNode metadata = new ObjectMapper().readTree(file.toFile());
+            metadata.at("/foreign/downcalls").forEach(downcall -> listed.add(types(downcall)));
+          }
+        }
+        assertThat(listed).as("%s", module).isEqualTo(called);
+        all.addAll(called);
       }
     }
-    Set<List<String>> listed = new HashSet<>();
-    JsonNode metadata = new ObjectMapper().readTree(MAIN.resolve(METADATA).toFile());
-    metadata.at("/foreign/downcalls").forEach(downcall -> listed.add(types(downcall)));
+    assertThat(all).isNotEmpty();
+  }
 
-    assertThat(listed).isNotEmpty().containsExactlyInAnyOrderElementsOf(called);
+  private static List<Path> mainFiles(Path module) throws IOException {
+    Path main = module.resolve("src/main");
+    if (!Files.isDirectory(main)) {
+      return List.of();
+    }
+    try (var files = Files.walk(main)) {
+      return files.toList();
+    }
   }
 
   /** The return type, then the parameters' types, as the metadata names them. */

@@ -8,7 +8,6 @@ import io.kserf.daemon.log.LogFormat;
 import io.kserf.daemon.log.LogRouter;
 import io.kserf.daemon.log.LogWriter;
 import io.kserf.swim.Log.Level;
-import io.quarkus.runtime.annotations.QuarkusMain;
 import java.io.PrintStream;
 import java.security.Security;
 import java.time.Clock;
@@ -20,7 +19,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 
 /** {@code kserf agent}: has the arguments, output and exit codes of {@code serf agent}. */
-@QuarkusMain
 public final class AgentMain {
   private static final int FAILED = 1;
   private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(10);
