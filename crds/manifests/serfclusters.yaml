@@ -646,7 +646,7 @@ spec:
                   http:
                     default: 9746
                     description: "Port of the agent's health (/q/health) and metrics\
-                      \ (/q/metrics), TCP. Default: 9746."
+                      \ (/metrics), TCP. Default: 9746."
                     format: "int32"
                     maximum: 65535
                     minimum: 1

@@ -9,7 +9,7 @@ spec:
   selector:
     matchLabels: {app.kubernetes.io/name: kserf-operator}
   podMetricsEndpoints:
-    - {port: http, path: /q/metrics}
+    - {port: http, path: /metrics}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

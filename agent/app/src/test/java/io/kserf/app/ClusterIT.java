@@ -99,13 +99,13 @@ class ClusterIT {
       agent.awaitRunning();
       assertThat(get("/q/health/live").statusCode()).isEqualTo(200);
       assertThat(get("/q/health/ready").body()).contains("\"status\": \"UP\"");
-      assertThat(get("/q/metrics").body())
+      assertThat(get("/metrics").body())
           .contains("serf_agent_members{status=\"alive\"} 1.0")
           .contains("serf_agent_members{status=\"failed\"} 0.0")
           .contains("serf_agent_memberlist_health_score 0.0")
           .contains("serf_agent_queue_depth{queue=\"event\"} 0.0");
       kserf("event", "-rpc-addr=" + ip(5) + ":7373", "deploy");
-      assertThat(get("/q/metrics").body())
+      assertThat(get("/metrics").body())
           .contains("serf_agent_events_total 1.0")
           .contains("serf_agent_ipc_commands_total 2.0");
       assertThat(agent.signal("TERM").exit()).isEqualTo(1);

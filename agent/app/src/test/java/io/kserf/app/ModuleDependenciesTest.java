@@ -2,13 +2,12 @@ package io.kserf.app;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** Keeps the code that runs on every node separate from the tools that only observe a cluster. */
-@AnalyzeClasses(packages = "io.kserf", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.kserf", importOptions = MainClassesOnly.class)
 class ModuleDependenciesTest {
   private static final String SPECTATOR = "io.kserf.spectator..";
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
@@ -22,7 +21,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Checks the agent and all of Kserf's modules that it uses. */
-@AnalyzeClasses(packages = "io.kserf", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.kserf", importOptions = MainClassesOnly.class)
 class NativeSafetyTest {
   @ArchTest static final ArchTests RULES = ArchTests.in(NativeSafety.class);
 

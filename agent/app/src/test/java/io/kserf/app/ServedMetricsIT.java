@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a running agent serves at /q/metrics. */
+/** What a running agent serves at /metrics. */
 class ServedMetricsIT {
   private static final String IP = Loopback.address(71);
   private static final String OTHER = Loopback.address(72);
@@ -24,7 +24,7 @@ class ServedMetricsIT {
 
   private static String scrape() throws IOException, InterruptedException {
     try (var http = HttpClient.newHttpClient()) {
-      var uri = URI.create("http://" + IP + ":9746/q/metrics");
+      var uri = URI.create("http://" + IP + ":9746/metrics");
       return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
           .body();
     }

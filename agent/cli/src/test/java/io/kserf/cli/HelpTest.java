@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.kserf.cli.command.AgentFlags;
-import io.kserf.daemon.AgentHelp;
+import io.kserf.daemon.config.AgentHelp;
 import io.kserf.daemon.flags.Help;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.kserf.daemon;
 
 import io.kserf.daemon.config.AgentConfig;
+import io.kserf.daemon.config.AgentHelp;
 import io.kserf.daemon.config.ConfigException;
 import io.kserf.daemon.flags.GoFlags.BadFlagException;
 import io.kserf.daemon.log.ConsoleLog;

@@ -115,7 +115,7 @@ final class AotTrainingRun {
       if (http) {
         get("/q/health/live");
         get("/q/health/ready");
-        get("/q/metrics");
+        get("/metrics");
       }
       sendRpc(
           new RpcRequest.Handshake(1),

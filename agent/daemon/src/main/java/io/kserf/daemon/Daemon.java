@@ -16,6 +16,7 @@ import io.kserf.daemon.log.LogWriter;
 import io.kserf.daemon.log.SyslogWriter;
 import io.kserf.daemon.mdns.Discovery;
 import io.kserf.daemon.metrics.AgentMetrics;
+import io.kserf.daemon.os.SystemdNotifier;
 import io.kserf.daemon.rpc.RpcServer;
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Log.Level;

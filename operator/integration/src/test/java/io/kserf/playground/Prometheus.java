@@ -43,11 +43,11 @@ final class Prometheus implements AutoCloseable {
         global: {scrape_interval: 1s, scrape_timeout: 1s}
         scrape_configs:
           - job_name: kserf-system/fleet-agent
-            metrics_path: /q/metrics
+            metrics_path: /metrics
             static_configs:
               - {targets: ["%1$s:9746", "%2$s:9746", "%3$s:9746"], labels: {namespace: kserf-system}}
           - job_name: kserf-system/kserf-operator
-            metrics_path: /q/metrics
+            metrics_path: /metrics
             static_configs:
               - {targets: ["%1$s:9747"], labels: {namespace: kserf-system}}
         """

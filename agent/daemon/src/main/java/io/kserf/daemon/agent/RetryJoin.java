@@ -1,8 +1,8 @@
 package io.kserf.daemon.agent;
 
 import io.kserf.daemon.config.AgentConfig;
-import io.kserf.daemon.config.GoDuration;
 import io.kserf.daemon.config.Setting;
+import io.kserf.daemon.flags.GoDuration;
 import io.kserf.node.Serf;
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Log;

@@ -1,5 +1,6 @@
 package io.kserf.daemon.config;
 
+import io.kserf.daemon.flags.GoDuration;
 import io.kserf.daemon.handler.Action;
 import io.kserf.daemon.handler.EventHandler;
 import io.kserf.daemon.handler.HookHeaders;
@@ -188,7 +189,7 @@ final class HandlerDecoder {
       if (timeout.isPositive()) {
         return timeout;
       }
-    } catch (ConfigException e) {
+    } catch (IllegalArgumentException e) {
       throw invalid("'timeout': " + e.getMessage());
     }
     throw invalid("'timeout' must be more than 0");

@@ -1,5 +1,6 @@
 package io.kserf.daemon.config;
 
+import io.kserf.daemon.flags.GoDuration;
 import io.kserf.daemon.flags.GoFlags;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,8 +46,8 @@ record SettingType<T>(
   static final SettingType<Duration> DURATION =
       new SettingType<>(
           "string",
-          json -> durationOf((String) json),
-          SettingType::durationOfFlag,
+          json -> durationOf((String) json, ""),
+          flag -> durationOf(flag, "Error: "),
           (a, b) -> b.isZero() ? a : b);
 
   /** Each value is appended. */
@@ -67,15 +68,11 @@ record SettingType<T>(
           "slice", SettingType::objectsOf, SettingType::objectOfFlag, SettingType::concatenate);
 
   /** An empty text counts as not given: a script's variable may not be set. */
-  private static Duration durationOf(String text) {
-    return text.isEmpty() ? Duration.ZERO : GoDuration.parse(text);
-  }
-
-  private static Duration durationOfFlag(String flag) {
+  private static Duration durationOf(String text, String errorPrefix) {
     try {
-      return durationOf(flag);
-    } catch (ConfigException e) {
-      throw new ConfigException("Error: " + e.getMessage());
+      return text.isEmpty() ? Duration.ZERO : GoDuration.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new ConfigException(errorPrefix + e.getMessage());
     }
   }
 

@@ -1,7 +1,5 @@
 package io.kserf.daemon.flags;
 
-import io.kserf.daemon.config.ConfigException;
-import io.kserf.daemon.config.GoDuration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,11 +57,13 @@ public final class GoFlags {
     return value(
         name,
         text -> {
+          Duration duration;
           try {
-            value.accept(GoDuration.parse(text));
-          } catch (ConfigException e) {
+            duration = GoDuration.parse(text);
+          } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("parse error", e);
           }
+          value.accept(duration);
         });
   }
 

@@ -1,6 +1,6 @@
 package io.kserf.daemon.handler;
 
-import io.kserf.daemon.config.GoDuration;
+import io.kserf.daemon.flags.GoDuration;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;

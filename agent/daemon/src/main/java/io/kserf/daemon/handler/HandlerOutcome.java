@@ -1,6 +1,6 @@
 package io.kserf.daemon.handler;
 
-import io.kserf.daemon.config.GoDuration;
+import io.kserf.daemon.flags.GoDuration;
 import java.time.Duration;
 
 /** The result of a handler's run. */

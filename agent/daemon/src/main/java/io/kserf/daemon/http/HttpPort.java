@@ -14,8 +14,8 @@ import java.util.concurrent.FutureTask;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /q/health} and {@code /q/metrics} on a port of their own. Quarkus starts in the
- * background, so that it does not delay the agent's gossip.
+ * {@code /q/health} and {@code /metrics} on a port of their own. Quarkus starts in the background,
+ * so that it does not delay the agent's gossip.
  */
 public final class HttpPort {
   private final Endpoint endpoint;

@@ -11,9 +11,11 @@ import java.util.List;
  * What a process has used so far, by Linux's {@code /proc}.
  *
  * @param cpu of all its threads, in user and kernel mode, in steps of 10 ms
- * @param residentBytes of memory
+ * @param residentBytes the resident set size (RSS)
+ * @param proportionalBytes the proportional set size (PSS), which divides each shared page among
+ *     the processes that map it
  */
-record ProcessUsage(Duration cpu, long residentBytes) {
+record ProcessUsage(Duration cpu, long residentBytes, long proportionalBytes) {
   private static final int MILLIS_A_TICK = 10;
 
   static ProcessUsage of(long pid) {
@@ -23,16 +25,16 @@ record ProcessUsage(Duration cpu, long residentBytes) {
       // Behind the name, which may contain blanks: the state, then ten numbers before the times.
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
       long ticks = Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
+      List<String> memory = Files.readAllLines(folder.resolve("smaps_rollup"));
       return new ProcessUsage(
-          Duration.ofMillis(ticks * MILLIS_A_TICK),
-          residentKibibytes(Files.readAllLines(folder.resolve("status"))) * 1024);
+          Duration.ofMillis(ticks * MILLIS_A_TICK), bytes(memory, "Rss:"), bytes(memory, "Pss:"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static long residentKibibytes(List<String> status) {
-    String line = status.stream().filter(l -> l.startsWith("VmRSS:")).findFirst().orElseThrow();
-    return Long.parseLong(line.replaceAll("\\D", ""));
+  private static long bytes(List<String> memory, String key) {
+    String line = memory.stream().filter(l -> l.startsWith(key)).findFirst().orElseThrow();
+    return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
   }
 }

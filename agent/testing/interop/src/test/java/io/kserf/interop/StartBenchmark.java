@@ -58,14 +58,15 @@ class StartBenchmark {
         String.format(
             Locale.ROOT,
             "start of %s, %s: first answer of RPC after %s ms, processor time %.0f ms, %.0f MiB"
-                + " resident; after %d s %.0f MiB",
+                + " resident; after %d s %.0f MiB resident, %.0f MiB PSS",
             what,
             kind,
             spread(starts, Start::millis),
             MeasuredValues.of(starts.stream().mapToDouble(s -> s.then.cpu().toMillis())).at(0),
             MeasuredValues.of(starts.stream().mapToDouble(s -> mebibytes(s.then))).at(0.5),
             SETTLED.toSeconds(),
-            mebibytes(settled)));
+            mebibytes(settled),
+            settled.proportionalBytes() / 1048576.0));
   }
 
   private BackgroundProcess agent(Binary kind, String... flags) {

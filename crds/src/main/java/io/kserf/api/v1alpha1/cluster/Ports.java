@@ -32,7 +32,7 @@ public record Ports(
         @Max(65535)
         int rpc,
     @JsonPropertyDescription(
-            "Port of the agent's health (/q/health) and metrics (/q/metrics), TCP."
+            "Port of the agent's health (/q/health) and metrics (/metrics), TCP."
                 + " Default: 9746.")
         @Default("9746")
         @Min(1)

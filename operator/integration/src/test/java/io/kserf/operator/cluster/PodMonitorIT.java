@@ -78,7 +78,7 @@ class PodMonitorIT {
             () ->
                 assertThat(get(monitor, "{.spec}"))
                     .contains("\"app.kubernetes.io/instance\":\"fleet\"")
-                    .contains("\"path\":\"/q/metrics\",\"port\":\"http\""));
+                    .contains("\"path\":\"/metrics\",\"port\":\"http\""));
     assertThat(
             get(
                 monitor,
@@ -95,12 +95,12 @@ class PodMonitorIT {
         "{\"spec\": {\"podMetricsEndpoints\": []}}");
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(get(monitor, "{.spec}")).contains("/q/metrics"));
+        .untilAsserted(() -> assertThat(get(monitor, "{.spec}")).contains("/metrics"));
 
     fixture.api.kubectl("delete", monitor, "-n", fixture.namespace);
     await()
         .atMost(SOON)
-        .untilAsserted(() -> assertThat(get(monitor, "{.spec}")).contains("/q/metrics"));
+        .untilAsserted(() -> assertThat(get(monitor, "{.spec}")).contains("/metrics"));
     fixture.api.kubectl("delete", "crd/podmonitors.monitoring.coreos.com");
 
     // Without the CRD the operator still maintains all other objects.

@@ -259,8 +259,8 @@ class LeaderElectionIT {
               var leader = operators.get(leading());
               var standby = operators.get(other(leading()));
               assertThat(standby.statusOf("/q/health/ready")).isEqualTo(200);
-              assertThat(leader.get("/q/metrics").body()).contains("serf_operator_leader 1.0");
-              assertThat(standby.get("/q/metrics").body())
+              assertThat(leader.get("/metrics").body()).contains("serf_operator_leader 1.0");
+              assertThat(standby.get("/metrics").body())
                   .contains(
                       "serf_operator_leader 0.0", "serf_operator_agents{state=\"answering\"} 1.0");
             });

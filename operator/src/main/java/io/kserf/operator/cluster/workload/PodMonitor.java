@@ -36,7 +36,7 @@ public final class PodMonitor extends CustomResource<PodMonitor.Spec, Void> impl
     monitor.setSpec(
         new Spec(
             new Selector(ResourceNames.selector(cluster)),
-            List.of(new Endpoint(AgentDaemonSet.HTTP_PORT, "/q/metrics"))));
+            List.of(new Endpoint(AgentDaemonSet.HTTP_PORT, "/metrics"))));
     return monitor;
   }
 }

@@ -1,4 +1,4 @@
-package io.kserf.daemon;
+package io.kserf.daemon.config;
 
 import io.kserf.daemon.flags.Help;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class AgentHelp {
                                     {"on": "member-failed", "http": "https://host/hook"}; may be
                                     repeated
           -handler-timeout=0s       How long a handler may run; 0 for 10s over HTTP, else no limit
-          -http-addr=host:port      Serve health at /q/health and metrics at /q/metrics
+          -http-addr=host:port      Serve health at /q/health and metrics at /metrics
           -iface=NAME               Network interface to bind
           -join=ADDRESS             Member to join at start, or fail; may be repeated
           -keyring-file=FILE        JSON list of keys, the first is primary

@@ -1,4 +1,4 @@
-package io.kserf.daemon.config;
+package io.kserf.daemon.flags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,7 +34,7 @@ class GoDurationTest {
   @ValueSource(strings = {"", "abc", "s", "-", ".s", "--1s", "300000h300000h3000000h"})
   void anythingElseIsRefusedInGosWords(String text) {
     assertThatThrownBy(() -> GoDuration.parse(text))
-        .isInstanceOf(ConfigException.class)
+        .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("time: invalid duration \"" + text + "\"");
   }
 
@@ -48,7 +48,7 @@ class GoDurationTest {
   })
   void aUnitThatIsMissingOrUnknownIsNamed(String text, String fault) {
     assertThatThrownBy(() -> GoDuration.parse(text))
-        .isInstanceOf(ConfigException.class)
+        .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("time: " + fault + " in duration \"" + text + "\"");
   }
 

@@ -1,4 +1,4 @@
-package io.kserf.daemon.config;
+package io.kserf.daemon.flags;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -19,7 +19,8 @@ public final class GoDuration {
   private GoDuration() {}
 
   /**
-   * @throws ConfigException with Go's text if {@code text} is no duration, or beyond ±292 years
+   * @throws IllegalArgumentException with Go's text if {@code text} is no duration, or beyond ±292
+   *     years
    */
   public static Duration parse(String text) {
     boolean negative = text.startsWith("-");
@@ -37,7 +38,8 @@ public final class GoDuration {
       part.region(end, rest.length());
     }
     if (end == 0 || end < rest.length() || nanos.compareTo(MAX_NANOS) > 0) {
-      throw new ConfigException("time: " + fault(rest.substring(end)) + "\"" + text + "\"");
+      throw new IllegalArgumentException(
+          "time: " + fault(rest.substring(end)) + "\"" + text + "\"");
     }
     return Duration.ofNanos(negative ? -nanos.longValue() : nanos.longValue());
   }

@@ -1,4 +1,4 @@
-package io.kserf.daemon;
+package io.kserf.daemon.os;
 
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
@@ -10,14 +10,14 @@ import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 
 /** Tells systemd that the agent is ready, for units with {@code Type=notify}. */
-final class SystemdNotifier {
+public final class SystemdNotifier {
   private static final int KEEP_ENVIRONMENT = 0;
 
   private SystemdNotifier() {}
 
   /** Does nothing if systemd does not wait for this process. */
   @SuppressWarnings("restricted")
-  static void notifyReady(Log log) {
+  public static void notifyReady(Log log) {
     if (System.getenv("NOTIFY_SOCKET") == null) {
       return;
     }
