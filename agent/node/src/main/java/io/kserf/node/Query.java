@@ -1,8 +1,8 @@
 package io.kserf.node;
 
-import io.kserf.serf.QueryListener;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.SerfException;
+import io.kserf.serf.query.QueryListener;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Spliterator;

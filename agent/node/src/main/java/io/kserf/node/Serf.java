@@ -2,12 +2,13 @@ package io.kserf.node;
 
 import io.kserf.serf.Coordinate;
 import io.kserf.serf.KeyResult;
-import io.kserf.serf.KeyText;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.QueueDepths;
 import io.kserf.serf.SerfException;
-import io.kserf.serf.SerfInstance;
 import io.kserf.serf.SerfMember;
+import io.kserf.serf.SerfState;
+import io.kserf.serf.instance.SerfInstance;
+import io.kserf.serf.keys.KeyText;
 import io.kserf.swim.TransportFailure;
 import io.kserf.swim.runtime.CompletionHandler;
 import java.util.Collection;
@@ -331,21 +332,13 @@ public final class Serf implements AutoCloseable {
   }
 
   /** The life cycle state of this member. */
-  public SerfInstance.State state() {
-    return shell.isStopping() ? SerfInstance.State.SHUTDOWN : call(SerfInstance::state);
+  public SerfState state() {
+    return shell.isStopping() ? SerfState.SHUTDOWN : call(SerfInstance::state);
   }
 
   /** Serf's {@code stats}, section {@code serf}. */
   public Map<String, String> stats() {
     return call(SerfInstance::stats);
-  }
-
-  /**
-   * Names of members that have not answered a probe. They are alive in {@link #members()} until
-   * their time to refute is over.
-   */
-  public List<String> suspects() {
-    return call(SerfInstance::suspects);
   }
 
   /**

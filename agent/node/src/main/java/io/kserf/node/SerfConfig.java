@@ -2,9 +2,9 @@ package io.kserf.node;
 
 import io.kserf.node.address.HostPort;
 import io.kserf.node.address.ResolvedSeeds;
-import io.kserf.serf.KeyText;
-import io.kserf.serf.SerfEngineConfig;
 import io.kserf.serf.SerfException;
+import io.kserf.serf.keys.KeyText;
+import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.swim.Address;
 import io.kserf.swim.AllowedSources;
 import io.kserf.swim.Cidr;

@@ -1,7 +1,7 @@
 package io.kserf.node;
 
-import io.kserf.serf.SerfEngineConfig;
 import io.kserf.serf.SerfException;
+import io.kserf.serf.runtime.SerfEngineConfig;
 import java.time.Duration;
 
 /** Ranges of Serf's settings. The engine itself checks the upper limit of user events. */

@@ -19,10 +19,10 @@
  * }
  * }</pre>
  *
- * <p>Inside, {@link io.kserf.serf.SerfInstance} implements the protocol, on one event loop for each
- * member. The other classes here provide its sockets, timers and files, and protect it from errors
- * of the application. Of the application's code only its log and telemetry run on that loop, so the
- * rest of it cannot delay gossip.
+ * <p>Inside, {@link io.kserf.serf.instance.SerfInstance} implements the protocol, on one event loop
+ * for each member. The other classes here provide its sockets, timers and files, and protect it
+ * from errors of the application. Of the application's code only its log and telemetry run on that
+ * loop, so the rest of it cannot delay gossip.
  */
 @NullMarked
 package io.kserf.node;

@@ -80,7 +80,7 @@ class EncryptedClusterTest {
     awaitAnswers(() -> a.useKey(OTHER_KEY), 2);
     KeyResult removed = awaitAnswers(() -> b.removeKey(KEY), 2);
 
-    assertThat(removed.error()).isEmpty();
+    assertThat(removed.isSuccess()).isTrue();
     assertThat(file).hasContent("[\n  \"" + OTHER_KEY + "\"\n]");
     assertThat(awaitAnswers(b::listKeys, 2).keys()).isEqualTo(Map.of(OTHER_KEY, 2));
     await()
@@ -108,7 +108,7 @@ class EncryptedClusterTest {
 
     KeyResult result = awaitAnswers(() -> a.installKey(OTHER_KEY), 1);
 
-    assertThat(result.error()).isEqualTo("1/1 nodes reported failure");
+    assertThat(result.summary()).isEqualTo("1/1 nodes reported failure");
     assertThat(result.messages().get("a")).startsWith("Failed to write keyring file: ");
   }
 
@@ -129,7 +129,7 @@ class EncryptedClusterTest {
       assertThat(file).hasContent(before);
 
       disk.free();
-      assertThat(awaitAnswers(() -> a.installKey(OTHER_KEY), 1).error()).isEmpty();
+      assertThat(awaitAnswers(() -> a.installKey(OTHER_KEY), 1).isSuccess()).isTrue();
       assertThat(file).content().contains(KEY, OTHER_KEY);
     }
   }

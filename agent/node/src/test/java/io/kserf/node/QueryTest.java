@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.serf.QueryListener;
 import io.kserf.serf.SerfException;
+import io.kserf.serf.query.QueryListener;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

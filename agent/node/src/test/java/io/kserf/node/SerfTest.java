@@ -17,8 +17,8 @@ import io.kserf.serf.ClusterEvent.Members.Kind;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.SerfException;
-import io.kserf.serf.SerfInstance;
 import io.kserf.serf.SerfMember;
+import io.kserf.serf.SerfState;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -48,7 +48,7 @@ class SerfTest {
     assertThat(a.localMember().isAlive()).isTrue();
     assertThat(a.localMember().tags()).isEqualTo(Map.of("role", "web"));
     assertThat(a.localMember().address().ip()).hasSize(4);
-    assertThat(a.state()).isEqualTo(SerfInstance.State.ALIVE);
+    assertThat(a.state()).isEqualTo(SerfState.ALIVE);
     assertThat(a.isEncrypted()).isFalse();
     await()
         .atMost(SOON)
@@ -246,7 +246,7 @@ class SerfTest {
 
     cluster.get(0).leave();
 
-    assertThat(cluster.get(0).state()).isEqualTo(SerfInstance.State.LEFT);
+    assertThat(cluster.get(0).state()).isEqualTo(SerfState.LEFT);
     awaitStatus(cluster.get(1), "a", MemberStatus.LEFT);
   }
 
@@ -285,8 +285,8 @@ class SerfTest {
 
     assertThat(duplicate.awaitStop()).startsWith("minority in name conflict resolution");
     assertThat(duplicate.stopped()).isCompletedWithValueMatching(reason -> !reason.isEmpty());
-    assertThat(duplicate.state()).isEqualTo(SerfInstance.State.SHUTDOWN);
-    assertThat(cluster.get(0).state()).isEqualTo(SerfInstance.State.ALIVE);
+    assertThat(duplicate.state()).isEqualTo(SerfState.SHUTDOWN);
+    assertThat(cluster.get(0).state()).isEqualTo(SerfState.ALIVE);
   }
 
   @Test
@@ -324,7 +324,7 @@ class SerfTest {
     a.close();
 
     assertThat(a.stopped().toCompletableFuture().join()).isEmpty();
-    assertThat(a.state()).isEqualTo(SerfInstance.State.SHUTDOWN);
+    assertThat(a.state()).isEqualTo(SerfState.SHUTDOWN);
     assertThatThrownBy(a::members)
         .isInstanceOf(SerfException.class)
         .hasMessage("this member is closed");

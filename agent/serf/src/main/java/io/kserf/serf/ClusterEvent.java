@@ -68,8 +68,8 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * A user event, see {@link SerfInstance#userEvent(String, byte[], boolean)}. Each member receives
-   * it at most once. Gossip reaches nearly all members, but does not guarantee it.
+   * A user event. Each member receives it at most once. Gossip reaches nearly all members, but does
+   * not guarantee it.
    *
    * @param lamportTime orders user events: an event that a member sends after it has received this
    *     one has a higher time. An event for some members only has the time of the query that
@@ -110,11 +110,9 @@ public sealed interface ClusterEvent {
   /** Answers a query. */
   interface Responder {
     /**
-     * Sends the response. Queries from an embedded member can be answered on any thread, those from
-     * a {@link SerfInstance} only on the instance's thread.
+     * Sends the response. With an embedded member, any thread may call this method.
      *
-     * @param payload at most {@link SerfEngineConfig#queryResponseSizeLimit()} bytes, including its
-     *     envelope
+     * @param payload must fit the response size limit, together with its envelope
      * @throws SerfException if an answer was sent before, the deadline is over, or the payload is
      *     too large
      */

@@ -1,7 +1,5 @@
 package io.kserf.serf;
 
-import io.kserf.swim.wire.PortState;
-
 /** Why a member has failed, as far as other members could see when they connected to its port. */
 public enum FailureCause {
   /** No member could see it, or the member has not failed. */
@@ -17,15 +15,6 @@ public enum FailureCause {
 
   FailureCause(String text) {
     this.text = text;
-  }
-
-  static FailureCause of(PortState port) {
-    return switch (port) {
-      case UNKNOWN, LATE -> UNKNOWN;
-      case OPEN -> HUNG;
-      case CLOSED -> CRASHED;
-      case SILENT -> UNREACHABLE;
-    };
   }
 
   /** One word; empty if it is unknown. */

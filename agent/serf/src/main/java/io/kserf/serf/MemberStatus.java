@@ -20,7 +20,7 @@ public enum MemberStatus {
   }
 
   /** Whether the member failed or left. */
-  boolean isGone() {
+  public boolean isGone() {
     return this == LEFT || this == FAILED;
   }
 

@@ -1,99 +1,118 @@
 package io.kserf.serf;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kserf.serf.coordinate.Coordinates;
+import io.kserf.serf.event.EventPipeline;
+import io.kserf.serf.event.UserEvents;
+import io.kserf.serf.gossip.BroadcastQueues;
+import io.kserf.serf.gossip.LamportClock;
+import io.kserf.serf.membership.Intents;
+import io.kserf.serf.membership.MemberEventHandler;
+import io.kserf.serf.membership.MemberRecord;
+import io.kserf.serf.membership.PushPullMerger;
+import io.kserf.serf.membership.ReapedMembers;
+import io.kserf.serf.membership.RecentIntents;
+import io.kserf.serf.membership.SerfMemberTable;
+import io.kserf.serf.runtime.SerfContext;
+import io.kserf.serf.runtime.SerfEngineConfig;
+import io.kserf.serf.snapshot.Snapshot;
+import io.kserf.serf.snapshot.SnapshotRecorder;
 import io.kserf.serf.wire.Tags;
 import io.kserf.swim.Address;
 import io.kserf.swim.table.Identity;
 import io.kserf.swim.table.Member;
 import io.kserf.swim.table.MemberState;
+import io.kserf.swim.wire.PortState;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SplittableRandom;
 
 /** The parts of an instance above membership. The test takes the place of membership. */
-final class Layer {
-  static final String SELF = "self";
+public final class Layer {
+  public static final String SELF = "self";
 
-  final VirtualTimers timers = new VirtualTimers();
-  final Observations seen = new Observations();
-  final SerfContext context = new SerfContext(timers, seen, seen, new SplittableRandom(7));
-  final SerfEngineConfig settings;
-  final MemberLifecycle lifecycle = new MemberLifecycle();
-  final LamportClock memberClock = new LamportClock();
-  final LamportClock queryClock = new LamportClock();
-  final SerfMemberTable table;
-  final RecentIntents recentIntents = new RecentIntents();
-  final ReapedMembers reapedMembers = new ReapedMembers();
-  final EventPipeline events;
-  final Coordinates coordinates;
-  final BroadcastQueues broadcastQueues;
-  final MemberEventHandler memberEventHandler;
-  final Intents intents;
-  final UserEvents userEvents;
-  final PushPullMerger pushPullMerger;
+  public final VirtualTimers timers = new VirtualTimers();
+  public final Observations seen = new Observations();
+  public final SerfContext context;
+  public final SnapshotRecorder recorder;
+  public final LamportClock memberClock = new LamportClock();
+  public final LamportClock queryClock = new LamportClock();
+  public final SerfMemberTable table;
+  public final RecentIntents recentIntents = new RecentIntents();
+  public final ReapedMembers reapedMembers = new ReapedMembers();
+  public final EventPipeline events;
+  public final Coordinates coordinates;
+  public final BroadcastQueues broadcastQueues;
+  public final MemberEventHandler memberEventHandler;
+  public final Intents intents;
+  public final UserEvents userEvents;
+  public final PushPullMerger pushPullMerger;
 
-  Layer() {
+  public Layer() {
     this(SerfEngineConfig.library(Map.of()));
   }
 
-  Layer(SerfEngineConfig settings) {
+  public Layer(SerfEngineConfig settings) {
     this(settings, new SerfMemberTable(SerfMemberTable.MAX_MEMBERS, () -> {}));
   }
 
-  Layer(SerfEngineConfig settings, SerfMemberTable table) {
-    this.settings = settings;
+  public Layer(SerfEngineConfig settings, SerfMemberTable table) {
+    context = new SerfContext(settings, SELF, timers, seen, seen, new SplittableRandom(7));
+    recorder = new SnapshotRecorder(context, Snapshot.none(), memberClock);
     this.table = table;
-    coordinates = new Coordinates(context, settings, SELF, table);
-    events = new EventPipeline(context, settings, SnapshotListener.none(), seen);
+    coordinates = new Coordinates(context, name -> table.find(name) != null);
+    events = new EventPipeline(context, recorder, seen);
     broadcastQueues = new BroadcastQueues(context, () -> 4, false, () -> {}, () -> 1390);
-    memberEventHandler =
-        new MemberEventHandler(context, SELF, table, recentIntents, coordinates, events);
+    memberEventHandler = new MemberEventHandler(context, table, recentIntents, coordinates, events);
     intents =
         new Intents(
             context,
-            settings,
-            SELF,
             memberClock,
-            lifecycle,
             table,
             recentIntents,
             reapedMembers,
             memberEventHandler,
             broadcastQueues,
             name -> false);
-    userEvents = new UserEvents(context, settings, broadcastQueues, events);
+    userEvents = new UserEvents(context, broadcastQueues, events);
     pushPullMerger =
         new PushPullMerger(context, table, memberClock, queryClock, intents, userEvents);
   }
 
-  void advance(Duration duration) {
+  public static byte[] bytes(String text) {
+    return text.getBytes(UTF_8);
+  }
+
+  public void advance(Duration duration) {
     timers.advance(duration);
   }
 
   /** Membership reports that {@code name} is alive, for the first time or again. */
-  MemberRecord join(String name) {
+  public MemberRecord join(String name) {
     memberEventHandler.onJoin(member(name, Map.of()));
     return table.find(name);
   }
 
   /** Membership reports that {@code name} is gone. */
-  void lose(String name) {
-    memberEventHandler.onLeave(member(name, Map.of()), FailureCause.UNKNOWN);
+  public void lose(String name) {
+    memberEventHandler.onLeave(member(name, Map.of()), PortState.UNKNOWN);
   }
 
-  MemberStatus statusOf(String name) {
+  public MemberStatus statusOf(String name) {
     MemberRecord record = table.find(name);
     return record == null ? MemberStatus.NONE : record.status();
   }
 
-  static Member member(String name, Map<String, String> tags) {
+  public static Member member(String name, Map<String, String> tags) {
     return member(name, Tags.encode(tags));
   }
 
-  static Member member(String name, byte[] meta) {
+  public static Member member(String name, byte[] meta) {
     return new Member(identity(name, meta), 1, MemberState.ALIVE, 0);
   }
 
-  static Identity identity(String name, byte[] meta) {
+  public static Identity identity(String name, byte[] meta) {
     byte[] versions = {1, 5, 2, 2, 5, 5};
     return new Identity(name, Address.ipv4(10, 0, 0, 1, 7946), meta, versions);
   }

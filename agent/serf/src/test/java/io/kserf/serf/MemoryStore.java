@@ -10,13 +10,13 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 
 /** A snapshot in memory. A test can simulate a full disk. */
-final class MemoryStore implements SnapshotStore {
+public final class MemoryStore implements SnapshotStore {
   private final ByteArrayOutputStream content = new ByteArrayOutputStream();
   private final ByteArrayOutputStream everything = new ByteArrayOutputStream();
   private boolean full;
   private boolean failed;
-  int compactions;
-  int syncs;
+  public int compactions;
+  public int syncs;
 
   @Override
   public void append(byte[] lines) {
@@ -48,29 +48,29 @@ final class MemoryStore implements SnapshotStore {
     return failed;
   }
 
-  void full(boolean value) {
+  public void full(boolean value) {
     full = value;
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     return text().lines().toList();
   }
 
-  String text() {
+  public String text() {
     return content.toString(UTF_8);
   }
 
   /** The snapshot that a restarted member starts from. */
-  Snapshot reopen(boolean rejoinAfterLeave) {
+  public Snapshot reopen(boolean rejoinAfterLeave) {
     return new Snapshot(this, recover(content, rejoinAfterLeave), rejoinAfterLeave);
   }
 
-  RecoveredState recover(boolean rejoinAfterLeave) {
+  public RecoveredState recover(boolean rejoinAfterLeave) {
     return recover(content, rejoinAfterLeave);
   }
 
   /** The state after all appended lines, as if there had been no compaction and no full disk. */
-  RecoveredState recoverEverything(boolean rejoinAfterLeave) {
+  public RecoveredState recoverEverything(boolean rejoinAfterLeave) {
     return recover(everything, rejoinAfterLeave);
   }
 

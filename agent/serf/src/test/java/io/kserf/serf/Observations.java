@@ -2,6 +2,7 @@ package io.kserf.serf;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kserf.serf.runtime.SerfListener;
 import io.kserf.swim.Log;
 import io.kserf.swim.Telemetry;
 import io.kserf.swim.runtime.CompletionHandler;
@@ -13,18 +14,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Records everything that an instance reports to its shell. */
-final class Observations implements SerfListener, Log, Telemetry {
-  final List<ClusterEvent> raw = new ArrayList<>();
-  final List<ClusterEvent> events = new ArrayList<>();
-  final List<String> log = new ArrayList<>();
-  final Map<String, Long> counters = new HashMap<>();
-  final Map<String, List<Double>> samples = new HashMap<>();
-  final List<String> lostConflicts = new ArrayList<>();
-  final List<List<byte[]>> savedKeys = new ArrayList<>();
-  int memberChanges;
+public final class Observations implements SerfListener, Log, Telemetry {
+  public final List<ClusterEvent> raw = new ArrayList<>();
+  public final List<ClusterEvent> events = new ArrayList<>();
+  public final List<String> log = new ArrayList<>();
+  public final Map<String, Long> counters = new HashMap<>();
+  public final Map<String, List<Double>> samples = new HashMap<>();
+  public final List<String> lostConflicts = new ArrayList<>();
+  public final List<List<byte[]>> savedKeys = new ArrayList<>();
+  public int memberChanges;
 
   /** The disk of the keyring file. By default it completes each write at once. */
-  Consumer<CompletionHandler<Void>> disk = CompletionHandler::succeed;
+  public Consumer<CompletionHandler<Void>> disk = CompletionHandler::succeed;
 
   @Override
   public void onRawEvent(ClusterEvent event) {
@@ -71,11 +72,11 @@ final class Observations implements SerfListener, Log, Telemetry {
   public void gauge(String name, double value) {}
 
   /** Member events as {@code member-join a b}. */
-  List<String> memberEvents() {
+  public List<String> memberEvents() {
     return describe(events);
   }
 
-  List<String> rawMemberEvents() {
+  public List<String> rawMemberEvents() {
     return describe(raw);
   }
 
@@ -92,7 +93,7 @@ final class Observations implements SerfListener, Log, Telemetry {
   }
 
   /** User events as {@code name@time=payload}. */
-  List<String> userEvents() {
+  public List<String> userEvents() {
     var texts = new ArrayList<String>();
     for (ClusterEvent event : events) {
       if (event instanceof ClusterEvent.User user) {
@@ -102,14 +103,14 @@ final class Observations implements SerfListener, Log, Telemetry {
     return texts;
   }
 
-  List<ClusterEvent.Query> queries() {
+  public List<ClusterEvent.Query> queries() {
     return events.stream()
         .filter(ClusterEvent.Query.class::isInstance)
         .map(ClusterEvent.Query.class::cast)
         .toList();
   }
 
-  ClusterEvent.Query firstQuery() {
+  public ClusterEvent.Query firstQuery() {
     return queries().getFirst();
   }
 }

@@ -2,6 +2,7 @@ package io.kserf.serf;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kserf.serf.query.QueryListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,16 +12,16 @@ import java.util.Map;
  * Records the acks and responses to a query: {@code ack NAME}, {@code NAME: TEXT}, and {@code
  * done}.
  */
-final class Replies implements QueryListener {
+public final class Replies implements QueryListener {
   private final List<String> received = new ArrayList<>();
 
   /** Sends the query {@code load} from {@code node}. */
-  void sendQuery(SerfTestCluster.Node node, QueryParams params) {
+  public void sendQuery(SerfTestCluster.Node node, QueryParams params) {
     node.serf.query("load", "now".getBytes(UTF_8), params, this);
   }
 
   /** For a query to all members that requests acks, with the default timeout. */
-  static QueryParams acknowledged(int relayFactor) {
+  public static QueryParams acknowledged(int relayFactor) {
     return new QueryParams(List.of(), Map.of(), true, relayFactor, Duration.ZERO);
   }
 
@@ -39,7 +40,7 @@ final class Replies implements QueryListener {
     received.add("done");
   }
 
-  List<String> received() {
+  public List<String> received() {
     return received;
   }
 }

@@ -1,8 +1,11 @@
 package io.kserf.serf;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -76,13 +79,18 @@ class SerfArchitectureTest {
           .callMethod(Math.class, "random");
 
   @ArchTest
-  static final ArchRule theWireDoesNotDependOnTheEngine =
+  static final ArchRule theWireAndTheApiDependOnNoOtherPackageOfTheEngine =
       noClasses()
           .that()
-          .resideInAPackage("io.kserf.serf.wire..")
+          .resideInAnyPackage("io.kserf.serf", "io.kserf.serf.wire")
           .should()
-          .dependOnClassesThat()
-          .resideInAPackage("io.kserf.serf");
+          .dependOnClassesThat(
+              resideInAPackage("io.kserf.serf.*..")
+                  .and(resideOutsideOfPackage("io.kserf.serf.wire")));
+
+  @ArchTest
+  static final ArchRule packagesFormNoCycles =
+      slices().matching("io.kserf.serf.(*)..").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule nothingStaticChanges = fields().that().areStatic().should().beFinal();

@@ -23,11 +23,11 @@ public final class SerfOutcome<T> implements CompletionHandler<T> {
   }
 
   /** All reported outcomes: exactly one when the operation is over. */
-  List<String> reported() {
+  public List<String> reported() {
     return reported;
   }
 
-  T result() {
+  public T result() {
     if (result == null) {
       throw new AssertionError("no result: " + reported);
     }

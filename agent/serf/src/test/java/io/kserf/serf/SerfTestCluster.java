@@ -1,5 +1,7 @@
 package io.kserf.serf;
 
+import io.kserf.serf.instance.SerfInstance;
+import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
@@ -28,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 public final class SerfTestCluster {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
-  final VirtualTimers timers = new VirtualTimers();
+  public final VirtualTimers timers = new VirtualTimers();
   private final Map<Address, Peer> reachable = new LinkedHashMap<>();
   private int started;
 
   /** A receiver of packets. */
-  interface Peer {
+  public interface Peer {
     void onDatagram(Address from, byte[] datagram);
 
     byte @Nullable [] onStream(Address from, byte[] request);
@@ -42,8 +44,8 @@ public final class SerfTestCluster {
   /** One instance, and everything that it reported. */
   public final class Node implements Network, Peer {
     public final Address address;
-    final Observations seen = new Observations();
-    final Keyring keyring;
+    public final Observations seen = new Observations();
+    public final Keyring keyring;
     public final SerfInstance serf;
     private final List<Address> lost = new ArrayList<>();
     private final List<Address> silent = new ArrayList<>();
@@ -130,27 +132,27 @@ public final class SerfTestCluster {
       reachable.remove(address);
     }
 
-    void reconnect() {
+    public void reconnect() {
       reachable.put(address, this);
     }
 
     /** Loses every datagram from here to {@code address}. */
-    void lose(Address address) {
+    public void lose(Address address) {
       lost.add(address);
     }
 
     /** Connections to these addresses time out, as if no host had them. */
-    void ignoredBy(Address... addresses) {
+    public void ignoredBy(Address... addresses) {
       silent.addAll(List.of(addresses));
     }
 
     /** Connections to this address take so long, as if their first packets were lost. */
-    void slowTo(Address address, Duration delay) {
+    public void slowTo(Address address, Duration delay) {
       slow.put(address, delay);
     }
 
     /** From now on datagrams arrive there again. */
-    void find(Address address) {
+    public void find(Address address) {
       lost.remove(address);
     }
 
@@ -160,7 +162,7 @@ public final class SerfTestCluster {
       return outcome;
     }
 
-    List<JoinTarget> targets(Node... others) {
+    public List<JoinTarget> targets(Node... others) {
       var targets = new ArrayList<JoinTarget>();
       for (Node other : others) {
         targets.add(new JoinTarget("", other.address));
@@ -175,7 +177,7 @@ public final class SerfTestCluster {
       return view;
     }
 
-    SerfMember member(String name) {
+    public SerfMember member(String name) {
       return serf.members().stream()
           .filter(member -> member.name().equals(name))
           .findFirst()
@@ -205,7 +207,7 @@ public final class SerfTestCluster {
   }
 
   /** Makes a peer reachable at this address. */
-  void connect(Address address, Peer peer) {
+  public void connect(Address address, Peer peer) {
     reachable.put(address, peer);
   }
 
@@ -228,7 +230,7 @@ public final class SerfTestCluster {
   }
 
   /** The wall-clock time. */
-  long epochMicros() {
+  public long epochMicros() {
     return timers.epochMicros();
   }
 
@@ -236,13 +238,13 @@ public final class SerfTestCluster {
     timers.advance(duration);
   }
 
-  static byte[] key(int filler) {
+  public static byte[] key(int filler) {
     byte[] key = new byte[16];
     Arrays.fill(key, (byte) filler);
     return key;
   }
 
-  static String keyText(int filler) {
+  public static String keyText(int filler) {
     return Base64.getEncoder().encodeToString(key(filler));
   }
 }

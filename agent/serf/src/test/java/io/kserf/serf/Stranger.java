@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * A member that the test controls: it answers pings, sends what the test wants, and records what it
  * receives.
  */
-final class Stranger implements SerfTestCluster.Peer {
-  static final Address ADDRESS = Address.ipv4(10, 0, 0, 99, 7946);
+public final class Stranger implements SerfTestCluster.Peer {
+  public static final Address ADDRESS = Address.ipv4(10, 0, 0, 99, 7946);
 
   private final PacketCodec packets =
       new PacketCodec("", false, Keyring.disabled(), new SplittableRandom(1));
@@ -37,19 +37,20 @@ final class Stranger implements SerfTestCluster.Peer {
   }
 
   /** A stranger that only sends. */
-  static Stranger to(SerfTestCluster.Node node) {
+  public static Stranger to(SerfTestCluster.Node node) {
     return new Stranger(node);
   }
 
   /** A member that {@code node} considers alive. */
-  static Stranger among(SerfTestCluster cluster, SerfTestCluster.Node node) {
+  public static Stranger among(SerfTestCluster cluster, SerfTestCluster.Node node) {
     return among(cluster, node, 5);
   }
 
   /**
    * @param maxProtocol the highest protocol of memberlist that it claims to support
    */
-  static Stranger among(SerfTestCluster cluster, SerfTestCluster.Node node, int maxProtocol) {
+  public static Stranger among(
+      SerfTestCluster cluster, SerfTestCluster.Node node, int maxProtocol) {
     var stranger = new Stranger(node);
     cluster.connect(ADDRESS, stranger);
     stranger.send(
@@ -64,7 +65,7 @@ final class Stranger implements SerfTestCluster.Peer {
   }
 
   /** Claims that this address belongs to a member of this name. */
-  void claim(String name) {
+  public void claim(String name) {
     send(
         new Message.Alive(
             1,
@@ -76,7 +77,7 @@ final class Stranger implements SerfTestCluster.Peer {
   }
 
   /** The query {@code load} from a stranger, with a timeout of a second. */
-  static QueryMessage query(int flags, int relayFactor, @Nullable List<byte[]> filters) {
+  public static QueryMessage query(int flags, int relayFactor, @Nullable List<byte[]> filters) {
     return new QueryMessage(
         5,
         1,
@@ -91,16 +92,16 @@ final class Stranger implements SerfTestCluster.Peer {
         null);
   }
 
-  void send(SerfMessage message) {
+  public void send(SerfMessage message) {
     send(message.encode());
   }
 
-  void send(byte[] serfMessage) {
+  public void send(byte[] serfMessage) {
     send(new Message.User(serfMessage));
   }
 
   /** Starts a push/pull that lists no members. */
-  void pushPull(PushPullState state) {
+  public void pushPull(PushPullState state) {
     node.serf.onStream(
         ADDRESS,
         streams.encode(new Message.PushPull(false, List.of(), state.encode()), StreamRole.CLIENT));
@@ -111,7 +112,7 @@ final class Stranger implements SerfTestCluster.Peer {
   }
 
   /** All Serf messages of one type that it has received. */
-  <T extends SerfMessage> List<T> received(Class<T> type) {
+  public <T extends SerfMessage> List<T> received(Class<T> type) {
     return received.stream().filter(type::isInstance).map(type::cast).toList();
   }
 

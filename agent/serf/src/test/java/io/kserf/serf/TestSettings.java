@@ -1,5 +1,6 @@
 package io.kserf.serf;
 
+import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
@@ -90,7 +91,7 @@ public final class TestSettings {
     return this;
   }
 
-  SwimConfig membership(String name, Address address) {
+  public SwimConfig membership(String name, Address address) {
     SwimConfig lan =
         SwimConfig.of(SwimConfig.Profile.LAN, name, address)
             .withProtocol(protocol)
@@ -130,15 +131,15 @@ public final class TestSettings {
     return this;
   }
 
-  Snapshot snapshot() {
+  public Snapshot snapshot() {
     return snapshot;
   }
 
-  Keyring keyring() {
+  public Keyring keyring() {
     return new Keyring(keys);
   }
 
-  SerfEngineConfig build() {
+  public SerfEngineConfig build() {
     return settings;
   }
 }

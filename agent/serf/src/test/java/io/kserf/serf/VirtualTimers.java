@@ -6,12 +6,12 @@ import java.util.Comparator;
 import java.util.TreeSet;
 
 /** Virtual time, which passes only when a test calls {@link #advance}. */
-final class VirtualTimers implements Timers {
+public final class VirtualTimers implements Timers {
   private static final Comparator<Entry> BY_TIME =
       Comparator.comparingLong((Entry entry) -> entry.at).thenComparingLong(entry -> entry.number);
 
   /** 2026-07-01. */
-  static final long START_MICROS = 1_782_864_000_000_000L;
+  public static final long START_MICROS = 1_782_864_000_000_000L;
 
   private final TreeSet<Entry> waiting = new TreeSet<>(BY_TIME);
   private long now = 1_000_000_000;
@@ -35,12 +35,12 @@ final class VirtualTimers implements Timers {
   }
 
   /** How many timers are set. */
-  int waiting() {
+  public int waiting() {
     return waiting.size();
   }
 
   /** Advances the time, and runs all tasks that are due by then. */
-  void advance(Duration duration) {
+  public void advance(Duration duration) {
     long until = now + duration.toNanos();
     while (!waiting.isEmpty() && waiting.first().at <= until) {
       Entry next = waiting.pollFirst();

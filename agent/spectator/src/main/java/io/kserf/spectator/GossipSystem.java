@@ -4,30 +4,29 @@ import io.kserf.serf.wire.PushPullState;
 import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.wire.Message;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** A system whose members gossip by HashiCorp's memberlist. */
 public enum GossipSystem {
   /** Also Consul and Nomad. */
-  SERF("serf", 7946),
+  SERF(7946),
   /** Prometheus's Alertmanager. Its silences and notifications are not read. */
-  ALERTMANAGER("alertmanager", 9094),
+  ALERTMANAGER(9094),
   /** Any other system with plain memberlist, such as MetalLB. */
-  MEMBERLIST("memberlist", 7946);
+  MEMBERLIST(7946);
 
   private static final PushPullState NO_SERF_STATE =
       new PushPullState(0, 0, 0, Map.of(), List.of(), 0, List.of());
 
-  private final String text;
   private final int defaultPort;
 
-  GossipSystem(String text, int defaultPort) {
-    this.text = text;
+  GossipSystem(int defaultPort) {
     this.defaultPort = defaultPort;
   }
 
   public String text() {
-    return text;
+    return name().toLowerCase(Locale.ROOT);
   }
 
   public int defaultPort() {

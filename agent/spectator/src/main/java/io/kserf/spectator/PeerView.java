@@ -37,7 +37,7 @@ public record PeerView(
    * @param answer to {@link SpectatedCluster#REQUEST}
    * @throws MalformedMessageException if the member does not run the system
    */
-  public static PeerView of(GossipSystem system, Message.PushPull answer) {
+  static PeerView of(GossipSystem system, Message.PushPull answer) {
     PushPullState serf = system.serfStateIn(answer);
     var left = new HashSet<>(serf.leftMembers());
     var alive = new TreeMap<String, Address>();

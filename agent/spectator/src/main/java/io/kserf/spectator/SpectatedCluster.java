@@ -2,13 +2,11 @@ package io.kserf.spectator;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.ClusterEvent.Members.Kind;
-import io.kserf.serf.EventRing;
 import io.kserf.serf.FailureCause;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfMember;
-import io.kserf.serf.TagDecoder;
-import io.kserf.serf.TagDecoder.DecodedTags;
-import io.kserf.serf.wire.PastEvents;
+import io.kserf.serf.membership.TagDecoder;
+import io.kserf.serf.membership.TagDecoder.DecodedTags;
 import io.kserf.serf.wire.PushPullState;
 import io.kserf.swim.Address;
 import io.kserf.swim.MalformedMessageException;
@@ -21,7 +19,6 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -37,10 +34,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Performs no I/O. Not thread-safe.
  */
-public final class SpectatedCluster {
+final class SpectatedCluster {
   /** Without members, without Serf's state, and not a join. */
-  public static final Message.PushPull REQUEST =
-      new Message.PushPull(false, List.of(), new byte[0]);
+  static final Message.PushPull REQUEST = new Message.PushPull(false, List.of(), new byte[0]);
 
   /** How many answers in a row have to say that a member has failed. */
   private static final int MIN_ACCUSATIONS = 2;
@@ -52,33 +48,22 @@ public final class SpectatedCluster {
   private static final int MAX_MISSED_ALIVE = 5;
 
   /**
-   * How many answers an event waits for earlier ones. Members of a busy cluster may lack an event
-   * for seconds.
+   * How many answers in a row may be out of date. Members of a busy cluster can lag for seconds. A
+   * difference that lasts longer means that an event is lost or that members have restarted.
    */
-  private static final int MAX_ANSWERS_WAITED = 10;
+  static final int PATIENCE = 10;
 
   private static final Address UNKNOWN = Address.ipv4(0, 0, 0, 0, 0);
 
   private final GossipSystem system;
   private final Consumer<ClusterEvent> listener;
   private final Map<String, Entry> entries = new TreeMap<>();
-  private final EventRing eventRing = new EventRing();
+  private final SpectatedEvents userEvents;
   private final TagDecoder tagDecoder = new TagDecoder();
   private long turn;
 
   /** What the answer that is being read has changed. */
   private final Map<Kind, List<SerfMember>> changes = new EnumMap<>(Kind.class);
-
-  /** Earlier events are not reported. */
-  private long firstEventTime;
-
-  /** The time of the next event, if none is lost; negative before the first answer. */
-  private long nextEventTime = -1;
-
-  /** By their times. */
-  private final NavigableMap<Long, List<ClusterEvent.User>> waitingEvents = new TreeMap<>();
-
-  private int answersWaited;
 
   private static final class Entry {
     private Identity identity;
@@ -87,6 +72,9 @@ public final class SpectatedCluster {
 
     /** How many answers in a row say that it has failed, while that is not certain. */
     private int accusations;
+
+    /** How many answers in a row differ from this entry without having a higher incarnation. */
+    private int contradictions;
 
     /** How many answers in a row did not list it. */
     private int missed;
@@ -99,6 +87,10 @@ public final class SpectatedCluster {
       this.status = status;
     }
 
+    private boolean isInDoubt() {
+      return accusations > 0 || contradictions > 0;
+    }
+
     private boolean isAlive() {
       return status == MemberStatus.ALIVE;
     }
@@ -109,16 +101,17 @@ public final class SpectatedCluster {
    *     in the same way since the last answer are in one event. A leave that is not over cannot be
    *     seen, and events of the cluster's past are not reported.
    */
-  public SpectatedCluster(GossipSystem system, Consumer<ClusterEvent> listener) {
+  SpectatedCluster(GossipSystem system, Consumer<ClusterEvent> listener) {
     this.system = system;
     this.listener = listener;
+    this.userEvents = new SpectatedEvents(listener);
   }
 
   /**
    * All members, by name. The address of one that was gone long before the first answer is unknown:
    * 0.0.0.0:0.
    */
-  public List<SerfMember> members() {
+  List<SerfMember> members() {
     return entries.values().stream().map(this::member).toList();
   }
 
@@ -137,14 +130,14 @@ public final class SpectatedCluster {
    * The alive member to ask next: each has its turn, those that may have failed after all others.
    * Empty if there is none.
    */
-  public Optional<Address> nextPeer() {
+  Optional<Address> nextPeer() {
     Optional<Entry> next =
         entries.values().stream()
             .filter(Entry::isAlive)
             .min(
                 // The last one cannot confirm what it has said itself.
                 Comparator.comparing((Entry entry) -> entry.lastTurn == turn)
-                    .thenComparing(entry -> entry.accusations > 0)
+                    .thenComparing(Entry::isInDoubt)
                     .thenComparing(entry -> entry.lastTurn));
     next.ifPresent(entry -> entry.lastTurn = ++turn);
     return next.map(entry -> entry.identity.address());
@@ -154,16 +147,15 @@ public final class SpectatedCluster {
    * Whether another answer is needed soon, to know if a member has failed, or what happened before
    * an event.
    */
-  public boolean isUncertain() {
-    return !waitingEvents.isEmpty()
-        || entries.values().stream().anyMatch(entry -> entry.accusations > 0);
+  boolean isUncertain() {
+    return userEvents.isUncertain() || entries.values().stream().anyMatch(Entry::isInDoubt);
   }
 
   /**
    * @param peer the member that has answered
    * @throws MalformedMessageException if it does not run the system
    */
-  public void onAnswer(Address peer, Message.PushPull answer) {
+  void onAnswer(Address peer, Message.PushPull answer) {
     PushPullState serf = system.serfStateIn(answer);
     entries.values().forEach(entry -> entry.missed++);
     var left = new HashSet<>(serf.leftMembers());
@@ -183,7 +175,9 @@ public final class SpectatedCluster {
         .forEach(entry -> entry.lastTurn = turn);
     changes.forEach((kind, members) -> listener.accept(new ClusterEvent.Members(kind, members)));
     changes.clear();
-    onUserEvents(serf);
+    List<Entry> alive = entries.values().stream().filter(Entry::isAlive).toList();
+    long listed = alive.stream().filter(entry -> entry.missed == 0).count();
+    userEvents.onAnswer(peer, serf, 2 * listed > alive.size());
   }
 
   private void onNode(Message.NodeState node, boolean hasLeft) {
@@ -202,17 +196,19 @@ public final class SpectatedCluster {
       return;
     }
     entry.missed = 0;
-    if (node.incarnation() < entry.incarnation) {
+    boolean isNewer = node.incarnation() > entry.incarnation;
+    boolean agrees =
+        node.incarnation() == entry.incarnation
+            && (state.isGone() || entry.isAlive() && identity.equals(entry.identity));
+    if (!isNewer && !agrees && ++entry.contradictions < PATIENCE) {
       return;
     }
-    boolean isNewer = node.incarnation() > entry.incarnation;
+    entry.contradictions = 0;
     entry.incarnation = node.incarnation();
     if (state.isGone()) {
       onGone(entry, isLeft);
-    } else if (isNewer) {
-      onAlive(entry, identity);
     } else {
-      entry.accusations = 0;
+      onAlive(entry, identity);
     }
   }
 
@@ -228,7 +224,7 @@ public final class SpectatedCluster {
     return Address.of(orEmpty(node.addr()), node.port()).unmapped();
   }
 
-  private static byte[] orEmpty(byte @Nullable [] bytes) {
+  static byte[] orEmpty(byte @Nullable [] bytes) {
     return bytes == null ? new byte[0] : bytes;
   }
 
@@ -269,6 +265,7 @@ public final class SpectatedCluster {
       return;
     }
     entry.missed = 0;
+    entry.contradictions = 0;
     onGone(entry, hasLeft);
     if (!entry.isAlive()) {
       entry.incarnation = -1; // When it is back, it may begin with any.
@@ -290,40 +287,5 @@ public final class SpectatedCluster {
 
   private void publish(Kind kind, Entry entry) {
     changes.computeIfAbsent(kind, _ -> new ArrayList<>()).add(member(entry));
-  }
-
-  /**
-   * Members pass new events on first, so the one that has answered may lack earlier ones: its later
-   * events wait for them.
-   */
-  private void onUserEvents(PushPullState serf) {
-    if (nextEventTime < 0) {
-      firstEventTime = serf.eventTime();
-      nextEventTime = firstEventTime;
-    }
-    serf.events().stream()
-        .filter(past -> past.lamportTime() >= firstEventTime)
-        .filter(past -> !eventRing.isForgotten(past.lamportTime()))
-        .forEach(this::collect);
-    boolean isDue = ++answersWaited > MAX_ANSWERS_WAITED;
-    while (!waitingEvents.isEmpty() && (isDue || waitingEvents.firstKey() <= nextEventTime)) {
-      var earliest = waitingEvents.pollFirstEntry();
-      nextEventTime = Math.max(nextEventTime, earliest.getKey() + 1);
-      earliest.getValue().forEach(listener);
-    }
-    if (waitingEvents.isEmpty()) {
-      answersWaited = 0;
-    }
-  }
-
-  private void collect(PastEvents past) {
-    long time = past.lamportTime();
-    for (PastEvents.PastEvent event : past.events()) {
-      if (eventRing.remember(time, event.name(), event.payload())) {
-        waitingEvents
-            .computeIfAbsent(time, _ -> new ArrayList<>())
-            .add(new ClusterEvent.User(time, event.name(), orEmpty(event.payload()), false));
-      }
-    }
   }
 }

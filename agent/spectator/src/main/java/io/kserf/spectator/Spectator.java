@@ -58,7 +58,7 @@ public final class Spectator implements AutoCloseable {
 
   private volatile List<SerfMember> members = List.of();
   private volatile long lastAnswerNanos = System.nanoTime();
-  private volatile Optional<String> outage = Optional.empty();
+  private volatile Optional<SerfException> outage = Optional.empty();
 
   private Spectator(SpectatorConfig config) {
     this.config = config;
@@ -81,10 +81,7 @@ public final class Spectator implements AutoCloseable {
    */
   public static Spectator start(SpectatorConfig config) {
     var spectator = new Spectator(config);
-    Optional<String> failures = spectator.askSeeds();
-    if (failures.isPresent()) {
-      throw new SerfException(failures.get());
-    }
+    spectator.askSeeds();
     spectator.thread.start();
     return spectator;
   }
@@ -110,7 +107,7 @@ public final class Spectator implements AutoCloseable {
    * Since when no member has answered, and why. Empty as long as they answer, and until the seeds
    * were tried once.
    */
-  public Optional<String> outage() {
+  public Optional<SerfException> outage() {
     return outage;
   }
 
@@ -147,11 +144,6 @@ public final class Spectator implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       // Closed.
-    } catch (SerfException e) {
-      // Closed while names were looked up, unless this is a fault.
-      if (!thread.isInterrupted()) {
-        throw e;
-      }
     }
   }
 
@@ -164,62 +156,67 @@ public final class Spectator implements AutoCloseable {
         return;
       }
     }
-    Optional<String> failures = askSeeds();
-    if (failures.isPresent() && outage.isEmpty() && !thread.isInterrupted()) {
-      outage = failures.map(this::describeOutage);
-      config.log().log(Level.WARN, () -> "kserf: " + outage.orElse(""));
+    try {
+      askSeeds();
+    } catch (SerfException e) {
+      if (outage.isEmpty() && !thread.isInterrupted()) {
+        String description = describeOutage(e);
+        outage = Optional.of(new SerfException(description, e));
+        config.log().log(Level.WARN, () -> "kserf: " + description);
+      }
     }
   }
 
-  /** Returns whether it has answered. */
+  /** Returns whether the next member answered. */
   private boolean askPeer() {
-    Optional<Address> peer = cluster.nextPeer();
-    if (peer.isEmpty()) {
+    try {
+      Optional<Address> peer = cluster.nextPeer();
+      peer.ifPresent(this::ask);
+      return peer.isPresent();
+    } catch (SerfException e) {
+      config.log().log(Level.DEBUG, () -> "kserf: " + e.getMessage());
       return false;
     }
-    Optional<String> failure = ask(peer.get());
-    failure.ifPresent(why -> config.log().log(Level.DEBUG, () -> "kserf: " + why));
-    return failure.isEmpty();
   }
 
-  private String describeOutage(String failures) {
+  private String describeOutage(SerfException cause) {
     return members.isEmpty()
-        ? "no member has answered yet: " + failures
-        : "no member has answered since %s (the last state stays): %s"
-            .formatted(Instant.now().minus(age()).truncatedTo(ChronoUnit.SECONDS), failures);
+        ? "no member has answered yet: " + cause.getMessage()
+        : "no member has answered since %s (showing the last known state): %s"
+            .formatted(
+                Instant.now().minus(age()).truncatedTo(ChronoUnit.SECONDS), cause.getMessage());
   }
 
-  /** Until one answers. Returns why none did, or nothing if one has. */
-  private Optional<String> askSeeds() {
+  /**
+   * Tries the seeds until one answers.
+   *
+   * @throws SerfException if no seed answers, with the reason for each
+   */
+  private void askSeeds() {
     ResolvedSeeds resolved = ResolvedSeeds.resolve(config.seeds(), config.system().defaultPort());
     var failures = new ArrayList<>(resolved.failures());
     for (JoinTarget seed : resolved.targets()) {
-      Optional<String> failure = ask(seed.address());
-      if (failure.isEmpty()) {
-        return failure;
+      try {
+        ask(seed.address());
+        return;
+      } catch (SerfException e) {
+        failures.add(String.valueOf(e.getMessage()));
       }
-      failures.add(failure.get());
     }
-    return Optional.of(String.join("; ", failures));
+    throw new SerfException(String.join("; ", failures));
   }
 
-  /** Returns why it did not answer, or nothing. */
-  private Optional<String> ask(Address peer) {
+  private void ask(Address peer) {
     try {
       cluster.onAnswer(peer, stateReader.read(peer));
-      onAnswer();
-      return Optional.empty();
     } catch (SerfException | MalformedMessageException e) {
-      return Optional.of(peer + ": " + e.getMessage());
+      throw new SerfException(peer + ": " + e.getMessage(), e);
     }
-  }
-
-  private void onAnswer() {
     members = cluster.members();
     lastAnswerNanos = System.nanoTime();
     if (outage.isPresent()) {
       outage = Optional.empty();
-      config.log().log(Level.INFO, () -> "kserf: members answer again");
+      config.log().log(Level.INFO, () -> "kserf: members are answering again");
     }
     membership.signalChange();
   }

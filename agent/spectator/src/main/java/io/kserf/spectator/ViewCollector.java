@@ -73,8 +73,8 @@ public final class ViewCollector {
     resolved.forEach(
         seed ->
             seed.targets().forEach(target -> peers.putIfAbsent(target.address(), target.name())));
-    var views = new HashMap<Address, PeerView>();
-    var failures = new HashMap<Address, String>();
+    var views = new ConcurrentHashMap<Address, PeerView>();
+    var failures = new ConcurrentHashMap<Address, String>();
     var asked = new HashSet<Address>();
     while (!asked.containsAll(peers.keySet())) {
       var next = new HashSet<>(peers.keySet());
@@ -122,8 +122,7 @@ public final class ViewCollector {
 
   private void ask(
       Set<Address> peers, Map<Address, PeerView> views, Map<Address, String> failures) {
-    var newViews = new ConcurrentHashMap<Address, PeerView>();
-    var newFailures = new ConcurrentHashMap<Address, String>();
+
     // Most views are equal, and a thousand copies of a large one would fill the memory.
     var distinctViews = new ConcurrentHashMap<PeerView, PeerView>();
     var connections = new Semaphore(MAX_CONNECTIONS);
@@ -134,16 +133,14 @@ public final class ViewCollector {
               connections.acquireUninterruptibly();
               try {
                 var view = PeerView.of(config.system(), stateReader.read(peer));
-                newViews.put(peer, distinctViews.computeIfAbsent(view, _ -> view));
+                views.put(peer, distinctViews.computeIfAbsent(view, _ -> view));
               } catch (SerfException | MalformedMessageException e) {
-                newFailures.put(peer, String.valueOf(e.getMessage()));
+                failures.put(peer, String.valueOf(e.getMessage()));
               } finally {
                 connections.release();
               }
             });
       }
     }
-    views.putAll(newViews);
-    failures.putAll(newFailures);
   }
 }

@@ -38,11 +38,7 @@ public record ViewComparison(
    * @param views of each of them, by its name; with its address if another member has that name
    * @param alive what they agree on: the addresses of alive members, by name
    */
-  public record Group(SortedMap<String, PeerView> views, SortedMap<String, Address> alive) {
-    private Collection<String> names() {
-      return views.keySet();
-    }
-  }
+  public record Group(SortedMap<String, PeerView> views, SortedMap<String, Address> alive) {}
 
   /**
    * @param views by the address that has answered
@@ -100,12 +96,7 @@ public record ViewComparison(
     var names = new TreeSet<String>();
     groups.forEach(group -> names.addAll(group.alive.keySet()));
     names.removeIf(
-        name ->
-            groups.stream()
-                    .map(group -> Optional.ofNullable(group.alive.get(name)))
-                    .distinct()
-                    .count()
-                == 1);
+        name -> groups.stream().map(group -> group.alive.get(name)).distinct().count() == 1);
     return names;
   }
 
@@ -117,6 +108,8 @@ public record ViewComparison(
     Set<String> gone = disputed(groups);
     gone.removeAll(disputed);
     gone.removeAll(most.keySet());
+    var undisputed = new TreeMap<>(most);
+    undisputed.keySet().removeAll(disputed);
     var silentAlive = new TreeMap<>(silent);
     silentAlive.keySet().removeAll(gone);
     var lastingNotes = new TreeMap<>(notes);
@@ -125,15 +118,9 @@ public record ViewComparison(
         group(
             views,
             view -> {
-              var alive = new TreeMap<>(most);
-              alive.keySet().removeAll(disputed);
-              view.alive()
-                  .forEach(
-                      (name, address) -> {
-                        if (disputed.contains(name)) {
-                          alive.put(name, address);
-                        }
-                      });
+              var alive = new TreeMap<>(view.alive());
+              alive.keySet().retainAll(disputed);
+              undisputed.forEach(alive::putIfAbsent);
               return alive;
             }),
         silentAlive,
@@ -194,7 +181,7 @@ public record ViewComparison(
       lines.add(
           "%s %s %s"
               .formatted(
-                  describe(group.names()),
+                  describe(group.views.keySet()),
                   group.views.size() == 1 ? "sees" : "see",
                   group == groups.getFirst() ? counts(group) : difference(group)));
     }

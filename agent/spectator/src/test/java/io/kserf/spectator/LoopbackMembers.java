@@ -39,19 +39,22 @@ final class LoopbackMembers implements AfterEachCallback {
   /** Starts a TCP server that answers the first bytes of each request, and returns its address. */
   String fakePeer(String host, UnaryOperator<byte[]> answer) throws IOException {
     var server = new ServerSocket(PORT, 0, InetAddress.getByName(host));
+    Thread acceptor =
+        Thread.startVirtualThread(
+            () -> {
+              while (!server.isClosed()) {
+                try (var client = server.accept()) {
+                  byte[] request = new byte[1024];
+                  client.getInputStream().read(request);
+                  client.getOutputStream().write(answer.apply(request));
+                } catch (IOException e) {
+                  // The client or the test has closed the socket.
+                }
+              }
+            });
     started.add(server);
-    Thread.startVirtualThread(
-        () -> {
-          while (!server.isClosed()) {
-            try (var client = server.accept()) {
-              byte[] request = new byte[1024];
-              client.getInputStream().read(request);
-              client.getOutputStream().write(answer.apply(request));
-            } catch (IOException e) {
-              // The client or the test has closed the socket.
-            }
-          }
-        });
+    // The port is released only when the thread has returned from accept().
+    started.add(acceptor::join);
     return host + ":" + PORT;
   }
 

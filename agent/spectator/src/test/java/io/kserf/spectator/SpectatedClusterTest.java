@@ -185,6 +185,149 @@ class SpectatedClusterTest {
     assertThat(events).containsExactly("deploy=2", "deploy=3");
   }
 
+  /** Polls as a spectator does: each live member in turn, or the first node if that one is gone. */
+  private void poll(List<Node> nodes, int answers) {
+    for (int i = 0; i < answers; i++) {
+      Address next = spectated.nextPeer().orElse(US);
+      ask(
+          nodes.stream()
+              .filter(node -> node.address.equals(next))
+              .findFirst()
+              .orElse(nodes.getFirst()));
+    }
+  }
+
+  private void send(Node node, String... names) {
+    for (String name : names) {
+      node.serf.userEvent(name, new byte[0], false);
+    }
+    cluster.advance(Duration.ofSeconds(5));
+  }
+
+  /** Replaces a member by one with the same name and address, but without a snapshot. */
+  private Node restart(Node node, String version) {
+    String name = node.serf.localMember().name();
+    node.crash();
+    return cluster.startAt(node.address, name, settings -> settings.tags(Map.of("v", version)));
+  }
+
+  private List<Node> restartAll(List<Node> nodes, String version) {
+    nodes.forEach(Node::crash);
+    List<Node> restarted = nodes.stream().map(node -> restart(node, version)).toList();
+    restarted.stream().skip(1).forEach(node -> node.join(restarted.getFirst()));
+    cluster.advance(Duration.ofSeconds(5));
+    return restarted;
+  }
+
+  private List<String> userEvents() {
+    return events.stream().filter(event -> event.endsWith("=")).toList();
+  }
+
+  @Test
+  void aRestartedClusterIsShownWithItsNewTagsAndAddresses() {
+    List<Node> old = cluster.startJoined("a", "b", "c");
+    old.get(1).serf.setTags(Map.of("v", "1"), new SerfOutcome<>());
+    cluster.advance(Duration.ofSeconds(5));
+    poll(old, 3);
+    events.clear();
+
+    old.getLast().crash();
+    var nodes = new ArrayList<>(restartAll(old.subList(0, 2), "2"));
+    nodes.add(cluster.start("c", settings -> settings.tags(Map.of("v", "2"))));
+    nodes.getLast().join(nodes.getFirst());
+    cluster.advance(Duration.ofSeconds(5));
+    poll(nodes, SpectatedCluster.PATIENCE);
+
+    assertThat(events).containsExactly("member-update a b c");
+    assertThat(spectated.members())
+        .containsExactlyInAnyOrderElementsOf(nodes.getFirst().serf.members());
+    assertThat(spectated.isUncertain()).isFalse();
+  }
+
+  @Test
+  void aFailedMemberThatReturnsWithTheSameIncarnationIsAliveAgain() {
+    List<Node> nodes = cluster.startJoined("a", "b", "c");
+    nodes.getLast().crash();
+    cluster.advance(Duration.ofSeconds(20));
+    ask(nodes.get(0), nodes.get(1));
+    assertThat(statuses()).contains("c failed");
+
+    // The spectator sees no answer while the others forget the member.
+    cluster.advance(Duration.ofMinutes(2));
+    restart(nodes.getLast(), "2").join(nodes.getFirst());
+    cluster.advance(Duration.ofSeconds(5));
+    poll(nodes.subList(0, 2), SpectatedCluster.PATIENCE);
+
+    assertThat(statuses()).containsExactly("a alive", "b alive", "c alive");
+  }
+
+  @Test
+  void eventsOfARestartedClusterAreReportedEvenIfTheyRepeatEarlierOnes() {
+    List<Node> nodes = cluster.startJoined("a", "b", "c");
+    poll(nodes, 3);
+    send(nodes.getFirst(), "deploy", "check");
+    poll(nodes, 3);
+
+    nodes = restartAll(nodes, "2");
+    poll(nodes, 1);
+    send(nodes.getFirst(), "deploy");
+    poll(nodes, 3);
+
+    assertThat(userEvents()).containsExactly("deploy=", "check=", "deploy=");
+  }
+
+  @Test
+  void aRestartIsNoticedEvenIfTheClockHasCaughtUpBeforeTheNextPoll() {
+    List<Node> nodes = cluster.startJoined("a", "b", "c");
+    send(nodes.getFirst(), "old");
+    poll(nodes, 1);
+
+    nodes = restartAll(nodes, "2");
+    send(nodes.getFirst(), "first", "second");
+    // Only members that have not been asked before, so none of them is seen to go back.
+    poll(nodes.subList(1, 3), SpectatedCluster.PATIENCE + 1);
+
+    assertThat(userEvents()).containsExactly("first=", "second=");
+  }
+
+  @Test
+  void aRollingRestartRepeatsNoEvents() {
+    var nodes = new ArrayList<>(cluster.startJoined("a", "b", "c"));
+    poll(nodes, 3);
+    send(nodes.getFirst(), "before");
+    poll(nodes, 3);
+
+    for (int i = 0; i < nodes.size(); i++) {
+      Node restarted = restart(nodes.get(i), "2");
+      nodes.set(i, restarted);
+      ask(restarted, restarted);
+      restarted.join(nodes.get((i + 1) % nodes.size()));
+      cluster.advance(Duration.ofSeconds(5));
+      poll(nodes, 3);
+    }
+    send(nodes.getFirst(), "after");
+    poll(nodes, 3);
+
+    assertThat(userEvents()).containsExactly("before=", "after=");
+    assertThat(spectated.members()).allMatch(member -> member.tag("v").equals("2"));
+  }
+
+  @Test
+  void aMemberThatLagsUndoesNothing() {
+    List<Node> nodes = cluster.startJoined("a", "b", "c");
+    poll(nodes, 3);
+    events.clear();
+    nodes.getFirst().serf.setTags(Map.of("v", "2"), new SerfOutcome<>());
+    nodes.getFirst().serf.userEvent("deploy", new byte[0], false);
+
+    // No time passes, so only the first member knows about the changes.
+    ask(nodes.get(0), nodes.get(1), nodes.get(2), nodes.get(1), nodes.get(2));
+    cluster.advance(Duration.ofSeconds(5));
+    poll(nodes, 3);
+
+    assertThat(events).containsExactly("member-update a", "deploy=");
+  }
+
   /** A member that has received the events of these Lamport times answers. */
   private void onEventsOf(long... times) {
     List<PastEvents> past =

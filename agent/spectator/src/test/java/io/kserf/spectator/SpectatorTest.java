@@ -36,7 +36,7 @@ class SpectatorTest {
     try (var spectator = spectator()) {
       member.close();
       await().until(() -> spectator.outage().isPresent());
-      assertThat(spectator.outage().get())
+      assertThat(spectator.outage().get().getMessage())
           .startsWith("no member has answered since 20")
           .contains("connection refused")
           .hasLineCount(1);
@@ -52,7 +52,7 @@ class SpectatorTest {
     var config = SpectatorConfig.of(List.of(ADDRESS)).withInterval(Duration.ofMillis(20));
     try (var spectator = Spectator.startInBackground(config)) {
       await().until(() -> spectator.outage().isPresent());
-      assertThat(spectator.outage().get())
+      assertThat(spectator.outage().get().getMessage())
           .startsWith("no member has answered yet: ")
           .contains("connection refused");
       assertThat(spectator.members()).isEmpty();

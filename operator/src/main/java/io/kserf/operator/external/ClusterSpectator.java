@@ -64,7 +64,7 @@ public final class ClusterSpectator implements AutoCloseable {
 
   /** Why no member answers. Empty if one does, and until the seeds were tried. */
   public Optional<String> outage() {
-    return spectator.outage();
+    return spectator.outage().map(Throwable::getMessage);
   }
 
   /** How the members saw the cluster some minutes ago. Empty until they have answered once. */

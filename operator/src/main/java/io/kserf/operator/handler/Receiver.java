@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.rpc.protocol.HandlerSync;
-import io.kserf.serf.HandlerFilter;
+import io.kserf.serf.event.HandlerFilter;
 import io.netty.util.NetUtil;
 import java.time.Instant;
 import java.util.Base64;

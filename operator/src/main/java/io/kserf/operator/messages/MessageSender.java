@@ -35,7 +35,7 @@ import io.kserf.operator.watches.EventSources;
 import io.kserf.operator.watches.SerfClusterLookup;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.protocol.HandlerSync;
-import io.kserf.serf.HandlerFilter;
+import io.kserf.serf.event.HandlerFilter;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;

@@ -5,8 +5,8 @@ import static io.kserf.cli.doctor.Finding.ok;
 import static io.kserf.cli.doctor.Finding.warn;
 
 import io.kserf.daemon.agent.JsonFile;
-import io.kserf.serf.KeyText;
 import io.kserf.serf.SerfException;
+import io.kserf.serf.keys.KeyText;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.SwimException;
 import java.io.IOException;

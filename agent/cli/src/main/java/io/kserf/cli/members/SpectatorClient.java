@@ -110,7 +110,7 @@ final class SpectatorClient implements AutoCloseable {
 
   /** A line for the user if the members may be outdated; else empty. */
   String outage() {
-    return spectator.outage().orElse("");
+    return spectator.outage().map(Throwable::getMessage).orElse("");
   }
 
   @Override

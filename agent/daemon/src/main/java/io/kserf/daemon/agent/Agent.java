@@ -8,7 +8,7 @@ import io.kserf.node.Serf;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.SerfException;
-import io.kserf.serf.SerfInstance;
+import io.kserf.serf.SerfState;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.SwimException;
@@ -260,7 +260,7 @@ public final class Agent implements AutoCloseable {
   }
 
   public boolean isAlive() {
-    return serf.state() == SerfInstance.State.ALIVE;
+    return serf.state() == SerfState.ALIVE;
   }
 
   /** Stops at once; after {@link #leave()} that is a graceful end. */

@@ -30,9 +30,6 @@ public final class AgentStats {
     if (agent.podHandlers().size() > 0) {
       section(sections, "handlers").put("pods", String.valueOf(agent.podHandlers().size()));
     }
-    for (String suspect : agent.serf().suspects()) {
-      section(sections, "suspects").put(suspect, "true");
-    }
     for (TransportFailure failure : agent.serf().transportFailures()) {
       String transport = failure.transport().name().toLowerCase(Locale.ROOT);
       section(sections, transport + "_failures")

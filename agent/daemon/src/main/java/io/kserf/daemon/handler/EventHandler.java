@@ -1,6 +1,6 @@
 package io.kserf.daemon.handler;
 
-import io.kserf.serf.HandlerFilter;
+import io.kserf.serf.event.HandlerFilter;
 import java.time.Duration;
 import java.util.List;
 

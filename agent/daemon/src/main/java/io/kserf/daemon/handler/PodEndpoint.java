@@ -2,7 +2,7 @@ package io.kserf.daemon.handler;
 
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.serf.ClusterEvent;
-import io.kserf.serf.HandlerFilter;
+import io.kserf.serf.event.HandlerFilter;
 import io.kserf.webhook.WebhookSignature;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

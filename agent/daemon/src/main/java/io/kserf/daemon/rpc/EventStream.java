@@ -2,7 +2,7 @@ package io.kserf.daemon.rpc;
 
 import io.kserf.rpc.protocol.RpcEncoder;
 import io.kserf.serf.ClusterEvent;
-import io.kserf.serf.HandlerFilter;
+import io.kserf.serf.event.HandlerFilter;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import java.util.List;

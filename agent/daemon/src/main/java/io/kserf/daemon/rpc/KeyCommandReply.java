@@ -45,12 +45,16 @@ record KeyCommandReply(String error, RpcResponse body) {
 
   /** The answer if the command was refused before any member was asked. */
   static KeyCommandReply refused(RpcRequest request, String why) {
-    return of(request, new KeyResult(why, 0, 0, 0, Map.of(), Map.of(), Map.of()));
+    return of(request, why, new KeyResult(0, 0, 0, Map.of(), Map.of(), Map.of()));
   }
 
   private static KeyCommandReply of(RpcRequest request, KeyResult result) {
+    return of(request, result.isSuccess() ? "" : result.summary(), result);
+  }
+
+  private static KeyCommandReply of(RpcRequest request, String error, KeyResult result) {
     return new KeyCommandReply(
-        result.error(),
+        error,
         new RpcResponse.Keys(
             request instanceof RpcRequest.ListKeys ? result.keys() : null,
             result.primaryKeys(),

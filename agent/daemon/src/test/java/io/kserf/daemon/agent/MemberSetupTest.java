@@ -43,9 +43,9 @@ class MemberSetupTest {
       // As in a mounted Secret, no other file can be created in the folder.
       assertThat(directory.toFile().setWritable(false)).isTrue();
 
-      assertThat(member.installKey(OTHER_KEY).error()).isEmpty();
-      assertThat(member.useKey(OTHER_KEY).error()).isEmpty();
-      assertThat(member.removeKey(KEY).error()).isEmpty();
+      assertThat(member.installKey(OTHER_KEY).isSuccess()).isTrue();
+      assertThat(member.useKey(OTHER_KEY).isSuccess()).isTrue();
+      assertThat(member.removeKey(KEY).isSuccess()).isTrue();
 
       assertThat(member.listKeys().keys()).isEqualTo(Map.of(OTHER_KEY, 1));
     } finally {

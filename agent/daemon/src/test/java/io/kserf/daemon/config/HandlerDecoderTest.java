@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kserf.daemon.handler.Action;
 import io.kserf.daemon.handler.EventHandler;
-import io.kserf.serf.HandlerFilter;
+import io.kserf.serf.event.HandlerFilter;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.kserf.daemon.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.serf.ClusterEvent;
-import io.kserf.serf.HandlerFilter;
+import io.kserf.serf.event.HandlerFilter;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

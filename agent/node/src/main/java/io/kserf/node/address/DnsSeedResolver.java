@@ -1,7 +1,7 @@
 package io.kserf.node.address;
 
 import io.kserf.node.loop.EngineEventLoop;
-import io.kserf.serf.SeedResolver;
+import io.kserf.serf.membership.SeedResolver;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.membership.JoinTarget;

@@ -24,9 +24,6 @@ public record RecoveredState(
     long queryClock,
     long incarnation,
     long size) {
-  private static final RecoveredState NOTHING =
-      new RecoveredState(new LinkedHashMap<>(), 0, 0, 0, 0, 0);
-
   public RecoveredState {
     alive = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(alive));
   }
@@ -43,6 +40,6 @@ public record RecoveredState(
 
   /** The state of a member that has no snapshot yet. */
   public static RecoveredState nothing() {
-    return NOTHING;
+    return new RecoveredState(new LinkedHashMap<>(), 0, 0, 0, 0, 0);
   }
 }

@@ -1,30 +1,23 @@
 package io.kserf.serf.snapshot;
 
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The state that an instance starts from, and the store that it records to.
+ * The state that an instance starts from, and the store in which it records changes.
  *
- * @param rejoinAfterLeave whether a member that has left rejoins the cluster when it is restarted
+ * @param store null if nothing is recorded
+ * @param rejoinAfterLeave whether a member that has left rejoins the cluster when it restarts
  */
 public record Snapshot(
-    SnapshotStore store, RecoveredState recoveredState, boolean rejoinAfterLeave) {
-  private static final Snapshot NONE =
-      new Snapshot(SnapshotStore.none(), RecoveredState.nothing(), false);
-
-  /** Nothing to start from, and nothing to record. */
+    @Nullable SnapshotStore store, RecoveredState recoveredState, boolean rejoinAfterLeave) {
+  /** Returns the snapshot of a member that starts empty and records nothing. */
   public static Snapshot none() {
-    return NONE;
+    return new Snapshot(null, RecoveredState.nothing(), false);
   }
 
-  /** A copy in which each clock whose time is implausible starts anew. */
+  /** Returns a copy in which each clock with an implausible time is reset. */
   public Snapshot withoutClocks(LongPredicate isImplausible) {
-    return isNone()
-        ? this
-        : new Snapshot(store, recoveredState.withoutClocks(isImplausible), rejoinAfterLeave);
-  }
-
-  public boolean isNone() {
-    return this == NONE;
+    return new Snapshot(store, recoveredState.withoutClocks(isImplausible), rejoinAfterLeave);
   }
 }

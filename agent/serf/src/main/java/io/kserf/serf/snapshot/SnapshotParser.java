@@ -3,8 +3,11 @@ package io.kserf.serf.snapshot;
 import io.kserf.swim.Address;
 import io.kserf.swim.Log;
 import io.kserf.swim.msgpack.GoString;
+import io.kserf.swim.table.Member;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /**
  * Reads a snapshot from start to end. Malformed lines are skipped. A last line without a line break
@@ -16,6 +19,8 @@ public final class SnapshotParser {
 
   /** A file that is no snapshot at all must not fill the log. */
   static final int MAX_WARNINGS = 10;
+
+  private static final Pattern DIGITS = Pattern.compile("[0-9]+");
 
   private final boolean rejoinAfterLeave;
   private final Log log;
@@ -61,30 +66,65 @@ public final class SnapshotParser {
   }
 
   private void takeLine() {
-    try {
-      if (lineLength > MAX_LINE_BYTES) {
-        throw new MalformedRecordException(
-            "Unrecognized snapshot line: it is longer than %d bytes".formatted(MAX_LINE_BYTES));
-      }
-      take(SnapshotText.parse(GoString.decode(line, 0, lineLength)));
-    } catch (MalformedRecordException e) {
-      malformedLines++;
-      if (malformedLines <= MAX_WARNINGS) {
-        log.log(Log.Level.WARN, () -> "serf: " + e.getMessage());
-      }
+    if (lineLength > MAX_LINE_BYTES) {
+      skip("Unrecognized snapshot line: it is longer than %d bytes".formatted(MAX_LINE_BYTES));
+      return;
+    }
+    String text = GoString.decode(line, 0, lineLength);
+    SnapshotRecord kind = SnapshotRecord.of(text);
+    if (kind == null) {
+      skip("Unrecognized snapshot line: " + text);
+      return;
+    }
+    String value = text.substring(kind.prefix.length());
+    switch (kind) {
+      case ALIVE -> takeAlive(text, value);
+      case NOT_ALIVE -> alive.remove(value);
+      case CLOCK -> clock = time(value, clock);
+      case EVENT_CLOCK -> eventClock = time(value, eventClock);
+      case QUERY_CLOCK -> queryClock = time(value, queryClock);
+      case LEAVE -> takeLeave();
+      // Serf reads this line as a comment, so a malformed value causes no warning.
+      case INCARNATION -> incarnation = number(value, Member.MAX_INCARNATION).orElse(incarnation);
+      case COMMENT, COORDINATE -> {}
     }
   }
 
-  private void take(SnapshotRecord record) {
-    switch (record) {
-      case SnapshotRecord.Alive(var name, var address) -> alive.put(name, address);
-      case SnapshotRecord.NotAlive(var name) -> alive.remove(name);
-      case SnapshotRecord.MemberClock(var time) -> clock = time;
-      case SnapshotRecord.EventClock(var time) -> eventClock = time;
-      case SnapshotRecord.QueryClock(var time) -> queryClock = time;
-      case SnapshotRecord.Incarnation(var limit) -> incarnation = limit;
-      case SnapshotRecord.Leave() -> takeLeave();
-      case SnapshotRecord.Comment comment -> {}
+  private void takeAlive(String text, String value) {
+    int space = value.lastIndexOf(' ');
+    if (space < 0) {
+      skip("Failed to parse address: " + text);
+      return;
+    }
+    try {
+      alive.put(value.substring(0, space), Address.parse(value.substring(space + 1)));
+    } catch (IllegalArgumentException e) {
+      skip("Failed to parse address: " + e.getMessage());
+    }
+  }
+
+  private long time(String digits, long previous) {
+    OptionalLong time = number(digits, Long.MAX_VALUE);
+    if (time.isEmpty()) {
+      skip("Failed to convert clock time: '%s' is not a number below 2^63".formatted(digits));
+    }
+    return time.orElse(previous);
+  }
+
+  private static OptionalLong number(String digits, long max) {
+    try {
+      long number = Long.parseLong(digits);
+      return number <= max && DIGITS.matcher(digits).matches()
+          ? OptionalLong.of(number)
+          : OptionalLong.empty();
+    } catch (NumberFormatException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  private void skip(String reason) {
+    if (++malformedLines <= MAX_WARNINGS) {
+      log.log(Log.Level.WARN, () -> "serf: " + reason);
     }
   }
 
@@ -106,7 +146,7 @@ public final class SnapshotParser {
       long more = malformedLines - MAX_WARNINGS;
       log.log(
           Log.Level.WARN,
-          () -> "serf: %d more lines of the snapshot make no sense".formatted(more));
+          () -> "serf: Skipped %d more malformed lines in the snapshot".formatted(more));
     }
     return new RecoveredState(alive, clock, eventClock, queryClock, incarnation, size);
   }

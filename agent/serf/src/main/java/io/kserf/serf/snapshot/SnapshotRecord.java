@@ -1,91 +1,49 @@
 package io.kserf.serf.snapshot;
 
-import io.kserf.swim.Address;
-import io.kserf.swim.msgpack.GoString;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** One line of a snapshot. {@link Object#toString} gives that line without its line break. */
-public sealed interface SnapshotRecord {
-
-  /** A member joined, or came back. Names may contain blanks, addresses never do. */
-  record Alive(String name, Address address) implements SnapshotRecord {
-    @Override
-    public String toString() {
-      return SnapshotText.ALIVE + name + " " + address;
-    }
-  }
-
-  /** A member failed or left. */
-  record NotAlive(String name) implements SnapshotRecord {
-    @Override
-    public String toString() {
-      return SnapshotText.NOT_ALIVE + name;
-    }
-  }
-
-  /** The last Lamport time that was used for intents. */
-  record MemberClock(long time) implements SnapshotRecord {
-    @Override
-    public String toString() {
-      return SnapshotText.CLOCK + time;
-    }
-  }
-
+/** The kinds of lines in a snapshot. Each line is a prefix followed by a value. */
+enum SnapshotRecord {
+  /** A member joined. The value is its name, which may contain spaces, and its address. */
+  ALIVE("alive: "),
+  /** A member failed or left. The value is its name. */
+  NOT_ALIVE("not-alive: "),
+  /** The last Lamport time that was used for an intent. */
+  CLOCK("clock: "),
   /** The Lamport time of the newest user event that was delivered. */
-  record EventClock(long time) implements SnapshotRecord {
-    @Override
-    public String toString() {
-      return SnapshotText.EVENT_CLOCK + time;
-    }
-  }
-
+  EVENT_CLOCK("event-clock: "),
   /** The Lamport time of the newest query that was delivered. */
-  record QueryClock(long time) implements SnapshotRecord {
-    @Override
-    public String toString() {
-      return SnapshotText.QUERY_CLOCK + time;
-    }
+  QUERY_CLOCK("query-clock: "),
+  /** This member left its cluster and must not rejoin automatically. There is no value. */
+  LEAVE("leave"),
+  /** An upper bound of the incarnations that this member announced. Serf reads it as a comment. */
+  INCARNATION("# kserf incarnation: "),
+  COMMENT("#"),
+  /** Old versions of Serf wrote coordinates, which are ignored. */
+  COORDINATE("coordinate: ");
+
+  final String prefix;
+
+  SnapshotRecord(String prefix) {
+    this.prefix = prefix;
   }
 
-  /**
-   * This member never announced a higher incarnation than this. Serf has no such record: to
-   * HashiCorp's agents it is a comment.
-   */
-  record Incarnation(long limit) implements SnapshotRecord {
-    @Override
-    public String toString() {
-      return SnapshotText.INCARNATION + limit;
+  /** Returns the kind of a line without its line break, or null if it is unknown. */
+  static @Nullable SnapshotRecord of(String line) {
+    for (SnapshotRecord kind : values()) {
+      if (kind == LEAVE ? line.equals(kind.prefix) : line.startsWith(kind.prefix)) {
+        return kind;
+      }
     }
+    return null;
   }
 
-  /** This member left its cluster, and must not rejoin it by itself. */
-  record Leave() implements SnapshotRecord {
-    @Override
-    public String toString() {
-      return SnapshotText.LEAVE;
-    }
+  String line(Object value) {
+    return prefix + value + "\n";
   }
 
-  /** A line without effect: a comment, or a coordinate that an old version wrote. */
-  record Comment(String text) implements SnapshotRecord {
-    @Override
-    public String toString() {
-      return text;
-    }
-  }
-
-  /**
-   * Whether a member of this name can be recorded. A forged name may contain a line break, and the
-   * text after it would be read as another record.
-   */
+  /** A forged name could contain a line break, and the rest would be read as another record. */
   static boolean isRecordable(String name) {
     return name.indexOf('\n') < 0;
-  }
-
-  /** The lines with their line breaks, as bytes of a file. */
-  static byte[] encode(List<SnapshotRecord> records) {
-    var lines = new StringBuilder();
-    records.forEach(record -> lines.append(record).append('\n'));
-    return GoString.encode(lines.toString());
   }
 }

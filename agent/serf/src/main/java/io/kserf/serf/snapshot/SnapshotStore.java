@@ -22,23 +22,4 @@ public interface SnapshotStore {
    * missing from then on. To repair that, callers must retry {@link #compact} from time to time.
    */
   boolean hasFailed();
-
-  /** A store that drops everything. */
-  static SnapshotStore none() {
-    return new SnapshotStore() {
-      @Override
-      public void append(byte[] lines) {}
-
-      @Override
-      public void compact(byte[] all) {}
-
-      @Override
-      public void sync() {}
-
-      @Override
-      public boolean hasFailed() {
-        return false;
-      }
-    };
-  }
 }

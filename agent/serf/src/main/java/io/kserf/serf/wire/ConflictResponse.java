@@ -73,11 +73,6 @@ public record ConflictResponse(@Nullable Known known) implements SerfMessage {
   }
 
   @Override
-  public int type() {
-    return TYPE;
-  }
-
-  @Override
   public void writeBody(MsgpackWriter out) {
     if (known == null) {
       out.nil();

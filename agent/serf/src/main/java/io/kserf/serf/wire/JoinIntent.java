@@ -23,11 +23,6 @@ public record JoinIntent(long lamportTime, String node) implements SerfMessage {
   }
 
   @Override
-  public int type() {
-    return TYPE;
-  }
-
-  @Override
   public void writeBody(MsgpackWriter out) {
     out.mapHeader(2);
     out.field("LTime").unsigned(lamportTime);

@@ -23,11 +23,6 @@ public record KeyRequest(byte @Nullable [] key) implements SerfMessage {
   }
 
   @Override
-  public int type() {
-    return TYPE;
-  }
-
-  @Override
   public void writeBody(MsgpackWriter out) {
     out.mapHeader(1).field("Key").bytes(key);
   }

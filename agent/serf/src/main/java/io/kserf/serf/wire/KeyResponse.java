@@ -3,7 +3,6 @@ package io.kserf.serf.wire;
 import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,7 @@ public record KeyResponse(
       switch (struct.field()) {
         case "Result" -> result = in.bool();
         case "Message" -> message = in.string();
-        case "Keys" -> keys = readKeys(in);
+        case "Keys" -> keys = in.nil() ? null : WireLists.read(in, MsgpackReader::string);
         case "PrimaryKey" -> primaryKey = in.string();
         default -> in.skip();
       }
@@ -39,33 +38,10 @@ public record KeyResponse(
     return new KeyResponse(result, message, keys, primaryKey);
   }
 
-  private static @Nullable List<String> readKeys(MsgpackReader in) {
-    int count = in.arrayHeader();
-    if (count < 0) {
-      return null;
-    }
-    var keys = new ArrayList<String>(count);
-    for (int i = 0; i < count; i++) {
-      keys.add(in.string());
-    }
-    return keys;
-  }
-
-  @Override
-  public int type() {
-    return TYPE;
-  }
-
   @Override
   public void writeBody(MsgpackWriter out) {
     out.mapHeader(4);
-    out.field("Keys");
-    if (keys == null) {
-      out.nil();
-    } else {
-      out.arrayHeader(keys.size());
-      keys.forEach(out::string);
-    }
+    WireLists.write(out.field("Keys"), keys, MsgpackWriter::string);
     out.field("Message").string(message);
     out.field("PrimaryKey").string(primaryKey);
     out.field("Result").bool(result);

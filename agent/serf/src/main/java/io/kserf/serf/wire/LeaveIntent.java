@@ -29,11 +29,6 @@ public record LeaveIntent(long lamportTime, String node, boolean prune) implemen
   }
 
   @Override
-  public int type() {
-    return TYPE;
-  }
-
-  @Override
   public void writeBody(MsgpackWriter out) {
     out.mapHeader(3);
     out.field("LTime").unsigned(lamportTime);

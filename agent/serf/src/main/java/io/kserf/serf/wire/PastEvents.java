@@ -3,7 +3,6 @@ package io.kserf.serf.wire;
 import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,20 +58,11 @@ public record PastEvents(long lamportTime, List<PastEvent> events) {
     for (var struct = in.struct(FIELDS); struct.next(); ) {
       switch (struct.field()) {
         case "LTime" -> lamportTime = LamportTime.readOneOfMany(in);
-        case "Events" -> events = readEvents(in);
+        case "Events" -> events = WireLists.read(in, PastEvents::readEvent);
         default -> in.skip();
       }
     }
     return new PastEvents(lamportTime, events);
-  }
-
-  private static List<PastEvent> readEvents(MsgpackReader in) {
-    int count = in.arrayHeader();
-    var events = new ArrayList<PastEvent>();
-    for (int i = 0; i < count; i++) {
-      events.add(readEvent(in));
-    }
-    return events;
   }
 
   private static PastEvent readEvent(MsgpackReader in) {

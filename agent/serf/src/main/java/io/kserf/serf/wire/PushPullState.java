@@ -61,7 +61,7 @@ public record PushPullState(
       switch (struct.field()) {
         case "LTime" -> lamportTime = LamportTime.readOneOfMany(in);
         case "StatusLTimes" -> statusTimes = readStatusTimes(in);
-        case "LeftMembers" -> leftMembers = readNames(in);
+        case "LeftMembers" -> leftMembers = WireLists.read(in, MsgpackReader::string);
         case "EventLTime" -> eventTime = LamportTime.readOneOfMany(in);
         case "Events" -> {
           eventSlots = Math.max(in.arrayHeader(), 0);
@@ -84,15 +84,6 @@ public record PushPullState(
     return times;
   }
 
-  private static List<String> readNames(MsgpackReader in) {
-    int count = in.arrayHeader();
-    var names = new ArrayList<String>(Math.max(count, 0));
-    for (int i = 0; i < count; i++) {
-      names.add(in.string());
-    }
-    return names;
-  }
-
   /** Most slots are nil and cost nothing. */
   private static List<PastEvents> readEvents(MsgpackReader in, int slots) {
     var events = new ArrayList<PastEvents>();
@@ -102,11 +93,6 @@ public record PushPullState(
       }
     }
     return events;
-  }
-
-  @Override
-  public int type() {
-    return TYPE;
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Selects the members that a query is for. */
@@ -24,10 +23,8 @@ public sealed interface QueryFilter {
   default byte[] encode() {
     var out = new MsgpackWriter();
     switch (this) {
-      case Nodes(var names) -> {
-        out.rawByte(Nodes.TYPE).arrayHeader(names.size());
-        names.forEach(out::string);
-      }
+      case Nodes(var names) ->
+          WireLists.write(out.rawByte(Nodes.TYPE), names, MsgpackWriter::string);
       case Tag(var tag, var expression) -> {
         out.rawByte(Tag.TYPE).mapHeader(2);
         out.field("Expr").string(expression);
@@ -43,29 +40,17 @@ public sealed interface QueryFilter {
   static QueryFilter decode(byte[] filter) {
     var in = new MsgpackReader(filter);
     int type = in.rawByte();
+    if (type != Nodes.TYPE && type != Tag.TYPE) {
+      throw new MalformedMessageException("query has unrecognized filter type: " + type);
+    }
     try {
-      return switch (type) {
-        case Nodes.TYPE -> readNodes(in);
-        case Tag.TYPE -> readTag(in);
-        default ->
-            throw new MalformedMessageException("query has unrecognized filter type: " + type);
-      };
+      return type == Nodes.TYPE
+          ? new Nodes(WireLists.read(in, MsgpackReader::string))
+          : readTag(in);
     } catch (MalformedMessageException e) {
-      throw switch (type) {
-        case Nodes.TYPE -> e.causing("failed to decode filterNodeType");
-        case Tag.TYPE -> e.causing("failed to decode filterTagType");
-        default -> e;
-      };
+      throw e.causing(
+          "failed to decode " + (type == Nodes.TYPE ? "filterNodeType" : "filterTagType"));
     }
-  }
-
-  private static Nodes readNodes(MsgpackReader in) {
-    int count = in.arrayHeader();
-    var names = new ArrayList<String>(Math.max(count, 0));
-    for (int i = 0; i < count; i++) {
-      names.add(in.string());
-    }
-    return new Nodes(names);
   }
 
   private static Tag readTag(MsgpackReader in) {

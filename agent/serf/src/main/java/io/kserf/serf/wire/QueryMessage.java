@@ -4,7 +4,6 @@ import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +105,7 @@ public record QueryMessage(
         case "Addr" -> addr = in.bytes();
         case "Port" -> port = in.uint16();
         case "SourceNode" -> sourceNode = in.string();
-        case "Filters" -> filters = readFilters(in);
+        case "Filters" -> filters = in.nil() ? null : WireLists.read(in, QueryMessage::readFilter);
         case "Flags" -> flags = in.uint32();
         case "RelayFactor" -> relayFactor = in.uint8();
         case "Timeout" -> timeoutNanos = in.int64();
@@ -129,38 +128,19 @@ public record QueryMessage(
         payload);
   }
 
-  private static @Nullable List<byte[]> readFilters(MsgpackReader in) {
-    int count = in.arrayHeader();
-    if (count < 0) {
-      return null;
+  private static byte[] readFilter(MsgpackReader in) {
+    byte[] filter = in.bytes();
+    if (filter == null) {
+      throw new MalformedMessageException("a query filter is nil");
     }
-    var filters = new ArrayList<byte[]>(count);
-    for (int i = 0; i < count; i++) {
-      byte[] filter = in.bytes();
-      if (filter == null) {
-        throw new MalformedMessageException("filter " + i + " of a query is nil");
-      }
-      filters.add(filter);
-    }
-    return filters;
-  }
-
-  @Override
-  public int type() {
-    return TYPE;
+    return filter;
   }
 
   @Override
   public void writeBody(MsgpackWriter out) {
     out.mapHeader(11);
     out.field("Addr").bytes(addr);
-    out.field("Filters");
-    if (filters == null) {
-      out.nil();
-    } else {
-      out.arrayHeader(filters.size());
-      filters.forEach(out::bytes);
-    }
+    WireLists.write(out.field("Filters"), filters, MsgpackWriter::bytes);
     out.field("Flags").unsigned(flags);
     out.field("ID").unsigned(id);
     out.field("LTime").unsigned(lamportTime);

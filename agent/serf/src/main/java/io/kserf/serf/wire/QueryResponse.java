@@ -46,11 +46,6 @@ public record QueryResponse(
   }
 
   @Override
-  public int type() {
-    return TYPE;
-  }
-
-  @Override
   public void writeBody(MsgpackWriter out) {
     out.mapHeader(5);
     out.field("Flags").unsigned(flags);

@@ -47,11 +47,6 @@ public record RelayMessage(
   }
 
   @Override
-  public int type() {
-    return TYPE;
-  }
-
-  @Override
   public void writeBody(MsgpackWriter out) {
     out.mapHeader(2);
     out.field("DestAddr").mapHeader(3);

@@ -19,7 +19,20 @@ public sealed interface SerfMessage
         RelayMessage {
 
   /** The first byte. */
-  int type();
+  default int type() {
+    return switch (this) {
+      case LeaveIntent _ -> LeaveIntent.TYPE;
+      case JoinIntent _ -> JoinIntent.TYPE;
+      case PushPullState _ -> PushPullState.TYPE;
+      case UserEventMessage _ -> UserEventMessage.TYPE;
+      case QueryMessage _ -> QueryMessage.TYPE;
+      case QueryResponse _ -> QueryResponse.TYPE;
+      case ConflictResponse _ -> ConflictResponse.TYPE;
+      case KeyRequest _ -> KeyRequest.TYPE;
+      case KeyResponse _ -> KeyResponse.TYPE;
+      case RelayMessage _ -> RelayMessage.TYPE;
+    };
+  }
 
   /** Writes everything after the type byte. */
   void writeBody(MsgpackWriter out);

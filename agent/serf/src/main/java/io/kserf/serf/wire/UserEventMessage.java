@@ -34,11 +34,6 @@ public record UserEventMessage(
   }
 
   @Override
-  public int type() {
-    return TYPE;
-  }
-
-  @Override
   public void writeBody(MsgpackWriter out) {
     out.mapHeader(4);
     out.field("CC").bool(coalesce);

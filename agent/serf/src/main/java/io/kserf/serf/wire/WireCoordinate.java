@@ -4,7 +4,6 @@ import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
-import java.util.Arrays;
 
 /**
  * A network coordinate as primitives, encoded as the payload of an ack. All values are in seconds,
@@ -71,25 +70,5 @@ public record WireCoordinate(double[] vec, double error, double adjustment, doub
       out.float64(component);
     }
     return out.toByteArray();
-  }
-
-  @Override
-  public boolean equals(Object o) {
-    return o instanceof WireCoordinate other
-        && Arrays.equals(vec, other.vec)
-        && Double.compare(error, other.error) == 0
-        && Double.compare(adjustment, other.adjustment) == 0
-        && Double.compare(height, other.height) == 0;
-  }
-
-  @Override
-  public int hashCode() {
-    return Arrays.hashCode(new Object[] {Arrays.hashCode(vec), error, adjustment, height});
-  }
-
-  @Override
-  public String toString() {
-    return "WireCoordinate[vec=%s, error=%s, adjustment=%s, height=%s]"
-        .formatted(Arrays.toString(vec), error, adjustment, height);
   }
 }

@@ -122,7 +122,7 @@ class SnapshotParserTest {
 
     assertThat(log)
         .hasSize(SnapshotParser.MAX_WARNINGS + 1)
-        .endsWith("WARN serf: 990 more lines of the snapshot make no sense");
+        .endsWith("WARN serf: Skipped 990 more malformed lines in the snapshot");
   }
 
   @Test

@@ -1,20 +1,12 @@
 package io.kserf.serf.snapshot;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kserf.serf.snapshot.SnapshotRecord.Alive;
-import io.kserf.serf.snapshot.SnapshotRecord.Comment;
-import io.kserf.serf.snapshot.SnapshotRecord.EventClock;
-import io.kserf.serf.snapshot.SnapshotRecord.Incarnation;
-import io.kserf.serf.snapshot.SnapshotRecord.Leave;
-import io.kserf.serf.snapshot.SnapshotRecord.MemberClock;
-import io.kserf.serf.snapshot.SnapshotRecord.NotAlive;
-import io.kserf.serf.snapshot.SnapshotRecord.QueryClock;
 import io.kserf.swim.Address;
 import io.kserf.swim.msgpack.GoString;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -28,51 +20,73 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SnapshotRecordTest {
   private static final Address WEB1 = Address.ipv4(10, 0, 0, 1, 7946);
 
+  private final List<String> warnings = new ArrayList<>();
+
+  private RecoveredState parse(String lines) {
+    var parser = new SnapshotParser(false, (_, message) -> warnings.add(message.get()));
+    byte[] bytes = GoString.encode(lines);
+    parser.read(bytes, bytes.length);
+    return parser.finish();
+  }
+
+  private void assertNoEffect(String line) {
+    assertThat(parse(line + "\n"))
+        .usingRecursiveComparison()
+        .ignoringFields("size")
+        .isEqualTo(RecoveredState.nothing());
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"snapshot-before-leave", "snapshot-after-leave"})
   void whatSerfWroteIsReadAndWrittenToTheSameBytes(String name) {
     String content = RecordedFiles.read(name);
 
-    List<SnapshotRecord> records = content.lines().map(SnapshotText::parse).toList();
-
-    assertThat(new String(SnapshotRecord.encode(records), UTF_8)).isEqualTo(content);
-    assertThat(records).noneMatch(Comment.class::isInstance);
+    for (String line : content.lines().toList()) {
+      SnapshotRecord kind = SnapshotRecord.of(line);
+      assertThat(kind).isNotIn(null, SnapshotRecord.COMMENT);
+      assertThat(kind.line(line.substring(kind.prefix.length()))).isEqualTo(line + "\n");
+    }
+    assertThat(parse(content).size()).isEqualTo(content.length());
+    assertThat(warnings).isEmpty();
   }
 
   @Test
   void eachRecordHasItsLine() {
-    assertThat(new Alive("web1", WEB1)).hasToString("alive: web1 10.0.0.1:7946");
-    assertThat(new NotAlive("web1")).hasToString("not-alive: web1");
-    assertThat(new MemberClock(7)).hasToString("clock: 7");
-    assertThat(new EventClock(8)).hasToString("event-clock: 8");
-    assertThat(new QueryClock(9)).hasToString("query-clock: 9");
-    assertThat(new Leave()).hasToString("leave");
-    assertThat(new Incarnation(65)).hasToString("# kserf incarnation: 65");
+    assertThat(SnapshotRecord.ALIVE.line("web1 " + WEB1)).isEqualTo("alive: web1 10.0.0.1:7946\n");
+    assertThat(SnapshotRecord.NOT_ALIVE.line("web1")).isEqualTo("not-alive: web1\n");
+    assertThat(SnapshotRecord.CLOCK.line(7)).isEqualTo("clock: 7\n");
+    assertThat(SnapshotRecord.EVENT_CLOCK.line(8)).isEqualTo("event-clock: 8\n");
+    assertThat(SnapshotRecord.QUERY_CLOCK.line(9)).isEqualTo("query-clock: 9\n");
+    assertThat(SnapshotRecord.LEAVE.line("")).isEqualTo("leave\n");
+    assertThat(SnapshotRecord.INCARNATION.line(65)).isEqualTo("# kserf incarnation: 65\n");
   }
 
   @Test
-  void theLastBlankSeparatesTheNameFromTheAddress() {
-    assertThat(SnapshotText.parse("alive: my web server 10.0.0.1:7946"))
-        .isEqualTo(new Alive("my web server", WEB1));
-    assertThat(SnapshotText.parse("not-alive: my web server "))
-        .isEqualTo(new NotAlive("my web server "));
+  void theLastSpaceSeparatesTheNameFromTheAddress() {
+    String alive = "alive: my web server 10.0.0.1:7946\n";
+
+    assertThat(parse(alive + "not-alive: my web server \n").alive())
+        .isEqualTo(Map.of("my web server", WEB1));
+    assertThat(parse(alive + "not-alive: my web server\n").alive()).isEmpty();
   }
 
   @Test
-  void ipv6AddressesStandInBrackets() {
+  void ipv6AddressesAreInBrackets() {
     byte[] ip = new byte[16];
     ip[0] = (byte) 0xfd;
     ip[15] = 1;
-    var alive = new Alive("six", Address.of(ip, 7946));
+    Address address = Address.of(ip, 7946);
 
-    assertThat(alive).hasToString("alive: six [fd00::1]:7946");
-    assertThat(SnapshotText.parse(alive.toString())).isEqualTo(alive);
+    assertThat(SnapshotRecord.ALIVE.line("six " + address))
+        .isEqualTo("alive: six [fd00::1]:7946\n");
+    assertThat(parse("alive: six [fd00::1]:7946\n").alive()).containsEntry("six", address);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"# a comment", "#", "coordinate: {\"Vec\":[0,0]}"})
   void commentsAndTheCoordinatesOfOldVersionsHaveNoEffect(String line) {
-    assertThat(SnapshotText.parse(line)).isEqualTo(new Comment(line));
+    assertNoEffect(line);
+    assertThat(warnings).isEmpty();
   }
 
   @ParameterizedTest
@@ -94,37 +108,36 @@ class SnapshotRecordTest {
         "Leave|Unrecognized snapshot line: Leave",
       })
   void aMalformedLineIsRefusedWithTheMessageOfSerf(String line, String message) {
-    assertThatThrownBy(() -> SnapshotText.parse(line))
-        .isInstanceOf(MalformedRecordException.class)
-        .hasMessageStartingWith(message);
+    assertNoEffect(line);
+    assertThat(warnings).singleElement().asString().startsWith("serf: " + message);
   }
 
   @Property
   void incarnationsComeOutAsTheyWentIn(@ForAll @LongRange(min = 0, max = 0xffff_ffffL) long n) {
-    assertThat(SnapshotText.parse(new Incarnation(n).toString())).isEqualTo(new Incarnation(n));
+    assertThat(parse(SnapshotRecord.INCARNATION.line(n)).incarnation()).isEqualTo(n);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "-1", "4294967296", "99999999999999999999", "1 "})
   void anInvalidIncarnationIsAComment(String number) {
-    String line = "# kserf incarnation: " + number;
-    assertThat(SnapshotText.parse(line)).isEqualTo(new Comment(line));
+    assertNoEffect("# kserf incarnation: " + number);
+    assertThat(warnings).isEmpty();
   }
 
   @Property
   void membersComeOutAsTheyWentIn(
-      @ForAll String name, @ForAll @Size(4) byte[] ip, @ForAll @IntRange(max = 65535) int port) {
-    var alive = new Alive(name, Address.of(ip, port));
-    var gone = new NotAlive(name);
+      @ForAll String text, @ForAll @Size(4) byte[] ip, @ForAll @IntRange(max = 65535) int port) {
+    String name = text.replace('\n', ' ');
+    Address address = Address.of(ip, port);
+    String alive = SnapshotRecord.ALIVE.line(name + " " + address);
 
-    assertThat(SnapshotText.parse(alive.toString())).isEqualTo(alive);
-    assertThat(SnapshotText.parse(gone.toString())).isEqualTo(gone);
+    assertThat(parse(alive).alive()).isEqualTo(Map.of(name, address));
+    assertThat(parse(alive + SnapshotRecord.NOT_ALIVE.line(name)).alive()).isEmpty();
   }
 
   @Property
   void timesComeOutAsTheyWentIn(@ForAll @LongRange(min = 0, max = Long.MAX_VALUE) long time) {
-    assertThat(SnapshotText.parse(new MemberClock(time).toString()))
-        .isEqualTo(new MemberClock(time));
+    assertThat(parse(SnapshotRecord.CLOCK.line(time)).clock()).isEqualTo(time);
   }
 
   @Test
@@ -132,11 +145,10 @@ class SnapshotRecordTest {
     byte[] bytes = {'n', (byte) 0xff, (byte) 0xc3};
     String name = GoString.decode(bytes, 0, bytes.length);
 
-    byte[] line = SnapshotRecord.encode(List.of(new NotAlive(name)));
+    String recovered =
+        parse(SnapshotRecord.ALIVE.line(name + " " + WEB1)).alive().firstEntry().getKey();
 
-    assertThat(line)
-        .startsWith("not-alive: n".getBytes(UTF_8))
-        .endsWith((byte) 0xff, (byte) 0xc3, (byte) '\n');
+    assertThat(GoString.encode(recovered)).isEqualTo(bytes);
   }
 
   @Test

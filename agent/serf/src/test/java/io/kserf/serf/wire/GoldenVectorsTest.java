@@ -83,7 +83,7 @@ class GoldenVectorsTest {
     assertThat(payloads).hasSameSizeAs(described);
     for (int i = 0; i < payloads.size(); i++) {
       WireCoordinate coordinate = WireCoordinate.fromAckPayload(payloads.get(i));
-      assertThat(coordinate).isEqualTo(coordinate(described.get(i)));
+      assertThat(coordinate.toAckPayload()).isEqualTo(coordinate(described.get(i)).toAckPayload());
       assertThat(coordinate.toAckPayload()).isEqualTo(payloads.get(i));
     }
   }

@@ -182,7 +182,7 @@ class WireToleranceTest {
 
     assertThatThrownBy(() -> SerfMessage.decode(message))
         .isInstanceOf(MalformedMessageException.class)
-        .hasMessage("filter 0 of a query is nil");
+        .hasMessage("a query filter is nil");
   }
 
   @Test

@@ -40,7 +40,6 @@ import io.kserf.swim.runtime.Timers;
 import io.kserf.swim.runtime.TransportFailures;
 import io.kserf.swim.table.Identities;
 import io.kserf.swim.table.Member;
-import io.kserf.swim.table.MemberState;
 import io.kserf.swim.table.MemberTable;
 import io.kserf.swim.table.PeerSelector;
 import io.kserf.swim.wire.PacketCodec;
@@ -304,18 +303,6 @@ public final class Swim {
   /** Members that are neither dead nor left, self included. */
   public int livingCount() {
     return table.livingCount();
-  }
-
-  /**
-   * Names of members that have not answered a probe, and may still refute that they have failed.
-   */
-  public List<String> suspects() {
-    return table.count(MemberState.SUSPECT) == 0
-        ? List.of()
-        : table.members().stream()
-            .filter(member -> member.state() == MemberState.SUSPECT)
-            .map(Member::name)
-            .toList();
   }
 
   /** Members that only one of the two transports has reached, in the last five minutes. */

@@ -1,7 +1,7 @@
 package io.kserf.benchmarks;
 
-import io.kserf.serf.SerfEngineConfig;
-import io.kserf.serf.SerfInstance;
+import io.kserf.serf.instance.SerfInstance;
+import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.serf.wire.WireCoordinate;
 import io.kserf.swim.Address;

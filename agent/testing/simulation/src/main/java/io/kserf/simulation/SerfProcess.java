@@ -2,10 +2,10 @@ package io.kserf.simulation;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.MemberStatus;
-import io.kserf.serf.SerfEngineConfig;
-import io.kserf.serf.SerfInstance;
-import io.kserf.serf.SerfListener;
 import io.kserf.serf.SerfMember;
+import io.kserf.serf.instance.SerfInstance;
+import io.kserf.serf.runtime.SerfEngineConfig;
+import io.kserf.serf.runtime.SerfListener;
 import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;

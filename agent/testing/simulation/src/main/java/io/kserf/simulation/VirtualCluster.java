@@ -2,8 +2,8 @@ package io.kserf.simulation;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.MemberStatus;
-import io.kserf.serf.SerfEngineConfig;
 import io.kserf.serf.SerfMember;
+import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.simulation.oracle.Oracles;
 import io.kserf.swim.Address;

@@ -3,7 +3,7 @@ package io.kserf.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.serf.MemberStatus;
-import io.kserf.serf.SerfEngineConfig;
+import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.kserf.operator.healing;
 
 import io.kserf.serf.ClusterEvent;
-import io.kserf.serf.SerfEngineConfig;
+import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.simulation.HostServices;
 import io.kserf.simulation.SerfProcess;

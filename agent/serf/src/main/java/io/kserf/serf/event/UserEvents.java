@@ -1,0 +1,126 @@
+package io.kserf.serf.event;
+
+import io.kserf.serf.ClusterEvent;
+import io.kserf.serf.SerfException;
+import io.kserf.serf.gossip.BroadcastQueues;
+import io.kserf.serf.gossip.LamportClock;
+import io.kserf.serf.runtime.SerfContext;
+import io.kserf.serf.wire.PastEvents;
+import io.kserf.serf.wire.UserEventMessage;
+import io.kserf.swim.msgpack.GoString;
+
+/**
+ * User events. Each is delivered once, however often it arrives, in no particular order. Two with
+ * the same Lamport time, name and payload are the same event. Events from before the times that are
+ * remembered are dropped, as they may have been delivered already; see {@link EventRing}.
+ */
+public final class UserEvents {
+  /** Serf's limit for every configuration. */
+  private static final int HARD_SIZE_LIMIT = 9216;
+
+  private final SerfContext context;
+  private final int sizeLimit;
+  private final BroadcastQueues broadcastQueues;
+  private final EventPipeline events;
+  private final LamportClock clock = new LamportClock();
+  private final EventRing ring = new EventRing();
+  private long minTime;
+
+  public UserEvents(SerfContext context, BroadcastQueues broadcastQueues, EventPipeline events) {
+    if (context.settings().userEventSizeLimit() > HARD_SIZE_LIMIT) {
+      throw new SerfException(
+          "user event size limit exceeds limit of " + HARD_SIZE_LIMIT + " bytes");
+    }
+    this.context = context;
+    this.sizeLimit = context.settings().userEventSizeLimit();
+    this.broadcastQueues = broadcastQueues;
+    this.events = events;
+  }
+
+  public LamportClock clock() {
+    return clock;
+  }
+
+  public EventRing ring() {
+    return ring;
+  }
+
+  /** From now on, drops events from before {@code lamportTime}. */
+  public void ignoreBefore(long lamportTime) {
+    minTime = Math.max(minTime, lamportTime);
+  }
+
+  /**
+   * Returns the Lamport time of the event.
+   *
+   * @throws SerfException if it is too large
+   */
+  public long send(String name, byte[] payload, boolean coalesce) {
+    requireWithinLimit(name, payload);
+    // Serf checks its hard limit here, too. The configured limit never exceeds it.
+    byte[] payloadCopy = payload.length == 0 ? null : payload.clone();
+    var event = new UserEventMessage(clock.time(), name, payloadCopy, coalesce);
+    byte[] message = event.encode();
+    if (message.length > sizeLimit) {
+      throw new SerfException(
+          "encoded user event exceeds configured limit of " + sizeLimit + " bytes after encoding");
+    }
+    broadcastQueues.requireFitsPacket("encoded user event", message);
+    receive(event);
+    broadcastQueues.addEvent(message);
+    return event.lamportTime();
+  }
+
+  /**
+   * @throws SerfException if name and payload are too large
+   */
+  public void requireWithinLimit(String name, byte[] payload) {
+    int size = GoString.encode(name).length + payload.length;
+    if (size > sizeLimit) {
+      throw new SerfException(
+          "user event exceeds configured limit of " + sizeLimit + " bytes before encoding");
+    }
+  }
+
+  /** Handles an event. If it is new, delivers it and returns true: it should be gossiped on. */
+  public boolean receive(UserEventMessage event) {
+    clock.witness(event.lamportTime());
+    if (event.lamportTime() < minTime) {
+      return false;
+    }
+    if (ring.isForgotten(event.lamportTime())) {
+      context.reject(
+          () ->
+              "serf: received old event %s from time %d (current: %d)"
+                  .formatted(event.name(), event.lamportTime(), clock.time()));
+      return false;
+    }
+    if (lengthOf(event) > HARD_SIZE_LIMIT) {
+      context.reject(() -> "serf: refused an event larger than any member sends");
+      return false;
+    }
+    if (!ring.remember(event.lamportTime(), event.name(), event.payload())) {
+      return false;
+    }
+    context.countNamed("serf.events", event.name());
+    events.publish(
+        new ClusterEvent.User(
+            event.lamportTime(),
+            event.name(),
+            event.payload() == null ? new byte[0] : event.payload().clone(),
+            event.coalesce()));
+    return true;
+  }
+
+  private static int lengthOf(UserEventMessage event) {
+    byte[] payload = event.payload();
+    return event.name().length() + (payload == null ? 0 : payload.length);
+  }
+
+  /** Handles the events of a push/pull, without gossiping them. */
+  public void replay(PastEvents past) {
+    for (PastEvents.PastEvent event : past.events()) {
+      receive(new UserEventMessage(past.lamportTime(), event.name(), event.payload(), false));
+    }
+  }
+}

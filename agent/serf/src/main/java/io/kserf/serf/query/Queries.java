@@ -1,0 +1,243 @@
+package io.kserf.serf.query;
+
+import io.kserf.serf.QueryParams;
+import io.kserf.serf.SerfException;
+import io.kserf.serf.gossip.BroadcastQueues;
+import io.kserf.serf.gossip.LamportClock;
+import io.kserf.serf.membership.SerfMemberTable;
+import io.kserf.serf.runtime.SerfContext;
+import io.kserf.serf.wire.QueryFilter;
+import io.kserf.serf.wire.QueryMessage;
+import io.kserf.swim.Address;
+import io.kserf.swim.SwimConfig;
+import io.kserf.swim.instance.Swim;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queries. This member's own queries collect responses until their deadline. Queries of other
+ * members are gossiped on once; if this member is a target, they are acknowledged and delivered.
+ * User events for some members travel as queries, too.
+ */
+public final class Queries {
+  /** Serf's own queries start with this prefix. They never reach the application. */
+  public static final String PREFIX = "_serf_";
+
+  public static final String PING = PREFIX + "ping";
+
+  private static final int TIMEOUT_MULT = 16;
+  private static final int MIN_PROTOCOL = 4;
+  private static final int MAX_RELAY_FACTOR = 255;
+
+  /** How many delivered events are remembered, to repeat a lost ack. */
+  private static final int MAX_DELIVERED_EVENTS = 512;
+
+  private final SerfContext context;
+  private final SwimConfig swimConfig;
+  private final Swim swim;
+  private final BroadcastQueues broadcastQueues;
+  private final QueryResponder queryResponder;
+  private final QueryMatcher matcher;
+  private final Consumer<IncomingQuery> receiver;
+  private final LamportClock clock = new LamportClock();
+  private final QueryRing ring = new QueryRing();
+  private final QueryCollectors collectors;
+  private final SerfMemberTable table;
+  private final SequencedSet<DeliveredEvent> deliveredEvents = new LinkedHashSet<>();
+  private long minTime;
+
+  /** An event that was delivered here. */
+  private record DeliveredEvent(long lamportTime, long id) {}
+
+  /**
+   * @param table the members that may get a targeted event again
+   * @param receiver receives the queries that target this member
+   */
+  public Queries(
+      SerfContext context,
+      SwimConfig swimConfig,
+      Swim swim,
+      SerfMemberTable table,
+      BroadcastQueues broadcastQueues,
+      QueryResponder queryResponder,
+      QueryMatcher matcher,
+      Consumer<IncomingQuery> receiver) {
+    this.context = context;
+    this.swimConfig = swimConfig;
+    this.swim = swim;
+    this.broadcastQueues = broadcastQueues;
+    this.queryResponder = queryResponder;
+    this.matcher = matcher;
+    this.receiver = receiver;
+    this.collectors = new QueryCollectors(context);
+    this.table = table;
+  }
+
+  public static boolean isInternal(String name) {
+    return name.startsWith(PREFIX);
+  }
+
+  public LamportClock clock() {
+    return clock;
+  }
+
+  public QueryCollectors collectors() {
+    return collectors;
+  }
+
+  /** Drops queries from before {@code lamportTime} from now on. */
+  public void ignoreBefore(long lamportTime) {
+    minTime = Math.max(minTime, lamportTime);
+  }
+
+  /**
+   * Sends a query to the cluster. {@code listener} receives the responses, the first possibly
+   * during this call.
+   *
+   * @throws SerfException if the query is too large or its parameters are invalid
+   */
+  public long sendQuery(String name, byte[] payload, QueryParams params, QueryListener listener) {
+    return send(name, payload, params, params.requestAck() ? QueryMessage.ACK : 0, listener);
+  }
+
+  /**
+   * Sends a user event to the members that {@code target} selects. {@code listener} receives their
+   * acks.
+   *
+   * @throws SerfException as {@link #sendQuery}
+   */
+  public long sendEvent(String name, byte[] payload, QueryParams target, QueryListener listener) {
+    return send(name, payload, target, QueryMessage.EVENT | QueryMessage.ACK, listener);
+  }
+
+  /** Returns the Lamport time of the query. */
+  private long send(
+      String name, byte[] payload, QueryParams params, int flags, QueryListener listener) {
+    if (swimConfig.protocolCurrent() < MIN_PROTOCOL) {
+      throw new SerfException("Feature not supported");
+    }
+    if (params.relayFactor() < 0 || params.relayFactor() > MAX_RELAY_FACTOR) {
+      throw new SerfException(
+          "relay factor " + params.relayFactor() + " is not in 0.." + MAX_RELAY_FACTOR);
+    }
+    Duration timeout = params.timeout().isPositive() ? params.timeout() : defaultTimeout();
+    QueryMessage query = compose(name, payload, params, flags, timeout);
+    byte[] message = query.encode();
+    if (message.length > context.settings().querySizeLimit()) {
+      throw new SerfException(
+          "%s exceeds limit of %d bytes"
+              .formatted(
+                  query.isEvent() ? "user event with its targets" : "query",
+                  context.settings().querySizeLimit()));
+    }
+    broadcastQueues.requireFitsPacket("query", message);
+    QueryListener collector =
+        query.isEvent() ? retransmitUntilAcknowledged(query, timeout, listener) : listener;
+    collectors.open(query.lamportTime(), query.id(), timeout, collector);
+    receive(query);
+    broadcastQueues.addQuery(message);
+    return query.lamportTime();
+  }
+
+  private QueryListener retransmitUntilAcknowledged(
+      QueryMessage event, Duration timeout, QueryListener listener) {
+    var retransmitter = new TargetedEventRetransmitter(context, swim, table, event, listener);
+    retransmitter.start(
+        matcher.forMembers(event), Collections.min(List.of(timeout, defaultTimeout())));
+    return retransmitter;
+  }
+
+  private QueryMessage compose(
+      String name, byte[] payload, QueryParams params, int flags, Duration timeout) {
+    Address own = swim.self().address();
+    return new QueryMessage(
+        clock.time(),
+        context.random().nextInt() & Integer.MAX_VALUE,
+        own.ip(),
+        own.port(),
+        swimConfig.name(),
+        filtersOf(params),
+        flags,
+        params.relayFactor(),
+        timeout.toNanos(),
+        name,
+        payload.length == 0 ? null : payload.clone());
+  }
+
+  private static @Nullable List<byte[]> filtersOf(QueryParams params) {
+    var filters = new ArrayList<byte[]>();
+    if (!params.nodes().isEmpty()) {
+      filters.add(new QueryFilter.Nodes(params.nodes()).encode());
+    }
+    Map<String, String> inOrder = new TreeMap<>(params.tags());
+    inOrder.forEach(
+        (tag, expression) -> filters.add(new QueryFilter.Tag(tag, expression).encode()));
+    return filters.isEmpty() ? null : filters;
+  }
+
+  /** Long enough for gossip to reach all members, and for the responses to come back. */
+  private Duration defaultTimeout() {
+    int powersOfTen = (int) Math.ceil(Math.log10(swim.livingCount() + 1.0));
+    return swimConfig.timing().gossipInterval().multipliedBy((long) TIMEOUT_MULT * powersOfTen);
+  }
+
+  /** Handles a query. Returns whether it is new and should be gossiped on. */
+  public boolean receive(QueryMessage query) {
+    clock.witness(query.lamportTime());
+    if (query.lamportTime() < minTime) {
+      return false;
+    }
+    if (ring.isForgotten(query.lamportTime())) {
+      context.reject(
+          () ->
+              "serf: received old query %s from time %d (current: %d)"
+                  .formatted(query.name(), query.lamportTime(), clock.time()));
+      return false;
+    }
+    if (!ring.remember(query.lamportTime(), query.id())) {
+      acknowledgeAgain(query);
+      return false;
+    }
+    context.countNamed("serf.queries", query.name());
+    if (matcher.isForThisMember(query)) {
+      deliver(query);
+    }
+    return query.isBroadcast();
+  }
+
+  private void deliver(QueryMessage query) {
+    var incoming = new IncomingQuery(query, context, queryResponder);
+    if (query.wantsAck()) {
+      incoming.acknowledge();
+    }
+    if (query.isEvent()) {
+      context.count("serf.events");
+      deliveredEvents.addLast(new DeliveredEvent(query.lamportTime(), query.id()));
+      if (deliveredEvents.size() > MAX_DELIVERED_EVENTS) {
+        deliveredEvents.removeFirst();
+      }
+    }
+    receiver.accept(incoming);
+  }
+
+  /**
+   * If the sender directly repeats an event that was delivered here, the ack was lost. Copies that
+   * arrive by gossip are not acknowledged again: there are always several.
+   */
+  private void acknowledgeAgain(QueryMessage query) {
+    if (query.isEvent()
+        && query.wantsAck()
+        && !query.isBroadcast()
+        && deliveredEvents.contains(new DeliveredEvent(query.lamportTime(), query.id()))) {
+      new IncomingQuery(query, context, queryResponder).acknowledge();
+    }
+  }
+}
