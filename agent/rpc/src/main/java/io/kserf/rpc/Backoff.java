@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * Growing pauses between attempts. Each is a random time between half its step and the whole step,
- * so that a thousand connections that were lost together do not reconnect together. Not
- * thread-safe.
+ * Exponential backoff with jitter. Each pause is a random time between half of the current step and
+ * the whole step, so that clients that lost their connections together do not reconnect together.
+ * Not thread-safe.
  */
 public final class Backoff {
   private final Duration min;
@@ -15,7 +15,7 @@ public final class Backoff {
   private Duration step;
 
   /**
-   * @param min the first step; each further one is twice as long
+   * @param min the first step; each later step is twice as long as the previous one
    * @param max the longest step
    */
   public Backoff(Duration min, Duration max, RandomGenerator random) {
@@ -25,17 +25,17 @@ public final class Backoff {
     this.step = min;
   }
 
-  /** The maximum of the next pause. */
+  /** Returns the upper bound of the next pause. */
   Duration step() {
     return step;
   }
 
-  /** Starts again with the first step. */
+  /** Goes back to the first step. */
   public void reset() {
     step = min;
   }
 
-  /** The next pause. */
+  /** Returns the next pause, and doubles the step. */
   public Duration next() {
     long nanos = step.toNanos();
     Duration doubled = step.multipliedBy(2);

@@ -17,7 +17,7 @@ import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the connection to an agent; failures have the texts that {@code serf} users know. */
+/** Opens the socket to an agent. Failures are worded as in {@code serf}. */
 final class Connector {
   private static final int MAX_PORT = 65_535;
 
@@ -80,7 +80,7 @@ final class Connector {
   }
 
   /**
-   * @param host without brackets; empty, 0.0.0.0 or :: for this machine
+   * @param host has no brackets; an empty host, 0.0.0.0 and :: all mean this machine
    */
   private record RemoteAddress(String host, int port) {
     boolean isThisHost() {
@@ -118,7 +118,7 @@ final class Connector {
     return connect(candidates, remoteAddress, timeout);
   }
 
-  /** Tries each address of a name; the first failure is the one to report. */
+  /** Tries each address of a host name, and reports the first failure if none works. */
   private static Socket connect(
       InetAddress[] candidates, RemoteAddress remoteAddress, Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();
@@ -130,12 +130,12 @@ final class Connector {
         socket.connect(
             new InetSocketAddress(dialAddress(candidate), remoteAddress.port()), (int) millis);
         socket.setTcpNoDelay(true);
-        // A stream that waits for days should end when the agent's host has gone.
+        // An idle stream must end if the agent's host disappears.
         socket.setKeepAlive(true);
         return socket;
       } catch (IOException e) {
         closeQuietly(socket);
-        // Without a host, Go's error text contains none either, and scripts may depend on it.
+        // If the address has no host, Go's error text has none either. Scripts may depend on that.
         String target =
             remoteAddress.host().isEmpty()
                 ? ":" + remoteAddress.port()
@@ -147,8 +147,8 @@ final class Connector {
   }
 
   /**
-   * Replaces the address of all interfaces with the loopback address, as {@code serf} does. The JDK
-   * would dial the address of this host's name, where perhaps no agent listens.
+   * Replaces the wildcard address with the loopback address, as {@code serf} does. The JDK would
+   * dial the address of this host's name, where the agent may not listen.
    */
   private static InetAddress dialAddress(InetAddress candidate) throws UnknownHostException {
     if (!candidate.isAnyLocalAddress()) {
@@ -195,7 +195,7 @@ final class Connector {
         resource.close();
       }
     } catch (Exception e) {
-      // Nothing to be done about a socket that does not even close.
+      // The socket is unusable either way.
     }
   }
 }

@@ -4,15 +4,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How a {@link ReconnectingRpcClient} stays connected.
+ * Configures an {@link RpcReconnector}.
  *
- * @param agents one or more equivalent agents, tried in this order, beginning with the one that was
- *     reached last. The first one sets the timeout of calls
- * @param pauseMin the pause after the first round in which no agent was reached; each further pause
- *     is twice as long. All are shortened by a random part of up to half
+ * @param agents one or more equivalent agents. They are tried in order, starting with the agent
+ *     that was reached last. The first agent's call timeout also limits the wait for a connection.
+ * @param pauseMin the pause after the first round in which no agent was reached. Each later pause
+ *     is twice as long, and jitter shortens every pause by up to half.
  * @param pauseMax the longest pause
- * @param silence if an agent sends nothing for this time, a request is sent to it; if it does not
- *     answer within the timeout of calls, its connection is closed
  */
 public record ReconnectOptions(
     List<RpcOptions> agents, Duration pauseMin, Duration pauseMax, Duration silence) {
@@ -31,7 +29,7 @@ public record ReconnectOptions(
     }
   }
 
-  /** Pauses of 0.5 s to 30 s, and a request after 30 s of silence. */
+  /** Returns options with pauses from 0.5 s to 30 s. */
   public static ReconnectOptions of(RpcOptions... agents) {
     return new ReconnectOptions(
         List.of(agents), Duration.ofMillis(500), Duration.ofSeconds(30), Duration.ofSeconds(30));

@@ -4,18 +4,18 @@ import io.kserf.rpc.protocol.RpcResponse;
 import java.util.Map;
 
 /**
- * The outcome of a key operation on the whole cluster. If some members failed or did not answer,
- * this is part of the outcome and not an exception: the others have executed the operation.
+ * The result of a key operation on the whole cluster. Members that failed or did not answer are
+ * reported here rather than in an exception, because the other members have executed the operation.
  *
- * @param error empty if every member reported success, else the agent's summary such as {@code 1/3
- *     nodes reported failure}
- * @param keys for a listing: base64 key to the number of members that hold it
- * @param primaryKeys for a listing: base64 key to the number of members that encrypt with it; empty
- *     if HashiCorp's agent was asked
- * @param messages messages of members, by name
- * @param numNodes members that were queried
- * @param numResp members that answered
- * @param numErr members that failed
+ * @param error the agent's summary, such as {@code 1/3 nodes reported failure}; empty, as on the
+ *     wire, if every member succeeded
+ * @param keys in a listing, the number of members that have each base64 key
+ * @param primaryKeys in a listing, the number of members that encrypt with each key; HashiCorp's
+ *     agents do not report this
+ * @param messages what individual members reported, by name
+ * @param numNodes the number of members that were queried
+ * @param numResp the number of members that answered
+ * @param numErr the number of members that failed
  */
 public record RpcKeys(
     String error,

@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How to reach an agent.
+ * Describes how to connect to an agent.
  *
- * @param address {@code host:port}, IPv6 in brackets; or {@code unix:/path} for a Unix domain
- *     socket, for which {@code tls} is ignored
- * @param authKey empty for none
- * @param tls empty for a plain connection
- * @param connectTimeout bounds the connection and the handshakes
- * @param callTimeout limits the wait for each answer, also if an agent hangs
+ * @param address {@code host:port}, with an IPv6 address in brackets, or {@code unix:/path} for a
+ *     Unix socket, which ignores {@code tls}
+ * @param authKey the agent's token; empty if it requires none
+ * @param tls empty for an unencrypted connection
+ * @param connectTimeout the time limit for connecting, including the handshakes
+ * @param callTimeout the time limit for each response
  */
 public record RpcOptions(
     String address,
@@ -39,7 +39,7 @@ public record RpcOptions(
     return withTls(new TlsClient(files));
   }
 
-  /** As above, with a client that other connections can share. */
+  /** Like {@link #withTls(ClientTls)}, with a TLS client that several connections can share. */
   public RpcOptions withTls(TlsClient client) {
     return new RpcOptions(address, authKey, Optional.of(client), connectTimeout, callTimeout);
   }

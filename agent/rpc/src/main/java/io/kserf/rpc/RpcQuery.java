@@ -9,12 +9,12 @@ import java.util.Map;
  * A query to the cluster, or a user event to some of its members. {@link #of} queries every member,
  * requests acks, and uses the agent's default timeout, which depends on the cluster's size.
  *
- * @param filterNodes the names of the members to query; empty for all
- * @param filterTags regular expressions by tag that a member must match
- * @param relayFactor how many members pass on a copy of every answer, 0 to 255
- * @param timeout zero for the agent's default
- * @param event whether members deliver it as a user event, as agents of Kserf do. HashiCorp's agent
- *     sends a plain query instead, and its members always get one. Acks are then always requested
+ * @param filterNodes the names of the members to query; empty for all members
+ * @param filterTags regular expressions that a member's tags must match
+ * @param relayFactor how many members relay a copy of each response, from 0 to 255
+ * @param timeout zero selects the agent's default
+ * @param event whether Kserf members deliver the message as a user event, which always requests
+ *     acks. HashiCorp's agents send and deliver a plain query instead.
  */
 public record RpcQuery(
     String name,

@@ -4,20 +4,20 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** The clock of a {@link ReconnectingRpcClient}, and a sleep that other threads can end. */
+/** The clock of an {@link RpcReconnector}, with a sleep that other threads can cut short. */
 interface WakeableTimer {
   long nanoTime();
 
-  /** Sleeps until it is woken, at most this long. */
+  /** Sleeps for the given time, or until {@link #wakeUp} is called. */
   void await(Duration atMost) throws InterruptedException;
 
-  /** Ends a sleep: the next one, if there is none now. Any thread may call. */
+  /** Ends the current sleep, or the next one if no thread is sleeping. Thread-safe. */
   void wakeUp();
 
   /** Discards earlier calls of {@link #wakeUp}. */
   void reset();
 
-  /** Uses the machine's clock. */
+  /** Uses the system clock. */
   final class Real implements WakeableTimer {
     private final Semaphore wakeUps = new Semaphore(0);
 

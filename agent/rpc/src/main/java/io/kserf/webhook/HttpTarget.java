@@ -10,12 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Requests to hosts with an underscore in their name. Docker gives services such names, and
- * resolvers and other clients accept them; but {@link URI} finds no host in {@code
- * http://hook_sink:8080/}, and the JDK's HTTP client refuses it.
+ * Builds HTTP requests, including those to hosts with an underscore in their name. Docker gives
+ * services such names, and resolvers and other clients accept them. However, {@link URI} finds no
+ * host in {@code http://hook_sink:8080/}, so the JDK's HTTP client rejects the URL.
  *
- * <p>Call one of these methods before the process makes its first HTTP client: that reads once
- * whether a request may set the header {@code Host}.
+ * <p>Call one of these methods before the process creates its first HTTP client, because the JDK
+ * decides only once whether requests may set the {@code Host} header.
  */
 public final class HttpTarget {
   private static final Pattern AUTHORITY = Pattern.compile("([A-Za-z0-9._-]+)(:[0-9]{0,5})?");
@@ -26,7 +26,7 @@ public final class HttpTarget {
 
   private HttpTarget() {}
 
-  /** The host of a URL; empty if it has none. */
+  /** Returns the host of a URL, if it has one. */
   public static Optional<String> host(URI uri) {
     if (uri.getHost() != null) {
       return Optional.of(uri.getHost());
@@ -38,11 +38,11 @@ public final class HttpTarget {
   }
 
   /**
-   * Begins a request. A host with an underscore is resolved here, which blocks, and sent in the
-   * header {@code Host}. Over TLS the client must expect its name, see {@link
-   * io.kserf.rpc.tls.ClientTls#withServerName}.
+   * Starts building a request. If the host has an underscore, this method blocks to resolve it, and
+   * puts the name in the {@code Host} header. With TLS, the client must then be told to expect that
+   * name; see {@link io.kserf.rpc.tls.ClientTls#withServerName}.
    *
-   * @throws IllegalArgumentException if this is no URL of HTTP with a host
+   * @throws IllegalArgumentException if the URI is not an HTTP URL with a host
    * @throws UnknownHostException if the host cannot be resolved
    */
   public static HttpRequest.Builder request(URI uri) throws UnknownHostException {

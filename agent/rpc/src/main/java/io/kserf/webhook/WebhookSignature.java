@@ -9,8 +9,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signs requests as the <a href="https://www.standardwebhooks.com">Standard Webhooks</a>
- * specification defines: with an HMAC-SHA256 of id, time and body.
+ * Signs requests according to the <a href="https://www.standardwebhooks.com">Standard Webhooks</a>
+ * specification, with an HMAC-SHA256 of the ID, the time and the body.
  */
 public final class WebhookSignature {
   private static final String ALGORITHM = "HmacSHA256";
@@ -18,11 +18,11 @@ public final class WebhookSignature {
   private WebhookSignature() {}
 
   /**
-   * The three headers of a signed request, by name.
+   * Returns the three headers of a signed request, by name.
    *
    * @param key must not be empty
-   * @param id is the same for all repeats of a message
-   * @param now by the wall clock, because the receiver rejects old requests
+   * @param id must be the same for all retries of a message
+   * @param now the wall clock time, because the receiver rejects old requests
    */
   public static Map<String, String> headers(byte[] key, String id, Instant now, byte[] body) {
     String seconds = Long.toString(now.getEpochSecond());

@@ -176,7 +176,7 @@ class AsyncRpcTest {
     }
   }
 
-  /** The refusal is under way when the subscriber cancels. */
+  /** The subscriber cancels before the refusal arrives. */
   @Test
   void aCancelledStreamDoesNotBeginWithThePlainFilter() throws Exception {
     try (var agent =

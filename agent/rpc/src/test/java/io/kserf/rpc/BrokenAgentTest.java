@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Agents that hang or die, and other servers: the caller waits for a bounded time and gets one
- * clear line.
+ * Checks that a caller waits for a bounded time and gets a clear error if the agent hangs or dies,
+ * or the server is not an agent.
  */
 @Timeout(120)
 class BrokenAgentTest {

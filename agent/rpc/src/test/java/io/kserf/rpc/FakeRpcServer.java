@@ -39,7 +39,7 @@ final class FakeRpcServer implements AutoCloseable {
   }
 
   /**
-   * @param address for instance that of a former server
+   * @param address may be the address of a previous server
    */
   private static FakeRpcServer behavingAt(InetSocketAddress address, Behaviour behaviour) {
     // The former server may not have released its port yet.

@@ -14,9 +14,9 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Set;
 
 /**
- * Rules for code in native executables, for the tests of each of them. A native executable lacks
- * classes that are looked up at run time, and threads, seeds and clocks in static initialisers
- * would come from the machine that built it.
+ * ArchUnit rules for code that runs in a native executable. A native executable lacks classes that
+ * are looked up at run time. Threads, seeds and clocks in static initializers would come from the
+ * build machine.
  */
 public final class NativeSafety {
   private static final Set<String> OF_ONE_PROCESS =
@@ -48,7 +48,8 @@ public final class NativeSafety {
           .orShould()
           .callMethod(ClassLoader.class, "loadClass", String.class)
           .orShould()
-          // By name: a mention of the class itself would be a dependency of these rules.
+          // The classes are matched by name, because a class literal would make these rules depend
+          // on them.
           .dependOnClassesThat()
           .haveNameMatching(
               "java\\.util\\.ServiceLoader|java\\.lang\\.reflect\\.(Method|Field|Constructor|Proxy)");
@@ -75,7 +76,7 @@ public final class NativeSafety {
 
   private static void report(JavaClass type, JavaCodeUnit initialiser, ConditionEvents events) {
     initialiser.getCallsFromSelf().stream()
-        // A lambda is made there, and runs later.
+        // The initializer only creates the lambda, which runs later.
         .filter(call -> !call.isDeclaredInLambda())
         .filter(
             call ->

@@ -232,7 +232,7 @@ class RpcClientTest {
       var stream = client.stream("*", records::add);
       stream.stop();
       stream.stop();
-      client.forceLeave("gone", false); // its answer comes behind the straggler
+      client.forceLeave("gone", false); // The response follows the late record.
       assertThat(records).isEmpty();
     }
   }
@@ -308,7 +308,7 @@ class RpcClientTest {
       for (int i = 0; i < queries; i++) {
         client.query(RpcQuery.of("load", new byte[0]), answers::add).stop();
       }
-      client.forceLeave("gone", false); // Their answers come before its own.
+      client.forceLeave("gone", false); // The query records precede this response.
       assertThat(sequenceNumbers).hasSize(queries);
       assertThat(answers).isEmpty();
     }

@@ -81,14 +81,14 @@ class RpcGuideTest {
     try (var agent = FakeRpcServer.answering(this::answer)) {
       String address = agent.address();
       String token = "s3cret";
-      // The guide's text, from here:
+      // Start of the guide's example.
       try (RpcClient client = RpcClient.connect(RpcOptions.of(address).withAuthKey(token))) {
         for (RpcMember member : client.members()) {
           System.out.println(member.name() + " " + member.status());
         }
         client.userEvent("deploy", "v42".getBytes(UTF_8), true);
       }
-      // To here.
+      // End of the guide's example.
     }
     assertThat(requests).hasSize(3).last().isInstanceOf(RpcRequest.Event.class);
   }
@@ -106,14 +106,14 @@ class RpcGuideTest {
     try (var agent =
         FakeRpcServer.answeringOverTls(TlsServer.load(demanding, warning -> {}), this::answer)) {
       String address = agent.address();
-      // The guide's text, from here:
+      // Start of the guide's example.
       RpcOptions secure =
           RpcOptions.of(address)
               .withTls(
                   ClientTls.trusting(Path.of(folder, "ca.pem"))
                       .withCertificate(Path.of(folder, "tls.crt"), Path.of(folder, "tls.key"))
                       .withServerName("agent.example"));
-      // To here.
+      // End of the guide's example.
       try (var client = RpcClient.connect(secure)) {
         assertThat(client.members()).hasSize(1);
       }
@@ -125,20 +125,20 @@ class RpcGuideTest {
     List<String> names = List.of("a", "b");
     try (var agent = FakeRpcServer.answering(this::answer);
         var client = RpcClient.connect(RpcOptions.of(agent.address()))) {
-      // The guide's text, from here:
+      // Start of the guide's example.
       List<CompletableFuture<Optional<RpcCoordinate>>> coordinates =
           names.stream().map(name -> client.async(c -> c.coordinate(name))).toList();
       CompletableFuture<Integer> reached =
           client.within(Duration.ofSeconds(60)).async(c -> c.join(List.of("10.0.0.9"), false));
-      // To here.
+      // End of the guide's example.
       assertThat(coordinates).hasSize(2);
       assertThat(reached.toCompletableFuture().get(1, TimeUnit.MINUTES)).isEqualTo(1);
       Collected<RpcQueryRecord> subscriber = Collected.subscriber();
       Collected<RpcEvent> records = Collected.subscriber();
-      // And from here:
+      // Start of the guide's next example.
       client.query(RpcQuery.of("load", new byte[0])).subscribe(subscriber);
       client.stream("member-join,user:deploy").subscribe(records);
-      // To here.
+      // End of the guide's example.
       subscriber.end().get(1, TimeUnit.MINUTES);
       assertThat(records.next()).isInstanceOf(RpcEvent.Members.class);
     }
@@ -149,7 +149,7 @@ class RpcGuideTest {
     try (var agent = FakeRpcServer.answering(this::answer)) {
       String address = agent.address();
       String otherAddress = agent.address();
-      // The guide's text, from here:
+      // Start of the guide's example.
       var agents = ReconnectOptions.of(RpcOptions.of(address), RpcOptions.of(otherAddress));
       RpcReconnector.Listener onConnected =
           client -> {

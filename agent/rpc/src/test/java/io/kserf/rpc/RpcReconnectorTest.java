@@ -87,7 +87,10 @@ class RpcReconnectorTest {
     return agent;
   }
 
-  /** Accepts every request; its streams begin with an event of the given name. */
+  /**
+   * Starts an agent that accepts every request, and begins each stream with an event of the given
+   * name.
+   */
   private FakeRpcServer streamingAt(String address, String event) {
     return agentAt(
         address,
@@ -107,11 +110,12 @@ class RpcReconnectorTest {
     return next;
   }
 
-  /** Waits for the client's next pause, which must be one of that step. */
+  /** Waits for the reconnector's next pause, which must match the given backoff step. */
   private Duration awaitPause(Duration step) throws InterruptedException {
     Duration pause = alarm.nextSleep();
     if (pause.equals(SILENCE)) {
-      // That was the sleep of the former connection, which is missing if that was lost at once.
+      // That sleep belonged to the previous connection. It is missing if the connection was lost at
+      // once.
       pause = alarm.nextSleep();
     }
     assertThat(pause).isBetween(step.dividedBy(2), step);
@@ -119,8 +123,8 @@ class RpcReconnectorTest {
   }
 
   /**
-   * An address on which no other test listens, now or later: a free port of a common address might
-   * be taken before this test uses it again.
+   * Returns an address on which no other test ever listens. A free port on a shared address might
+   * be taken before this test reuses it.
    */
   private static String unusedAddress() {
     long pid = ProcessHandle.current().pid();
@@ -246,7 +250,7 @@ class RpcReconnectorTest {
             unusedAddress(),
             (call, out) -> {
               if (call.request() instanceof RpcRequest.Event) {
-                out.close(); // it may have been sent on to the cluster, or not
+                out.close(); // The agent may have executed the command.
               } else {
                 out.write(RpcEncoder.response(call.seq(), ""));
               }
@@ -293,8 +297,7 @@ class RpcReconnectorTest {
     assertThat(alarm.nextSleep()).isEqualTo(SILENCE);
     alarm.advance(SILENCE);
     assertThat(requests.poll(1, TimeUnit.MINUTES)).isEqualTo(new RpcRequest.Stop(0));
-    link.client()
-        .forceLeave("x", false); // its answer follows that to the request after the silence
+    link.client().forceLeave("x", false); // The response follows that to the keep-alive.
     alarm.nextSleep();
     alarm.advance(LONG);
     link.client().forceLeave("x", false);
@@ -312,7 +315,7 @@ class RpcReconnectorTest {
     var agent = streamingAt(address, "x");
     alarm.advance(pause);
     assertThat(alarm.nextSleep()).isEqualTo(SILENCE);
-    agent.close(); // at once: the pauses go on growing
+    agent.close(); // The connection was short, so the pauses keep growing.
     pause = awaitPause(MIN.multipliedBy(8));
     agent = streamingAt(address, "x");
     alarm.advance(pause);
@@ -400,7 +403,7 @@ class RpcReconnectorTest {
     assertClosed(sent);
     assertThatThrownBy(() -> link.client().members()).hasMessage("client closed");
     await().until(link::hasEnded);
-    assertThat(changes).hasSize(1); // its own close is not reported
+    assertThat(changes).hasSize(1); // Closing the reconnector is not reported.
   }
 
   @Test

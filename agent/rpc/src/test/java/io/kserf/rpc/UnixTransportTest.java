@@ -132,7 +132,7 @@ class UnixTransportTest {
     assertFailure("unix:" + file, "dial unix %s: connect: ".formatted(file));
   }
 
-  /** No process accepts: the kernel would let a blocking attempt wait for ever. */
+  /** No process accepts connections, so a blocking connect would wait forever. */
   @Test
   void aFullQueueFailsAtOnce() throws IOException {
     try (var first = dialled();

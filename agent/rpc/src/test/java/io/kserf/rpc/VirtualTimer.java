@@ -11,7 +11,7 @@ final class VirtualTimer implements WakeableTimer {
   private long now;
   private boolean wokenUp;
 
-  /** The length of the next sleep, when it has begun. */
+  /** Waits until the next sleep starts, and returns its length. */
   Duration nextSleep() throws InterruptedException {
     Duration sleep = sleeps.poll(1, TimeUnit.MINUTES);
     if (sleep == null) {

@@ -12,9 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
 
-/**
- * The HTTP server of a pod, on loopback. It records its requests, and responds as the test says.
- */
+/** A pod's HTTP server on loopback. It records requests, and responds as the test specifies. */
 public final class FakePod implements AutoCloseable {
   private static final Pattern PAYLOAD = Pattern.compile("\"payload\":\"([^\"]*)\"");
 
@@ -27,7 +25,7 @@ public final class FakePod implements AutoCloseable {
   /** A request that has arrived. */
   public record Request(String path, Headers headers, String body) {}
 
-  /** On a free port. */
+  /** Starts the server on a free port. */
   public FakePod() {
     this(0);
   }

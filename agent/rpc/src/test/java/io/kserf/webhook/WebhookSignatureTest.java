@@ -8,7 +8,7 @@ import java.util.Base64;
 import org.junit.jupiter.api.Test;
 
 class WebhookSignatureTest {
-  /** The example of the specification's own libraries. */
+  /** Uses the test vector from the specification's reference libraries. */
   @Test
   void signaturesAreThoseOfStandardWebhooks() {
     byte[] key = Base64.getDecoder().decode("MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");

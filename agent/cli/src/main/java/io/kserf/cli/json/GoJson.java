@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON with Go's escapes, indented by two blanks as in Go, or on one line. A JSON library would
- * take longer to load than the rest of a command, and none escapes as Go does.
+ * Writes JSON with Go's escapes, either indented by two spaces as Go does, or on one line. A JSON
+ * library would take longer to load than the rest of a command, and no library escapes text as Go
+ * does.
  */
 public final class GoJson {
   private static final String INDENT = "  ";
@@ -25,7 +26,9 @@ public final class GoJson {
   }
 
   /**
-   * @param value a map with string keys (written in its own order), a list, a string, a number or
+   * Returns indented JSON.
+   *
+   * @param value a map with string keys (written in iteration order), a list, a string, a number or
    *     null
    */
   public static String of(@Nullable Object value) {
@@ -34,7 +37,7 @@ public final class GoJson {
     return json.out.toString();
   }
 
-  /** Prints such a value on one line, in pieces as it may be long. */
+  /** Prints a value on one line. The output is written in pieces, because it may be long. */
   public static void printLine(PrintStream to, @Nullable Object value) {
     var json =
         new GoJson(
@@ -52,7 +55,7 @@ public final class GoJson {
       case Map<?, ?> map -> map(map, lineStart);
       case List<?> list -> list(list, lineStart);
       case String text -> text(text);
-      case Double number when !Double.isFinite(number) -> out.append("null"); // JSON has none.
+      case Double number when !Double.isFinite(number) -> out.append("null"); // JSON has no NaN.
       case null, default -> out.append(value);
     }
   }
@@ -122,7 +125,10 @@ public final class GoJson {
     out.append('"');
   }
 
-  /** A control character, or an unpaired surrogate, which stands for a byte that is not UTF-8. */
+  /**
+   * Whether a character is a control character, or an unpaired surrogate that represents an invalid
+   * UTF-8 byte.
+   */
   private static boolean isUnprintable(String text, int i) {
     char c = text.charAt(i);
     return Character.isISOControl(c)

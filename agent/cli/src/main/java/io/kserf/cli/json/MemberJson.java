@@ -5,11 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A member as {@code serf members -format=json} prints it. */
+/** Converts a member to the JSON that {@code serf members -format=json} prints. */
 public final class MemberJson {
   private MemberJson() {}
 
-  /** For {@link GoJson}. The map is new, so that the caller may add fields. */
+  /** Returns a new map for {@link GoJson}, to which the caller may add fields. */
   public static Map<String, Object> of(RpcMember m) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", m.name());

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The connected clients. Limits what a client that hangs can cost: it must authenticate within ten
- * seconds, unauthenticated clients displace only each other, and a client that does not read is
- * disconnected after a minute.
+ * Tracks the connected clients, and limits what a hanging client can cost. A client must
+ * authenticate within ten seconds, unauthenticated clients can only displace each other, and a
+ * client that stops reading is disconnected after a minute.
  */
 final class ConnectionRegistry {
   static final int MAX_CONNECTIONS = 512;
@@ -27,8 +27,8 @@ final class ConnectionRegistry {
   }
 
   /**
-   * Adds a connection, and if necessary closes the oldest unauthenticated one; false if there is no
-   * room.
+   * Adds a connection, closing the oldest unauthenticated connection if necessary. Returns false if
+   * there is no room.
    */
   synchronized boolean add(ServerConnection connection) {
     if (closed) {
@@ -80,7 +80,7 @@ final class ConnectionRegistry {
     }
   }
 
-  /** Closes all connections, and later ones at once. */
+  /** Closes all connections, and refuses new ones. */
   synchronized void close() {
     closed = true;
     connections.forEach(ServerConnection::close);

@@ -1,6 +1,6 @@
 package io.kserf.daemon.rpc;
 
-/** A request after which the connection is closed. The message is for the log. */
+/** The server must close the connection because of a request. The message is written to the log. */
 public final class ConnectionRejectedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -3,13 +3,13 @@ package io.kserf.daemon.rpc;
 import io.kserf.rpc.protocol.RpcEncoder;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.event.HandlerFilter;
-import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
+import io.kserf.swim.Log;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Sends the events that one {@code stream} request asked for to its client. */
+/** Sends the events that match a {@code stream} request to the client. */
 final class EventStream implements Consumer<ClusterEvent> {
   private final long seq;
   private final List<HandlerFilter> filters;

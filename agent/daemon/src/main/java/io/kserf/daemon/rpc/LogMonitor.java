@@ -6,8 +6,8 @@ import io.kserf.rpc.protocol.RpcResponse;
 import java.util.function.Consumer;
 
 /**
- * Sends the lines of the log that a {@code monitor} request asked for to its client. Called under
- * the log's own lock, so it must not log: the stream itself reports dropped lines.
+ * Sends log lines to the client of a {@code monitor} request. This class runs under the log's lock
+ * and must not log, so it reports dropped lines in the stream itself.
  */
 final class LogMonitor implements Consumer<LogLine> {
   private final long seq;

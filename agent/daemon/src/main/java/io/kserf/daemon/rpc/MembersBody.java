@@ -8,16 +8,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of the answer to {@code members}, encoded once for as long as the list is the same
- * object, as it is while no member changes. One for all connections; thread-safe.
+ * Caches the encoded response to {@code members}. The member list stays the same object until a
+ * member changes, so the cache compares by identity. All connections share one instance.
+ * Thread-safe.
  */
 final class MembersBody {
-  // Two threads may both encode at the same time; either result may stay.
+  // Two threads may encode at the same time. It does not matter which result is kept.
   private volatile @Nullable SoftReference<Encoded> cached;
 
   private record Encoded(List<SerfMember> members, byte[] body) {}
 
-  /** Shared: callers must not change it. */
+  /** Returns a shared array, which callers must not modify. */
   byte[] of(List<SerfMember> members) {
     SoftReference<Encoded> kept = cached;
     Encoded encoded = kept == null ? null : kept.get();

@@ -6,17 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * The queries that one connection's streams have delivered and that it may still answer, by the
- * numbers that its client uses for them: 1, 2, … in the order of delivery. Thread-safe.
+ * The queries that a connection's streams have delivered and that its client may still respond to.
+ * The queries are numbered from 1, in the order of delivery. Thread-safe.
  */
 final class PendingQueries {
-  /** If there are more, the oldest are dropped. */
+  /** Beyond this limit, the oldest queries are dropped. */
   static final int CAPACITY = 1024;
 
   private final SequencedMap<Long, ClusterEvent.Query> pending = new LinkedHashMap<>();
   private long lastId;
 
-  /** Returns the query's number. */
+  /** Returns the ID that the client uses to respond to the query. */
   synchronized long add(ClusterEvent.Query query) {
     pending.values().removeIf(PendingQueries::isOver);
     pending.put(++lastId, query);
@@ -27,7 +27,7 @@ final class PendingQueries {
   }
 
   /**
-   * @throws SerfException with Serf's text if there is no such query, or it takes no answer
+   * @throws SerfException with Serf's text if the query is unknown or no longer accepts a response
    */
   void respond(long id, byte[] payload) {
     ClusterEvent.Query query;

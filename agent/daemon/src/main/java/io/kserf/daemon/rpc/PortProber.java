@@ -25,25 +25,28 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Tests a TCP port of members, all at once. A refused connection is an answer, too: the member's
- * machine is up. Answers are remembered, as only an address that has answered before can fall
- * silent. Thread-safe.
+ * Probes a TCP port of several members in parallel. A refused connection counts as an answer,
+ * because it shows that the member's machine is up. Answers are remembered, because an address
+ * counts as silent only if it has answered before. Thread-safe.
  */
 final class PortProber {
-  /** How long a request waits. Most answers take less time, even from far away. */
+  /** How long a request waits. Most answers arrive sooner, even over long distances. */
   private static final Duration WAIT = Duration.ofMillis(800);
 
-  /** How long a connection keeps trying in the background. */
+  /** How long a connection attempt continues in the background. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /**
-   * A late answer counts for the following requests for as long as it took, plus this margin. So a
-   * machine behind a slow link is not reported as silent, and one that dies soon after a short
-   * outage is.
+   * A late answer stays valid for as long as it took to arrive, plus this margin. As a result, a
+   * machine behind a slow link is not reported as silent, but a machine that dies soon after a
+   * short outage is.
    */
   private static final Duration LATE_ANSWER_MARGIN = Duration.ofSeconds(1);
 
-  /** If a machine is silent for longer while its member is alive, a firewall drops the packets. */
+  /**
+   * If a machine is silent for longer than this while its member is alive, a firewall must be
+   * dropping the packets.
+   */
   private static final long MEMORY_NANOS = Duration.ofMinutes(2).toNanos();
 
   private final LongSupplier nanoTime;
@@ -51,7 +54,7 @@ final class PortProber {
   /** When each address last answered, or was last silent while its member was not alive. */
   private final Map<InetSocketAddress, Long> lastAnswers = new ConcurrentHashMap<>();
 
-  /** Until when each answer counts that arrived after its request had ended. */
+  /** The expiry time of each answer that arrived after its request had finished. */
   private final Map<InetSocketAddress, Long> lateAnswers = new ConcurrentHashMap<>();
 
   /**
@@ -62,8 +65,8 @@ final class PortProber {
   }
 
   /**
-   * @param addressTags tags with further addresses of a member's machine; if one is missing, the
-   *     machine never counts as silent
+   * @param addressTags tags that hold additional addresses of a member's machine; a machine that
+   *     lacks one of the tags never counts as silent
    * @throws UncheckedIOException if this machine cannot open sockets
    */
   RpcPortProbe probe(List<SerfMember> members, int port, List<String> addressTags) {
@@ -112,7 +115,7 @@ final class PortProber {
     }
   }
 
-  /** The kernel makes the connections, so an agent that is short of CPU time misses no answer. */
+  /** The kernel completes the connections, so an agent that is starved of CPU misses no answer. */
   private Set<InetSocketAddress> answering(List<InetSocketAddress> addresses) {
     var answering = new HashSet<InetSocketAddress>();
     var connections = new Connections();
@@ -141,8 +144,8 @@ final class PortProber {
   }
 
   /**
-   * Connection attempts that have not ended. Local errors are thrown as {@link
-   * UncheckedIOException}: they are no silence.
+   * The connection attempts in progress. A local error is thrown, because it says nothing about the
+   * remote machine.
    */
   private static final class Connections implements AutoCloseable {
     private final Selector selector = unchecked(Selector::open);

@@ -15,7 +15,7 @@ final class QueryReplyStream implements Flow.Subscriber<QueryReply> {
   private volatile Optional<Flow.Subscription> replies = Optional.empty();
 
   /**
-   * @param openQueries contains this object until the query is over
+   * @param openQueries the set to which this stream belongs until the query ends
    */
   QueryReplyStream(long seq, WriteQueue.StreamQueue stream, Set<QueryReplyStream> openQueries) {
     this.seq = seq;
@@ -33,7 +33,7 @@ final class QueryReplyStream implements Flow.Subscriber<QueryReply> {
   @Override
   public void onSubscribe(Flow.Subscription subscription) {
     replies = Optional.of(subscription);
-    // The stream drops what a slow client does not read, as Serf does.
+    // The write queue drops the replies that a slow client does not read, as Serf does.
     subscription.request(Long.MAX_VALUE);
   }
 
@@ -49,8 +49,8 @@ final class QueryReplyStream implements Flow.Subscriber<QueryReply> {
   }
 
   /**
-   * The member has stopped. Does not send the last record, because incomplete replies must not look
-   * complete.
+   * Called when the member has stopped. The final record is not sent, so that incomplete replies do
+   * not look complete.
    */
   @Override
   public void onError(Throwable cause) {

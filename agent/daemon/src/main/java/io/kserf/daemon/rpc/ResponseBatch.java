@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Answers to a client that has already sent its next requests. They are sent together, in the order
- * of the requests, and never wait for the client. For the connection's own thread.
+ * Collects the responses to a client that pipelines its requests, and sends them together, in
+ * request order. Only the connection's own thread may use it.
  */
 final class ResponseBatch {
   private static final int MAX_RESPONSES = 128;
@@ -28,9 +28,9 @@ final class ResponseBatch {
   }
 
   /**
-   * Adds an answer that another thread still works on.
+   * Adds a response that another thread is still computing.
    *
-   * @param response does not fail
+   * @param response must not complete exceptionally
    */
   void add(CompletableFuture<byte[]> response) throws InterruptedException {
     if (waiting.size() == MAX_RESPONSES) {
@@ -40,8 +40,8 @@ final class ResponseBatch {
   }
 
   /**
-   * Sends all answers. Must be called before anything that may take long. Waits for answers that
-   * other threads still work on.
+   * Sends all responses, after waiting for those that are still being computed. Call this method
+   * before any slow operation.
    */
   void send() throws InterruptedException {
     if (!waiting.isEmpty()) {

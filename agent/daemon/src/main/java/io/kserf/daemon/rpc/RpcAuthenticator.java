@@ -1,77 +1,109 @@
 package io.kserf.daemon.rpc;
 
 import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.serf.SerfException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 
 /**
- * Checks what a connection must send before its commands are executed: the handshake, and a token
- * if one is required. Over TLS, {@link TlsAcceptor} has checked the client's certificate before, if
- * one is required. A Unix socket needs no token.
+ * Decides which requests of a connection are executed. A client must send the handshake first, and
+ * then a token if one is required. Over TLS, {@link TlsAcceptor} has already checked the client's
+ * certificate.
  */
 final class RpcAuthenticator {
-  /** The error for a client that may only read. */
-  static final String DENIED = "Permission denied: this token may only read";
-
-  private static final int VERSION = 1;
-
-  /** After that many wrong tokens the connection is closed. */
+  /** The connection is closed after this many wrong tokens. */
   private static final int MAX_WRONG_TOKENS = 5;
 
-  private final TokenStore tokens;
+  private enum Permission {
+    NONE,
+    READ,
+    ALL
+  }
+
+  private final String fullToken;
+  private final String readToken;
+  private final boolean requiresToken;
   private boolean handshakeDone;
   private int wrongTokens;
   private volatile Permission permission = Permission.NONE;
 
-  RpcAuthenticator(TokenStore tokens) {
-    this.tokens = tokens;
+  /**
+   * @param fullToken allows every command; empty if clients need no token
+   * @param readToken allows read-only commands; empty if there is no such token
+   * @param requiresToken false if clients may skip authentication even though a token is configured
+   */
+  RpcAuthenticator(String fullToken, String readToken, boolean requiresToken) {
+    this.fullToken = fullToken;
+    this.readToken = readToken;
+    this.requiresToken = requiresToken && !fullToken.isEmpty();
   }
 
-  /** Whether its commands are executed. Thread-safe. */
+  boolean isHandshakeDone() {
+    return handshakeDone;
+  }
+
+  /** Thread-safe. */
   boolean isAuthenticated() {
     return permission != Permission.NONE;
   }
 
-  /** Why the request is refused, in Serf's words; empty if it is not. */
-  String refusal(RpcRequest request) {
-    if (request instanceof RpcRequest.Handshake) {
-      return "";
-    }
-    if (!handshakeDone) {
-      return "Handshake required";
-    }
-    return isAuthenticated() || request instanceof RpcRequest.Auth ? "" : "Authentication required";
+  boolean hasTooManyWrongTokens() {
+    return wrongTokens >= MAX_WRONG_TOKENS;
   }
 
-  /** Whether an authenticated client may send this request. */
-  boolean allows(RpcRequest request) {
-    return permission.allows(request);
-  }
-
-  /** Whether the connection must be closed after a refused request. */
-  boolean shouldClose() {
-    return !handshakeDone || wrongTokens >= MAX_WRONG_TOKENS;
-  }
-
-  /** Returns an error, or the empty string. */
-  String handshake(RpcRequest.Handshake handshake) {
+  /**
+   * @throws SerfException with Serf's text if the handshake is refused
+   */
+  void handshake(int version) {
     if (handshakeDone) {
-      return "Handshake already performed";
+      throw new SerfException("Handshake already performed");
     }
-    if (handshake.version() != VERSION) {
-      return "Unsupported IPC version";
+    if (version != RpcRequest.Handshake.VERSION) {
+      throw new SerfException("Unsupported IPC version");
     }
     handshakeDone = true;
-    permission = tokens.permissionWithoutToken();
-    return "";
+    permission = requiresToken ? Permission.NONE : Permission.ALL;
   }
 
-  /** Returns an error, or the empty string. The last valid token counts. */
-  String authenticate(RpcRequest.Auth auth) {
-    Permission granted = tokens.permissionOf(auth.authKey());
-    if (granted == Permission.NONE) {
+  /**
+   * Returns whether the token is valid. The last valid token counts. If none is configured, only
+   * the empty token is valid, as in Serf.
+   */
+  boolean authenticate(String token) {
+    boolean isFull = matches(fullToken, token);
+    boolean isRead = matches(readToken, token) && !readToken.isEmpty();
+    if (isFull || isRead) {
+      permission = isFull ? Permission.ALL : Permission.READ;
+    } else {
       wrongTokens++;
-      return "Invalid authentication token";
     }
-    permission = granted;
-    return "";
+    return isFull || isRead;
+  }
+
+  /** Compares in constant time. */
+  private static boolean matches(String expected, String offered) {
+    return MessageDigest.isEqual(
+        expected.getBytes(StandardCharsets.UTF_8), offered.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Whether the client's token allows this request. The read token allows only commands that change
+   * nothing, return no secret and start no handler, which excludes {@code query} and {@code
+   * list-keys}.
+   */
+  boolean allows(RpcRequest request) {
+    return switch (request) {
+      case RpcRequest.Members _,
+          RpcRequest.MembersFiltered _,
+          RpcRequest.Stats _,
+          RpcRequest.GetCoordinate _,
+          RpcRequest.StreamEvents _,
+          RpcRequest.Monitor _ ->
+          isAuthenticated();
+      // These commands affect only the connection itself.
+      case RpcRequest.Handshake _, RpcRequest.Auth _, RpcRequest.Stop _, RpcRequest.Unsupported _ ->
+          true;
+      default -> permission == Permission.ALL;
+    };
   }
 }

@@ -4,12 +4,12 @@ import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.serf.ClusterEvent;
 import java.util.function.ToLongFunction;
 
-/** Events as RPC shows them. */
+/** Converts cluster events to their RPC form. */
 public final class RpcEvents {
   private RpcEvents() {}
 
   /**
-   * @param queryId the id by which a client can respond to a query
+   * @param queryId assigns the ID with which a client can respond to a query
    */
   public static RpcEvent of(ClusterEvent event, ToLongFunction<ClusterEvent.Query> queryId) {
     return switch (event) {

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Members as RPC shows them, and the filter of {@code members-filtered}. */
+/** Converts members to their RPC form, and implements the filter of {@code members-filtered}. */
 public final class RpcMembers {
   private RpcMembers() {}
 
@@ -67,8 +67,8 @@ public final class RpcMembers {
   }
 
   /**
-   * @throws ConnectionRejectedException if an expression is malformed: Serf closes the connection
-   *     without an answer
+   * @throws ConnectionRejectedException if an expression is invalid, because Serf then closes the
+   *     connection without a response
    */
   public static List<SerfMember> filter(List<SerfMember> members, MembersFiltered filter) {
     Pattern name = compile(filter.name());
@@ -86,7 +86,10 @@ public final class RpcMembers {
         .toList();
   }
 
-  /** Anchored as Serf does it, without a group: {@code a|b} is {@code ^a} or {@code b$}. */
+  /**
+   * Anchors the expression as Serf does, without a group: {@code a|b} means {@code ^a} or {@code
+   * b$}.
+   */
   private static Pattern compile(String expression) {
     try {
       return BoundedRegex.compile("^" + expression + "$");

@@ -6,6 +6,7 @@ import io.kserf.daemon.config.Endpoint;
 import io.kserf.daemon.config.RpcConfig;
 import io.kserf.daemon.log.LogWriter;
 import io.kserf.swim.Log.Level;
+import io.kserf.swim.SocketError;
 import io.kserf.swim.Telemetry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,10 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Serves RPC wherever it is configured to be: on a TCP port, on a Unix socket, or on both. */
+/** Serves RPC on a TCP port, a Unix socket, or both. */
 public final class RpcServer implements AutoCloseable {
+  private static final Duration ACCEPT_RETRY_DELAY = Duration.ofSeconds(1);
+
   private final List<Listener> listeners = new ArrayList<>();
   private final ConnectionRegistry connections;
+  private final RpcConfig config;
   private final Agent agent;
   private final LogWriter log;
   private final Telemetry telemetry;
@@ -29,8 +33,14 @@ public final class RpcServer implements AutoCloseable {
   private Optional<TlsAcceptor> tls = Optional.empty();
 
   private RpcServer(
-      Agent agent, LogWriter log, Telemetry telemetry, Runnable onLeft, RpcTimeouts timeouts) {
+      RpcConfig config,
+      Agent agent,
+      LogWriter log,
+      Telemetry telemetry,
+      Runnable onLeft,
+      RpcTimeouts timeouts) {
     this.connections = new ConnectionRegistry(timeouts, log);
+    this.config = config;
     this.agent = agent;
     this.log = log;
     this.telemetry = telemetry;
@@ -39,10 +49,10 @@ public final class RpcServer implements AutoCloseable {
   }
 
   /**
-   * Binds and begins to serve.
+   * Binds the listeners and starts serving.
    *
-   * @param onLeft called after a client has ordered the agent to leave and has its answer
-   * @throws AgentException with a line for the user if one of the ports cannot be opened
+   * @param onLeft called after the agent has responded to a client's {@code leave}
+   * @throws AgentException with a message for the user if a listener cannot be opened
    */
   public static RpcServer start(
       RpcConfig config, Agent agent, LogWriter log, Telemetry telemetry, Runnable onLeft) {
@@ -56,9 +66,9 @@ public final class RpcServer implements AutoCloseable {
       Telemetry telemetry,
       Runnable onLeft,
       RpcTimeouts timeouts) {
-    var server = new RpcServer(agent, log, telemetry, onLeft, timeouts);
+    var server = new RpcServer(config, agent, log, telemetry, onLeft, timeouts);
     try {
-      server.open(config);
+      server.open();
     } catch (RuntimeException | Error e) {
       server.close();
       throw e;
@@ -66,41 +76,38 @@ public final class RpcServer implements AutoCloseable {
     for (Listener listener : server.listeners) {
       Thread.ofVirtual().name("kserf-rpc-accept").start(() -> server.accept(listener));
     }
-    Thread.ofVirtual().name("kserf-rpc-rounds").start(server::checkTimeouts);
+    Thread.ofVirtual().name("kserf-rpc-timeouts").start(server::checkTimeouts);
     return server;
   }
 
-  private void open(RpcConfig config) {
-    var tokens = TokenStore.of(config.token(), config.readToken());
+  private void open() {
     tls =
         config
             .tls()
             .filter(_ -> config.address().isPresent())
             .map(files -> TlsAcceptor.open(files, log));
-    config.address().ifPresent(port -> listeners.add(TcpListener.open(port, tokens, tls)));
-    config.socket().ifPresent(path -> listeners.add(UnixListener.open(path, tokens)));
-    config.portForwardAddress().ifPresent(port -> openForwarded(port, tokens));
+    config.address().ifPresent(port -> listeners.add(Listener.tcp(port, tls)));
+    config.socket().ifPresent(path -> listeners.add(Listener.unix(path)));
+    config.portForwardAddress().ifPresent(this::openForwarded);
   }
 
-  /** Only logs a failure: the operator and all others connect to the agent's own address. */
-  private void openForwarded(Endpoint port, TokenStore tokens) {
+  /**
+   * A failure is only logged, because the operator and other clients connect to the agent's main
+   * address.
+   */
+  private void openForwarded(Endpoint port) {
     try {
-      listeners.add(TcpListener.open(port, tokens, tls));
+      listeners.add(Listener.tcp(port, tls));
     } catch (AgentException e) {
-      log.log(Level.WARN, () -> "agent.ipc: not for kubectl port-forward: " + e.getMessage());
+      log.log(Level.WARN, () -> "agent.ipc: kubectl port-forward will not work: " + e.getMessage());
     }
   }
 
-  /** The first TCP port; there must be one. */
+  /** Returns the main TCP address, which must be configured. */
   InetSocketAddress address() {
-    return listeners.stream()
-        .filter(TcpListener.class::isInstance)
-        .map(listener -> ((TcpListener) listener).address())
-        .findFirst()
-        .orElseThrow();
+    return (InetSocketAddress) listeners.getFirst().socket().socket().getLocalSocketAddress();
   }
 
-  /** How many clients there are now. */
   public int connectionCount() {
     return connections.size();
   }
@@ -110,37 +117,57 @@ public final class RpcServer implements AutoCloseable {
     return listeners.stream().allMatch(Listener::isOpen);
   }
 
+  /**
+   * Accepts clients until the listener is closed. A failure costs at most one client, and a series
+   * of failures is logged once.
+   */
   private void accept(Listener listener) {
+    boolean isFailing = false;
     while (listener.isOpen()) {
+      ClientChannel channel = null;
       try {
-        startSession(listener.accept(), listener.tokens());
-      } catch (IOException e) {
-        if (listener.isOpen()) {
-          log.log(Level.ERR, () -> "agent.ipc: Failed to accept client: " + e.getMessage());
-          pause();
+        channel = listener.accept();
+        startSession(channel, listener.requiresToken());
+        isFailing = false;
+      } catch (IOException | RuntimeException | Error e) {
+        if (listener.isOpen() && !isFailing) {
+          log.log(Level.ERR, () -> "agent.ipc: Failed to accept client: " + describeFailure(e));
         }
-      } catch (RuntimeException | Error e) { // Costs one client, and not the port.
-        log.log(Level.ERR, () -> "agent.ipc: Internal error, please report it: " + e);
-        pause();
+        isFailing = true;
+        if (channel != null) {
+          channel.close();
+        }
+        sleep(ACCEPT_RETRY_DELAY);
       }
     }
   }
 
   /**
-   * Waits before the next attempt: the process is probably out of file descriptors, and trying
-   * again at once would only fill the log.
+   * Describes a failure for the log and for the client. If the process has reached a limit, the
+   * text names that limit.
    */
-  private void pause() {
+  static String describeFailure(Throwable failure) {
+    if (SocketError.of(failure) == SocketError.TOO_MANY_OPEN_FILES) {
+      return "too many open files (raise the agent's limit on file descriptors: ulimit -n)";
+    }
+    if (failure instanceof OutOfMemoryError) {
+      return "out of threads or memory (check the agent's limits: ulimit -u, pids.max, memory): "
+          + failure.getMessage();
+    }
+    return failure.toString();
+  }
+
+  private static void sleep(Duration duration) {
     try {
-      Thread.sleep(timeouts.checkInterval());
+      Thread.sleep(duration);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void startSession(ClientChannel channel, TokenStore tokens) {
+  private void startSession(ClientChannel channel, boolean requiresToken) {
     telemetry.count("agent.ipc.accept", 1);
-    var authenticator = new RpcAuthenticator(tokens);
+    var authenticator = new RpcAuthenticator(config.token(), config.readToken(), requiresToken);
     var writeQueue = new WriteQueue();
     var session =
         new RpcSession(
@@ -162,7 +189,7 @@ public final class RpcServer implements AutoCloseable {
     }
   }
 
-  /** Reads certificates again; new clients get them. */
+  /** Reads the TLS files again. New connections use the new certificates. */
   public void reload() {
     tls.ifPresent(TlsAcceptor::reload);
   }
@@ -170,7 +197,7 @@ public final class RpcServer implements AutoCloseable {
   private void checkTimeouts() {
     while (isListening()) {
       connections.checkTimeouts();
-      pause();
+      sleep(timeouts.checkInterval());
     }
   }
 
@@ -181,10 +208,10 @@ public final class RpcServer implements AutoCloseable {
   }
 
   /**
-   * The timeouts of clients that do nothing.
+   * The timeouts for unresponsive clients.
    *
-   * @param handshake from the connection until the client is authenticated
-   * @param write until the client reads a message that waits for it
+   * @param handshake how long a new client may take to authenticate
+   * @param write how long a client may take to read a pending message
    * @param checkInterval how often the timeouts are checked
    */
   record RpcTimeouts(Duration handshake, Duration write, Duration checkInterval) {

@@ -9,9 +9,11 @@ import io.kserf.daemon.log.LogWriter;
 import io.kserf.node.Query;
 import io.kserf.rpc.protocol.RpcCall;
 import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcPortProbe;
 import io.kserf.rpc.protocol.RpcRequest;
 import io.kserf.rpc.protocol.RpcResponse;
 import io.kserf.serf.Coordinate;
+import io.kserf.serf.KeyResult;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
@@ -28,16 +30,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the requests of one connection, one after another on the connection's thread. {@link
- * #close()} ends the streams and the monitor that they have started.
+ * Executes the requests of one connection in order, on the connection's thread. A command refuses a
+ * request by throwing a {@link SerfException}, whose message is sent to the client.
  */
 final class RpcSession implements AutoCloseable {
-  /** A prefix that Serf does not have: streams events before coalescing. */
-  private static final String RAW_PREFIX = "raw:";
-
   private static final int MAX_STREAMS = 64;
   static final int MAX_QUERIES = 1024;
   private static final Duration LEAVE_ANSWER_TIMEOUT = Duration.ofSeconds(1);
@@ -56,14 +56,17 @@ final class RpcSession implements AutoCloseable {
   private final Set<QueryReplyStream> openQueries = ConcurrentHashMap.newKeySet();
   private Optional<Monitor> monitor = Optional.empty();
 
-  /** Of the last event or query that was sent. The event loop writes it for events. */
+  /**
+   * The Lamport time of the last event or query that was sent. For events, the event loop writes
+   * this field.
+   */
   private volatile long lastLamportTime;
 
   private record Monitor(long seq, LogWriter.Registration registration) {}
 
   /**
    * @param channel identifies the client in the log
-   * @param onLeft called after a leave was answered
+   * @param onLeft called after the response to {@code leave} was sent
    * @param membersBody shared by all connections
    * @param portProber shared by all connections
    */
@@ -88,71 +91,83 @@ final class RpcSession implements AutoCloseable {
   }
 
   /**
-   * Executes a request, and blocks until that is done. The answer may be sent together with the
-   * next ones, at the latest by {@link #sendAnswers()}.
+   * Executes a request, and blocks until it is done. The response may be batched with later ones,
+   * until {@link #sendAnswers()} is called.
    *
    * @throws ConnectionRejectedException if the connection must be closed
    */
   void handle(RpcCall call) throws InterruptedException {
-    long seq = call.seq();
-    if (!isQuick(call.request())) {
+    RpcRequest request = call.request();
+    if (!isQuick(request)) {
       sendAnswers();
     }
-    String refusal = authenticator.refusal(call.request());
-    if (!refusal.isEmpty()) {
-      answer(seq, refusal);
-      if (authenticator.shouldClose() || call.request() instanceof RpcRequest.Unsupported) {
-        throw new ConnectionRejectedException(refusal);
-      }
+    boolean isHandshake = request instanceof RpcRequest.Handshake;
+    if (!isHandshake && !authenticator.isHandshakeDone()) {
+      refuse(call.seq(), "Handshake required", true);
+    } else if (!isHandshake
+        && !authenticator.isAuthenticated()
+        && !(request instanceof RpcRequest.Auth)) {
+      refuse(call.seq(), "Authentication required", request instanceof RpcRequest.Unsupported);
       log.log(Level.WARN, () -> "agent.ipc: Client sending commands before auth");
-      return;
+    } else if (!authenticator.allows(request)) {
+      fail(call, "Permission denied: this token may only read");
+    } else {
+      try {
+        execute(call.seq(), request);
+      } catch (SwimException | SerfException e) {
+        fail(call, String.valueOf(e.getMessage()));
+      }
     }
-    if (!authenticator.allows(call.request())) {
-      deny(seq, call.request());
-      return;
-    }
-    switch (call.request()) {
-      case RpcRequest.Handshake r -> answer(seq, authenticator.handshake(r));
-      case RpcRequest.Auth r -> auth(seq, r);
+  }
+
+  private void execute(long seq, RpcRequest request) throws InterruptedException {
+    switch (request) {
+      case RpcRequest.Handshake r -> run(seq, () -> authenticator.handshake(r.version()));
+      case RpcRequest.Auth r -> authenticate(seq, r.authKey());
       case RpcRequest.Members _ -> members(seq);
       case RpcRequest.MembersFiltered r when RpcMembers.matchesAll(r) -> members(seq);
-      case RpcRequest.MembersFiltered r -> members(seq, r);
-      case RpcRequest.Event r -> event(seq, r);
-      case RpcRequest.Join r -> join(seq, r);
-      case RpcRequest.Leave _ -> leave(seq);
-      case RpcRequest.ForceLeave r ->
-          answer(seq, attempt(() -> agent.forceLeave(r.node(), r.prune())));
-      case RpcRequest.Tags r ->
-          answer(seq, attempt(() -> agent.changeTags(r.deleteTags(), r.tags())));
-      case RpcRequest.StreamEvents r -> stream(seq, r.type());
-      case RpcRequest.Monitor r -> monitor(seq, r.logLevel());
-      case RpcRequest.Stop r -> stop(seq, r.seq());
-      case RpcRequest.Query r -> query(seq, r);
-      case RpcRequest.Respond r ->
-          answer(seq, attempt(() -> pendingQueries.respond(r.id(), r.payload())));
-      case RpcRequest.InstallKey _,
-          RpcRequest.UseKey _,
-          RpcRequest.RemoveKey _,
-          RpcRequest.ListKeys _ ->
-          answer(seq, KeyCommandReply.execute(call.request(), agent.serf(), log));
-      case RpcRequest.SetEncryption r ->
+      case RpcRequest.MembersFiltered r ->
           answer(
               seq,
-              attempt(() -> agent.serf().setEncryption(r.keys(), r.acceptClear(), r.sendClear())));
-      case RpcRequest.Stats _ -> answer(seq, "", new RpcResponse.Stats(AgentStats.of(agent)));
+              new RpcResponse.MemberList(
+                  RpcMembers.of(RpcMembers.filter(agent.serf().members(), r))));
+      case RpcRequest.Event r -> event(seq, r);
+      case RpcRequest.Join r ->
+          answer(seq, new RpcResponse.Joined(agent.join(r.existing(), r.replay())));
+      case RpcRequest.Leave _ -> leave(seq);
+      case RpcRequest.ForceLeave r -> run(seq, () -> agent.forceLeave(r.node(), r.prune()));
+      case RpcRequest.Tags r -> run(seq, () -> agent.changeTags(r.deleteTags(), r.tags()));
+      case RpcRequest.StreamEvents r -> stream(seq, r.type());
+      case RpcRequest.Monitor r -> monitor(seq, r.logLevel());
+      case RpcRequest.Stop r -> run(seq, () -> stop(r.seq()));
+      case RpcRequest.Query r -> query(seq, r);
+      case RpcRequest.Respond r -> run(seq, () -> pendingQueries.respond(r.id(), r.payload()));
+      case RpcRequest.InstallKey r ->
+          keys(seq, r, "key installation", () -> agent.serf().installKey(r.key()));
+      case RpcRequest.UseKey r ->
+          keys(seq, r, "primary key change", () -> agent.serf().useKey(r.key()));
+      case RpcRequest.RemoveKey r ->
+          keys(seq, r, "key removal", () -> agent.serf().removeKey(r.key()));
+      case RpcRequest.ListKeys r -> keys(seq, r, "key listing", agent.serf()::listKeys);
+      case RpcRequest.SetEncryption r ->
+          run(seq, () -> agent.serf().setEncryption(r.keys(), r.acceptClear(), r.sendClear()));
+      case RpcRequest.Stats _ -> answer(seq, new RpcResponse.Stats(AgentStats.of(agent)));
       case RpcRequest.GetCoordinate r -> coordinate(seq, agent.serf().coordinate(r.node()));
-      case RpcRequest.ProbePort r -> probePort(seq, r);
+      case RpcRequest.ProbePort r -> answer(seq, new RpcResponse.PortProbed(probePort(r)));
       case RpcRequest.CompareViews _ -> compareViews(seq);
-      case RpcRequest.LamportTime _ -> answer(seq, "", new RpcResponse.Sent(lastLamportTime));
+      case RpcRequest.LamportTime _ -> answer(seq, new RpcResponse.Sent(lastLamportTime));
       case RpcRequest.SyncHandlers r -> syncHandlers(seq, r);
       case RpcRequest.Unsupported r -> {
-        answer(seq, "Unsupported command");
+        refuse(seq, "Unsupported command", false);
         throw new ConnectionRejectedException("command '" + r.command() + "' not recognized");
       }
     }
   }
 
-  /** Whether earlier answers may wait to be sent together with this one. */
+  /**
+   * Whether a request is fast enough that earlier responses may wait to be sent together with its
+   * response.
+   */
   private static boolean isQuick(RpcRequest request) {
     return switch (request) {
       case RpcRequest.Members _, RpcRequest.MembersFiltered _, RpcRequest.Event _ -> true;
@@ -160,51 +175,60 @@ final class RpcSession implements AutoCloseable {
     };
   }
 
-  /** Sends all waiting answers. Call it before reading, because the client may wait for them. */
+  /**
+   * Sends all batched responses. Call it before reading, because the client may be waiting for
+   * them.
+   */
   void sendAnswers() throws InterruptedException {
     responseBatch.send();
   }
 
-  /** Denies a request. For some commands Serf's clients expect a body even after an error. */
-  private void deny(long seq, RpcRequest request) throws InterruptedException {
-    switch (request) {
-      case RpcRequest.Join _ -> answer(seq, RpcAuthenticator.DENIED, new RpcResponse.Joined(0));
-      case RpcRequest.InstallKey _,
-          RpcRequest.UseKey _,
-          RpcRequest.RemoveKey _,
-          RpcRequest.ListKeys _ ->
-          answer(seq, KeyCommandReply.refused(request, RpcAuthenticator.DENIED));
-      default -> answer(seq, RpcAuthenticator.DENIED);
+  /** Runs a command whose response has no body. */
+  private void run(long seq, Runnable command) throws InterruptedException {
+    command.run();
+    responseBatch.add(RpcEncoder.response(seq, ""));
+  }
+
+  private void answer(long seq, RpcResponse body) throws InterruptedException {
+    responseBatch.add(RpcEncoder.response(seq, "", body));
+  }
+
+  /**
+   * Reports that a command failed. For some commands, Serf's clients expect a body even after an
+   * error.
+   */
+  void fail(RpcCall call, String error) throws InterruptedException {
+    RpcRequest request = call.request();
+    if (request.hasResponseBodyOnError()) {
+      RpcResponse body =
+          request instanceof RpcRequest.Join
+              ? new RpcResponse.Joined(0)
+              : new RpcResponse.Keys(
+                  request instanceof RpcRequest.ListKeys ? Map.of() : null,
+                  Map.of(),
+                  Map.of(),
+                  0,
+                  0,
+                  0);
+      responseBatch.add(RpcEncoder.response(call.seq(), error, body));
+    } else {
+      refuse(call.seq(), error, false);
     }
   }
 
-  private void answer(long seq, String error) throws InterruptedException {
+  /** Sends an error without a body. */
+  private void refuse(long seq, String error, boolean disconnect) throws InterruptedException {
     responseBatch.add(RpcEncoder.response(seq, error));
-  }
-
-  private void answer(long seq, String error, RpcResponse body) throws InterruptedException {
-    responseBatch.add(RpcEncoder.response(seq, error, body));
-  }
-
-  private void answer(long seq, KeyCommandReply answer) throws InterruptedException {
-    answer(seq, answer.error(), answer.body());
-  }
-
-  /** Runs a command. Returns the error for the client, or an empty text. */
-  private static String attempt(Runnable command) {
-    try {
-      command.run();
-      return "";
-    } catch (SwimException | SerfException e) {
-      return String.valueOf(e.getMessage());
+    if (disconnect) {
+      throw new ConnectionRejectedException(error);
     }
   }
 
-  private void auth(long seq, RpcRequest.Auth request) throws InterruptedException {
-    String error = authenticator.authenticate(request);
-    answer(seq, error);
-    if (!error.isEmpty() && authenticator.shouldClose()) {
-      throw new ConnectionRejectedException(error);
+  private void authenticate(long seq, String token) throws InterruptedException {
+    if (authenticator.authenticate(token)) {
+      responseBatch.add(RpcEncoder.response(seq, ""));
+    } else {
+      refuse(seq, "Invalid authentication token", authenticator.hasTooManyWrongTokens());
     }
   }
 
@@ -230,50 +254,50 @@ final class RpcSession implements AutoCloseable {
     responseBatch.add(RpcEncoder.response(seq, "", membersBody.of(agent.serf().members())));
   }
 
-  private void members(long seq, RpcRequest.MembersFiltered filter) throws InterruptedException {
-    List<SerfMember> members = RpcMembers.filter(agent.serf().members(), filter);
-    answer(seq, "", new RpcResponse.MemberList(RpcMembers.of(members)));
-  }
-
-  private void join(long seq, RpcRequest.Join request) throws InterruptedException {
-    int contacted = 0;
-    String error = "";
-    try {
-      contacted = agent.join(request.existing(), request.replay());
-    } catch (SwimException | SerfException e) {
-      error = String.valueOf(e.getMessage());
-    }
-    answer(seq, error, new RpcResponse.Joined(contacted));
+  private void keys(long seq, RpcRequest request, String operation, Supplier<KeyResult> command)
+      throws InterruptedException {
+    log.log(Level.INFO, () -> "agent: Initiating " + operation);
+    KeyResult result = command.get();
+    var body =
+        new RpcResponse.Keys(
+            request instanceof RpcRequest.ListKeys ? result.keys() : null,
+            result.primaryKeys(),
+            result.messages(),
+            result.numErrors(),
+            result.numNodes(),
+            result.numResponses());
+    responseBatch.add(RpcEncoder.response(seq, result.error(), body));
   }
 
   private void leave(long seq) throws InterruptedException {
     log.log(Level.INFO, () -> "agent.ipc: Graceful leave triggered");
-    String error = attempt(agent::leave);
-    answer(seq, error);
-    if (error.isEmpty()) {
-      sendAnswers();
-      writeQueue.flush(LEAVE_ANSWER_TIMEOUT);
-      onLeft.run();
-    }
+    run(seq, agent::leave);
+    sendAnswers();
+    writeQueue.flush(LEAVE_ANSWER_TIMEOUT);
+    onLeft.run();
   }
 
   private void stream(long seq, String type) throws InterruptedException {
-    boolean raw = type.startsWith(RAW_PREFIX);
+    String rawPrefix = RpcRequest.StreamEvents.RAW_PREFIX;
+    boolean raw = type.startsWith(rawPrefix);
     List<HandlerFilter> filters =
-        HandlerFilter.parseList(raw ? type.substring(RAW_PREFIX.length()) : type);
-    if (!filters.stream().allMatch(HandlerFilter::isValid)) {
-      answer(seq, "Invalid event filter");
-    } else if (streams.containsKey(seq)) {
-      answer(seq, "Stream with given sequence exists");
-    } else if (streams.size() >= MAX_STREAMS) {
-      answer(seq, "More than " + MAX_STREAMS + " streams on one connection");
-    } else {
-      WriteQueue.StreamQueue stream = writeQueue.newStreamQueue();
-      EventFanout source = raw ? agent.rawEvents() : agent.events();
-      streams.put(
-          seq,
-          source.add(new EventStream(seq, filters, stream, pendingQueries, channel.client(), log)));
-      writeQueue.answer(RpcEncoder.response(seq, ""), stream);
+        HandlerFilter.parseList(raw ? type.substring(rawPrefix.length()) : type);
+    require(
+        filters.stream().allMatch(HandlerFilter::isValid), RpcRequest.StreamEvents.INVALID_FILTER);
+    require(!streams.containsKey(seq), "Stream with given sequence exists");
+    require(
+        streams.size() < MAX_STREAMS, "More than " + MAX_STREAMS + " streams on one connection");
+    WriteQueue.StreamQueue stream = writeQueue.newStreamQueue();
+    EventFanout source = raw ? agent.rawEvents() : agent.events();
+    streams.put(
+        seq,
+        source.add(new EventStream(seq, filters, stream, pendingQueries, channel.client(), log)));
+    writeQueue.answer(RpcEncoder.response(seq, ""), stream);
+  }
+
+  private static void require(boolean condition, String error) {
+    if (!condition) {
+      throw new SerfException(error);
     }
   }
 
@@ -282,26 +306,21 @@ final class RpcSession implements AutoCloseable {
     try {
       level = AgentConfig.parseLogLevel(levelText);
     } catch (ConfigException e) {
-      answer(seq, "Unknown log level: " + levelText.toUpperCase(Locale.ROOT));
-      return;
+      throw new SerfException("Unknown log level: " + levelText.toUpperCase(Locale.ROOT), e);
     }
-    if (monitor.isPresent()) {
-      answer(seq, "Monitor already exists");
-      return;
-    }
+    require(monitor.isEmpty(), "Monitor already exists");
     WriteQueue.StreamQueue stream = writeQueue.newStreamQueue();
     writeQueue.answer(RpcEncoder.response(seq, ""), stream);
     monitor =
         Optional.of(new Monitor(seq, log.replayAndFollow(level, new LogMonitor(seq, stream))));
   }
 
-  private void stop(long seq, long stopped) throws InterruptedException {
-    EventFanout.Registration stream = streams.remove(stopped);
+  private void stop(long seq) {
+    EventFanout.Registration stream = streams.remove(seq);
     if (stream != null) {
       stream.cancel();
     }
-    monitor.filter(running -> running.seq == stopped).ifPresent(this::endMonitor);
-    answer(seq, "");
+    monitor.filter(running -> running.seq == seq).ifPresent(this::endMonitor);
   }
 
   private void endMonitor(Monitor running) {
@@ -317,69 +336,45 @@ final class RpcSession implements AutoCloseable {
             request.requestAck(),
             request.relayFactor(),
             request.timeout());
-    if (openQueries.size() >= MAX_QUERIES) {
-      answer(seq, "More than " + MAX_QUERIES + " queries under way on one connection");
-      return;
-    }
-    WriteQueue.StreamQueue stream = writeQueue.newStreamQueue();
-    String error =
-        attempt(
-            () ->
-                startQuery(request, params)
-                    .subscribe(new QueryReplyStream(seq, stream, openQueries)));
-    if (error.isEmpty()) {
-      writeQueue.answer(RpcEncoder.response(seq, ""), stream);
-    } else {
-      answer(seq, error);
-    }
-  }
-
-  private Query startQuery(RpcRequest.Query request, QueryParams params) {
+    require(
+        openQueries.size() < MAX_QUERIES,
+        "More than " + MAX_QUERIES + " queries in progress on one connection");
     Query query =
         request.event()
             ? agent.userEvent(request.name(), request.payload(), params)
             : agent.query(request.name(), request.payload(), params);
     lastLamportTime = query.lamportTime();
-    return query;
+    WriteQueue.StreamQueue stream = writeQueue.newStreamQueue();
+    query.subscribe(new QueryReplyStream(seq, stream, openQueries));
+    writeQueue.answer(RpcEncoder.response(seq, ""), stream);
   }
 
   private void syncHandlers(long seq, RpcRequest.SyncHandlers request) throws InterruptedException {
     try {
-      answer(seq, "", agent.podHandlers().sync(request));
+      answer(seq, agent.podHandlers().sync(request));
     } catch (IllegalArgumentException e) {
-      answer(seq, String.valueOf(e.getMessage()));
+      throw new SerfException(String.valueOf(e.getMessage()), e);
     }
   }
 
   private void coordinate(long seq, @Nullable Coordinate known) throws InterruptedException {
-    var coordinate = Optional.ofNullable(known).map(RpcMembers::coordinate);
-    answer(seq, "", new RpcResponse.Coordinate(coordinate));
+    answer(seq, new RpcResponse.Coordinate(Optional.ofNullable(known).map(RpcMembers::coordinate)));
   }
 
   private void compareViews(long seq) throws InterruptedException {
-    try {
-      var result = new ViewCollector(SpectatorConfig.of(agent.serf())).compare();
-      answer(seq, "", new RpcResponse.ViewsCompared(RpcMembers.comparison(result)));
-    } catch (SerfException e) {
-      answer(seq, String.valueOf(e.getMessage()));
-    }
+    var result = new ViewCollector(SpectatorConfig.of(agent.serf())).compare();
+    answer(seq, new RpcResponse.ViewsCompared(RpcMembers.comparison(result)));
   }
 
-  private void probePort(long seq, RpcRequest.ProbePort request) throws InterruptedException {
+  private RpcPortProbe probePort(RpcRequest.ProbePort request) {
     var names = Set.copyOf(request.nodes());
-    if (names.size() > RpcRequest.ProbePort.MAX_NODES) {
-      answer(seq, "More than " + RpcRequest.ProbePort.MAX_NODES + " nodes");
-    } else if (request.port() == 0) {
-      answer(seq, "Port takes a number from 1 to 65535");
-    } else {
-      var members =
-          agent.serf().members().stream().filter(member -> names.contains(member.name())).toList();
-      answer(
-          seq,
-          "",
-          new RpcResponse.PortProbed(
-              portProber.probe(members, request.port(), request.addressTags())));
-    }
+    require(
+        names.size() <= RpcRequest.ProbePort.MAX_NODES,
+        "More than " + RpcRequest.ProbePort.MAX_NODES + " nodes");
+    require(request.port() != 0, "Port takes a number from 1 to 65535");
+    var members =
+        agent.serf().members().stream().filter(member -> names.contains(member.name())).toList();
+    return portProber.probe(members, request.port(), request.addressTags());
   }
 
   /** Ends all streams, queries and the monitor of this connection. */

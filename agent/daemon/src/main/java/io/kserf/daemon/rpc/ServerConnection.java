@@ -6,13 +6,19 @@ import io.kserf.rpc.protocol.RpcRequestReader;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.Telemetry;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** One client: reads its requests in one virtual thread and writes to it in another. */
+/**
+ * Serves one client, with one virtual thread that reads its requests and another that writes to it.
+ */
 final class ServerConnection {
-  /** How long to wait until the last answers are sent, before the connection is closed. */
+  /** How long to wait for the last responses to be sent before the connection is closed. */
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
   private final ClientChannel channel;
@@ -42,7 +48,7 @@ final class ServerConnection {
   void serve() {
     try (channel;
         session) {
-      channel.open();
+      channel.handshake();
       log.log(Level.INFO, () -> "agent.ipc: Accepted client: " + this);
       Thread writer = Thread.ofVirtual().name("kserf-rpc-writer").start(this::write);
       answerRequests();
@@ -54,6 +60,12 @@ final class ServerConnection {
       // The client has disconnected, or was disconnected.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (OutOfMemoryError e) {
+      log.log(
+          Level.ERR,
+          () ->
+              "agent.ipc: Failed to serve client %s: %s"
+                  .formatted(this, RpcServer.describeFailure(e)));
     } finally {
       writeQueue.close();
     }
@@ -61,10 +73,9 @@ final class ServerConnection {
 
   private void answerRequests() throws IOException, InterruptedException {
     try {
-      var requests = new RpcRequestReader(new FlushingInputStream(channel.in(), session));
+      var requests = new RpcRequestReader(new FlushingInputStream(channel.in()));
       for (Optional<RpcCall> call = requests.next(); call.isPresent(); call = requests.next()) {
-        telemetry.count("agent.ipc.command", 1);
-        session.handle(call.get());
+        handle(call.get());
       }
     } catch (ConnectionRejectedException e) {
       log.log(Level.ERR, () -> "agent.ipc: Failed to evaluate request: " + e.getMessage());
@@ -83,6 +94,41 @@ final class ServerConnection {
     }
   }
 
+  private void handle(RpcCall call) throws InterruptedException {
+    try {
+      telemetry.count("agent.ipc.command", 1);
+      session.handle(call);
+    } catch (OutOfMemoryError | UncheckedIOException e) {
+      // The connection is closed as well, because Serf's client may wait for a body that does not
+      // come.
+      String reason = RpcServer.describeFailure(e);
+      session.fail(call, reason);
+      throw new ConnectionRejectedException(
+          "'%s' failed: %s".formatted(call.request().command(), reason));
+    }
+  }
+
+  /**
+   * Sends the batched responses before it blocks to read more requests. The request reader only
+   * reads into arrays.
+   */
+  private final class FlushingInputStream extends FilterInputStream {
+    FlushingInputStream(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+      try {
+        session.sendAnswers();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("interrupted while responding to a client");
+      }
+      return super.read(buffer, offset, length);
+    }
+  }
+
   private void write() {
     try {
       writeQueue.writeTo(channel.out());
@@ -98,7 +144,7 @@ final class ServerConnection {
     return authenticator.isAuthenticated();
   }
 
-  /** How long ago it was accepted. */
+  /** Returns the time since the connection was accepted. */
   Duration age() {
     return Duration.ofNanos(System.nanoTime() - startedNanos);
   }

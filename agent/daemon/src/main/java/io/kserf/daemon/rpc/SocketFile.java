@@ -21,60 +21,70 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The file of a listening Unix socket: created so that no other user can ever connect, replaces the
- * file of a dead agent, and is deleted at the end.
+ * The file of a listening Unix socket. No other user can connect to it at any time. It replaces the
+ * socket of a dead agent, and is deleted when the agent stops.
  */
 final class SocketFile {
-  /** Bytes of a path that the JDK takes; Linux has room for 108 with the zero at the end. */
+  /**
+   * The longest path that the JDK accepts. Linux allows 108 bytes, including the terminating zero.
+   */
   private static final int MAX_PATH_BYTES = 106;
 
   /**
-   * The temporary folder next to the socket, accessible only to its owner, in which the socket is
-   * created.
+   * The socket is created in this temporary directory, which only its owner can access, and then
+   * moved into place.
    */
-  private static final String TEMPORARY_FOLDER = ".k%03d";
+  private static final String TEMPORARY_DIRECTORY = ".k%03d";
 
-  // S_IFMT and S_IFSOCK of stat(2). The JDK does not tell sockets from devices and named pipes.
+  // S_IFMT and S_IFSOCK from stat(2). The JDK does not distinguish sockets from devices and named
+  // pipes.
   private static final int FILE_TYPE_MASK = 0xF000;
   private static final int SOCKET_TYPE = 0xC000;
 
-  private static final int MAX_TEMPORARY_FOLDERS = 1000;
+  private static final int MAX_TEMPORARY_DIRECTORIES = 1000;
   private static final String TEMPORARY_NAME = "s";
-  private static final int MAX_FOLDER_BYTES = MAX_PATH_BYTES - "/.k000/s".length();
+  private static final int MAX_DIRECTORY_BYTES = MAX_PATH_BYTES - "/.k000/s".length();
 
   private static final Set<PosixFilePermission> OWNER_ONLY =
       PosixFilePermissions.fromString("rw-------");
-  private static final Set<PosixFilePermission> OWNER_ONLY_FOLDER =
+  private static final Set<PosixFilePermission> OWNER_ONLY_DIRECTORY =
       PosixFilePermissions.fromString("rwx------");
 
   private final Path path;
-  private final Path folder;
+  private final Path directory;
   private Optional<Object> fileKey = Optional.empty();
 
   SocketFile(Path path) {
     this.path = path.toAbsolutePath();
-    this.folder = Optional.ofNullable(this.path.getParent()).orElse(this.path);
+    this.directory = Optional.ofNullable(this.path.getParent()).orElse(this.path);
   }
 
   /**
-   * Makes the socket and listens.
+   * Creates the socket and listens on it.
    *
-   * @throws IOException with a line for the user if it cannot be made, or the path is taken
+   * @throws IOException with a message for the user if the socket cannot be created or the path is
+   *     in use
    */
   ServerSocketChannel create() throws IOException {
-    if (bytesOf(path) > MAX_PATH_BYTES || bytesOf(folder) > MAX_FOLDER_BYTES) {
+    if (bytesOf(path) > MAX_PATH_BYTES || bytesOf(directory) > MAX_DIRECTORY_BYTES) {
       throw new IOException(
-          "the path is too long: it may have %d bytes, and its folder %d"
-              .formatted(MAX_PATH_BYTES, MAX_FOLDER_BYTES));
+          "the path is too long: it may have %d bytes, and its directory %d"
+              .formatted(MAX_PATH_BYTES, MAX_DIRECTORY_BYTES));
     }
     try {
       refuseToReplaceOthers();
       return bind();
     } catch (NoSuchFileException e) {
-      throw new IOException("there is no folder %s (make it first)".formatted(folder), e);
+      throw new IOException(
+          "the directory %s does not exist (create it first)".formatted(directory), e);
     } catch (AccessDeniedException e) {
-      throw new IOException("permission denied (may this user write to %s?)".formatted(folder), e);
+      throw new IOException(
+          "permission denied (can this user write to %s?)".formatted(directory), e);
     }
+  }
+
+  Path path() {
+    return path;
   }
 
   private static int bytesOf(Path path) {
@@ -82,8 +92,7 @@ final class SocketFile {
   }
 
   /**
-   * Never replaces a file that is not a socket, or a socket that answers: it belongs to a running
-   * agent.
+   * Refuses to replace a file that is not a socket, or a socket on which a running agent listens.
    */
   private void refuseToReplaceOthers() throws IOException {
     if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -92,23 +101,23 @@ final class SocketFile {
     int mode = (int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS);
     if ((mode & FILE_TYPE_MASK) != SOCKET_TYPE) {
       throw new IOException(
-          "something else is there (remove it, or give -rpc-socket another path)");
+          "the file is not a socket (remove it, or set -rpc-socket to another path)");
     }
     try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
       throw new IOException(
-          "a running agent listens there (stop that one, or give -rpc-socket another path)");
+          "a running agent uses this socket (stop that agent, or set -rpc-socket to another path)");
     } catch (ConnectException e) {
-      // No process listens: the agent that made it is dead.
+      // No process listens, so the agent that created the socket is dead.
     }
   }
 
   /**
-   * Others could connect between the call that creates a socket and the one that sets its
-   * permissions. So it is created where they have no access, and then moved.
+   * Other users could connect between the creation of the socket and the change of its permissions.
+   * The socket is therefore created in a private directory, and then moved.
    */
   private ServerSocketChannel bind() throws IOException {
-    Path temporaryFolder = newTemporaryFolder();
-    Path temporary = temporaryFolder.resolve(TEMPORARY_NAME);
+    Path temporaryDirectory = newTemporaryDirectory();
+    Path temporary = temporaryDirectory.resolve(TEMPORARY_NAME);
     var socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     try {
       socket.bind(UnixDomainSocketAddress.of(temporary));
@@ -117,25 +126,25 @@ final class SocketFile {
       Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
       return socket;
     } catch (IOException e) {
-      QuietClose.quietly(socket);
+      socket.close();
       throw e;
     } finally {
       Files.deleteIfExists(temporary);
-      Files.delete(temporaryFolder);
+      Files.delete(temporaryDirectory);
     }
   }
 
-  private Path newTemporaryFolder() throws IOException {
-    for (int i = 0; i < MAX_TEMPORARY_FOLDERS; i++) {
+  private Path newTemporaryDirectory() throws IOException {
+    for (int i = 0; i < MAX_TEMPORARY_DIRECTORIES; i++) {
       try {
         return Files.createDirectory(
-            folder.resolve(TEMPORARY_FOLDER.formatted(i)),
-            PosixFilePermissions.asFileAttribute(OWNER_ONLY_FOLDER));
+            directory.resolve(TEMPORARY_DIRECTORY.formatted(i)),
+            PosixFilePermissions.asFileAttribute(OWNER_ONLY_DIRECTORY));
       } catch (FileAlreadyExistsException e) {
-        // It belongs to an agent that is starting now, or was killed while starting.
+        // The directory belongs to an agent that is starting, or was killed while starting.
       }
     }
-    throw new IOException("no free name for a folder in " + folder);
+    throw new IOException("no free name for a temporary directory in " + directory);
   }
 
   /** Deletes the file, unless another agent has replaced it. */
@@ -145,7 +154,7 @@ final class SocketFile {
         Files.delete(path);
       }
     } catch (IOException e) {
-      // Already deleted, or cannot be deleted: the next agent detects that no process listens.
+      // The file is already gone or cannot be deleted. The next agent replaces a stale socket.
     }
   }
 

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.net.Socket;
 import javax.net.ssl.SSLSocket;
 
-/** The TLS handshake with the clients of a port. Thread-safe. */
+/** Performs the TLS handshake with clients, and logs why a client is refused. Thread-safe. */
 final class TlsAcceptor {
   private final TlsServer tls;
   // Guarded by itself.
@@ -50,7 +50,7 @@ final class TlsAcceptor {
     try {
       return tls.handshake(socket);
     } catch (IOException e) {
-      // A client that connects and leaves only checks the port.
+      // A client that disconnects without sending anything is only checking that the port is open.
       if (!(e.getCause() instanceof EOFException)) {
         TlsServer.explain(e).ifPresent(why -> logRefusal(client, why));
       }

@@ -13,29 +13,32 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages that wait to be written to one client. While the queue is full, adding an answer
- * blocks, and with it the client's next requests. Records of its streams are dropped instead, so
- * that the thread that creates them never blocks.
+ * The messages that are waiting to be written to one client. While the queue is full, adding a
+ * response blocks, which also delays the client's next requests. Stream records are dropped
+ * instead, so that the thread that produces them never blocks.
  */
 final class WriteQueue {
   /** How many records of one stream may wait, as in Serf. */
   static final int STREAM_CAPACITY = 512;
 
-  /** How many bytes may wait in all. An empty queue accepts one message of any length. */
+  /** How many bytes may wait in total. An empty queue accepts one message of any length. */
   static final int MAX_BYTES = 8 << 20;
 
-  /** Small messages are written together up to this: each write wakes the client. */
+  /**
+   * Small messages are combined into writes of up to this size, because each write wakes the
+   * client.
+   */
   static final int MAX_BATCH_BYTES = 64 * 1024;
 
-  /** The approximate memory of a message beyond its bytes. */
+  /** The approximate memory overhead of a queued message. */
   private static final int FRAME_OVERHEAD_BYTES = 64;
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** For the writer: there is something to write, or the queue is closed. */
+  /** Signals to the writer that there is something to write, or that the queue is closed. */
   private final Condition work = lock.newCondition();
 
-  /** For all others: something was written, or the queue is closed. */
+  /** Signals to other threads that something was written, or that the queue is closed. */
   private final Condition progress = lock.newCondition();
 
   private final Queue<Frame> frames = new ArrayDeque<>();
@@ -52,14 +55,17 @@ final class WriteQueue {
   }
 
   /**
-   * The records of one stream, monitor or query. Nothing is sent before its request is answered.
+   * The records of one stream, monitor or query. They are held back until the response to the
+   * request has been queued.
    */
   final class StreamQueue {
     private final Queue<Frame> held = new ArrayDeque<>();
     private boolean open;
     private int waiting;
 
-    /** Never blocks. False if the record was dropped, because too many wait or the client left. */
+    /**
+     * Never blocks. Returns false if the record was dropped because the queue is full or closed.
+     */
     boolean offer(byte[] record) {
       lock.lock();
       try {
@@ -75,7 +81,8 @@ final class WriteQueue {
     }
 
     /**
-     * Adds the last record, which is never dropped, because a client may wait for it. Never blocks.
+     * Adds the final record, which is never dropped, because the client may be waiting for it.
+     * Never blocks.
      */
     void end(byte[] record) {
       lock.lock();
@@ -89,7 +96,7 @@ final class WriteQueue {
       }
     }
 
-    /** Whether the client has left. */
+    /** Whether the client has disconnected. */
     boolean isClosed() {
       lock.lock();
       try {
@@ -110,12 +117,15 @@ final class WriteQueue {
     return new StreamQueue();
   }
 
-  /** Blocks while the queue is full, unless the connection is closed meanwhile. */
+  /** Sends a response. Blocks while the queue is full, unless the connection is closed. */
   void answer(byte[] response) throws InterruptedException {
     writeOrEnqueue(response, null);
   }
 
-  /** Answers the request that started {@code stream}, whose records may follow from now on. */
+  /**
+   * Sends the response to the request that started {@code stream}, and releases the stream's
+   * records.
+   */
   void answer(byte[] response, StreamQueue stream) throws InterruptedException {
     writeOrEnqueue(response, stream);
   }
@@ -125,8 +135,7 @@ final class WriteQueue {
     OutputStream idleOutput = null;
     lock.lock();
     try {
-      // Records of a stream that is not open yet wait for this answer, so it must not wait for
-      // them.
+      // Held-back records are waiting for this response, so the response must not wait for them.
       while (!closed && !frames.isEmpty() && exceedsLimit(response)) {
         progress.await();
       }
@@ -149,12 +158,12 @@ final class WriteQueue {
     }
   }
 
-  /** Writes an answer at once if no other message waits: waking the writer would take longer. */
+  /** Writes a response on the calling thread, which is faster than waking the writer. */
   private void writeDirectly(OutputStream idleOutput, byte[] response) {
     try {
       idleOutput.write(response);
     } catch (IOException e) {
-      close(); // The client is gone; the thread that reads from it will notice that, too.
+      close(); // The client is gone. The thread that reads from it will notice that too.
     } finally {
       endWriting();
     }
@@ -173,10 +182,8 @@ final class WriteQueue {
   }
 
   /**
-   * Writes messages until the queue is closed. From now on, threads that answer write directly if
-   * no other message waits.
-   *
-   * @param out no message is split between two writes
+   * Writes messages until the queue is closed. While this method runs, {@link #answer} writes
+   * directly if no other message is waiting. A message is never split between two writes.
    */
   void writeTo(OutputStream out) throws IOException, InterruptedException {
     attach(out);
@@ -216,7 +223,7 @@ final class WriteQueue {
     lock.unlock();
   }
 
-  /** Waits for something to write. Empty once the queue is closed. */
+  /** Waits for messages to write. Returns an empty list once the queue is closed. */
   private List<byte[]> nextBatch() throws InterruptedException {
     lock.lock();
     try {
@@ -250,7 +257,7 @@ final class WriteQueue {
     return frame.message;
   }
 
-  /** Waits until everything is written, the connection is closed, or the time is over. */
+  /** Waits until everything is written, the connection is closed, or the timeout expires. */
   void flush(Duration timeout) throws InterruptedException {
     lock.lock();
     try {
@@ -263,7 +270,7 @@ final class WriteQueue {
     }
   }
 
-  /** Whether the client has not taken a message for that long. */
+  /** Whether a write has been blocked for longer than {@code limit}. */
   boolean isStuckFor(Duration limit) {
     lock.lock();
     try {

@@ -1,6 +1,6 @@
 /**
- * The server of Serf's RPC: which clients may connect and for how long, what each command does, and
- * when records are dropped that a client does not read.
+ * The RPC server. It decides which clients may connect and for how long, executes their commands,
+ * and drops the records that a client does not read.
  */
 @NullMarked
 package io.kserf.daemon.rpc;

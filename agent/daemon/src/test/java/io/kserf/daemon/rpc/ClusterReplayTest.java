@@ -27,9 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Sends the recorded clients' bytes to a cluster of ours, session after session in the order of the
- * recording. The answers and records are those of HashiCorp's agent, except for values that differ
- * from run to run. {@link RpcReplayTest} checks the answers that can be equal byte for byte.
+ * Replays the recorded client sessions, in order, against a Kserf cluster. The responses and
+ * records must match those of HashiCorp's agent, except for values that vary between runs. {@link
+ * RpcReplayTest} covers the responses that can match byte for byte.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
@@ -48,7 +48,7 @@ class ClusterReplayTest {
           "monitor", "its records are the lines of that run's log",
           "no-agent", "no agent listened");
 
-  /** Sessions of an agent with a token: see {@link RpcReplayTest}. */
+  /** {@link RpcReplayTest} covers these sessions, which need an agent with a token. */
   private static final Set<String> WITH_TOKEN = Set.of("auth-required", "cli-auth-ok");
 
   private static Stream<RecordedSession> sessions(String file) {
@@ -81,8 +81,8 @@ class ClusterReplayTest {
   }
 
   /**
-   * Repeats a session that asks all members: if the host stands still until the query is over,
-   * their answers are too late.
+   * Retries a session that queries all members, because their responses arrive too late if the host
+   * is paused until the query ends.
    */
   private static void replay(RecordedSession session, RecordedCluster cluster) {
     cluster.prepare(session.name());
@@ -142,7 +142,7 @@ class ClusterReplayTest {
         } else {
           int before = expected.records().size();
           expected.read(new ByteArrayInputStream(step.bytes()));
-          // A stream has begun only when its request is answered.
+          // A stream has started only once its request is answered.
           soon.untilAsserted(
               () ->
                   assertThat(received.answers())
@@ -172,7 +172,10 @@ class ClusterReplayTest {
     }
   }
 
-  /** Replaces the recorded addresses to join by ours; all else stays as it was recorded. */
+  /**
+   * Replaces the recorded join addresses with those of this test, and leaves everything else
+   * unchanged.
+   */
   private static byte[] here(byte[] recorded, RecordedCluster cluster) throws IOException {
     List<RpcCall> calls = RpcTranscript.calls(recorded);
     if (calls.size() == 1 && calls.getFirst().request() instanceof RpcRequest.Join join) {

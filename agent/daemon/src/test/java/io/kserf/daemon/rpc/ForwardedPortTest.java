@@ -28,7 +28,9 @@ class ForwardedPortTest {
   private static final String OWN = Loopback.address(46);
   private static final String KUBELETS = Loopback.address(47);
 
-  /** Nothing else opens it: a port that was just closed may still be held by a child process. */
+  /**
+   * No other test uses this port. A port that was just closed may still be held by a child process.
+   */
   private static final int FREE_PORT = 7373;
 
   private final List<String> logged = new CopyOnWriteArrayList<>();
@@ -82,7 +84,7 @@ class ForwardedPortTest {
       assertThat(logged)
           .singleElement()
           .asString()
-          .contains("not for kubectl port-forward", "address already in use");
+          .contains("kubectl port-forward will not work", "address already in use");
     }
   }
 }

@@ -10,14 +10,14 @@ import org.msgpack.value.FloatValue;
 import org.msgpack.value.Value;
 
 /**
- * A message as text, without what differs from run to run: addresses, clock and Lamport times,
- * coordinates, figures of the process, and the order of members and keys. Also without the fields
- * that only our agents send.
+ * A message as text, without the values that vary between runs: addresses, wall clock and Lamport
+ * times, coordinates, process statistics, and the order of members and keys. Fields that only Kserf
+ * agents send are also removed.
  *
- * @param addresses replacements for addresses, in texts and in bytes
+ * @param addresses replacements for addresses, both in text and in bytes
  */
 record NormalisedMessage(Map<String, String> addresses) {
-  /** Figures that a cluster has in common with the one that was recorded. */
+  /** The statistics that must match those of the recorded cluster. */
   private static final List<String> COMMON = List.of("members", "failed", "left", "encrypted");
 
   private static final Set<String> OURS = Set.of("PrimaryKeys", "FailureCause");
@@ -66,8 +66,8 @@ record NormalisedMessage(Map<String, String> addresses) {
 
   private String text(String name, String text) {
     String line = name.equals("Log") ? text.replaceFirst("^[0-9/]+ [0-9:]+ ", "") : text;
-    // Our errors may end with advice, and those of the older recorded agent contain no port. Both
-    // recorded agents begin errors with a capital letter, which Serf does not from 0.11.0 on.
+    // Kserf's errors may end with advice, and the errors of the older recorded agent contain no
+    // port. Both recorded agents capitalize their errors, which Serf stopped doing in 0.11.0.
     return '"'
         + address(line)
             .replaceAll(" \\([^()]*\\?\\)", "")

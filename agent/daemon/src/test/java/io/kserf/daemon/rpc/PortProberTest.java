@@ -53,12 +53,12 @@ class PortProberTest {
   }
 
   /**
-   * Makes the port like that of a host without power: packets get no answer at all. No process
-   * accepts connections, so once the queue is full, the kernel drops further packets.
+   * Makes the port behave like that of a powered-off host. No process accepts connections, so the
+   * kernel drops all packets once the backlog is full.
    */
   private void silence(ServerSocket port) throws IOException {
     while (fits(port)) {
-      // The queue has room for more.
+      // The backlog still has room.
     }
   }
 
@@ -101,7 +101,8 @@ class PortProberTest {
       int port = open.getLocalPort();
       silence(open);
       assertProbe(FAILED, port, List.of(), List.of());
-      // The last socket did not fit. In its place comes the probe, whose packet the kernel repeats.
+      // The last socket did not fit into the backlog. The probe takes its place when the kernel
+      // retransmits the SYN.
       for (int i = 0; i < waiting.size(); i++) {
         open.accept().close();
       }
@@ -146,7 +147,10 @@ class PortProberTest {
     }
   }
 
-  /** It has a firewall by now. A member that has failed explains the silence. */
+  /**
+   * The machine may be behind a new firewall. If its member has failed, however, the failure
+   * explains the silence.
+   */
   @Test
   void aPortThatIsSilentForTwoMinutesWhileItsMemberIsAliveIsForgotten() throws Exception {
     try (var port = listen()) {

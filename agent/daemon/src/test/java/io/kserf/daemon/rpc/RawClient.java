@@ -19,7 +19,7 @@ import org.msgpack.core.MessageUnpacker;
 import org.msgpack.value.Value;
 import org.msgpack.value.ValueFactory;
 
-/** A client that sends any requests or bytes, and reads one value after the other. */
+/** A client that sends arbitrary requests or bytes, and reads one msgpack value at a time. */
 final class RawClient implements AutoCloseable {
   private final Closeable socket;
   private final OutputStream out;
@@ -54,14 +54,14 @@ final class RawClient implements AutoCloseable {
     out.write(bytes);
   }
 
-  /** Reads the next header, which must be of this request. */
+  /** Reads the next header, which must belong to this request, and returns its error text. */
   String error(long seq) throws IOException {
     Value header = read();
     assertThat(field(header, "Seq").asIntegerValue().asLong()).isEqualTo(seq);
     return field(header, "Error").asStringValue().asString();
   }
 
-  /** The next value, a header or a body. */
+  /** Reads the next header or body. */
   Value read() throws IOException {
     return in.unpackValue();
   }

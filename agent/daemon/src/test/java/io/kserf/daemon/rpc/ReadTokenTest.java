@@ -164,10 +164,8 @@ class ReadTokenTest {
 
   @Test
   void noOtherTokenIsValid() {
-    var tokens = TokenStore.of("all", "read");
-    assertThat(tokens.permissionOf("")).isEqualTo(Permission.NONE);
-    assertThat(tokens.permissionOf("rea")).isEqualTo(Permission.NONE);
-    assertThat(tokens.permissionOf("allread")).isEqualTo(Permission.NONE);
-    assertThat(TokenStore.of("all", "").permissionOf("")).isEqualTo(Permission.NONE);
+    var authenticator = new RpcAuthenticator("all", "read", true);
+    assertThat(List.of("", "rea", "allread")).noneMatch(authenticator::authenticate);
+    assertThat(new RpcAuthenticator("all", "", true).authenticate("")).isFalse();
   }
 }

@@ -19,14 +19,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Our agents in place of the recorded ones, with the same names, tags, key and handlers. Also
- * repeats the events that happened while the recorded clients listened.
+ * Kserf agents that replace the recorded agents, with the same names, tags, key and handlers. This
+ * class also reproduces the events that occurred while the recorded clients were listening.
  */
 final class RecordedCluster implements AutoCloseable {
   /** Fixed, as in the recording. */
   private static final String PORT = ":7946";
 
-  /** Numbers of the recorded hosts; the last one does not exist. */
+  /** The numbers of the recorded hosts. The last host does not exist. */
   private static final List<Integer> HOSTS = List.of(1, 2, 3, 4, 77);
 
   private final String prefix;
@@ -38,10 +38,10 @@ final class RecordedCluster implements AutoCloseable {
   private final List<ServedAgent> all = new ArrayList<>();
 
   /**
-   * @param prefix of the recorded names
-   * @param firstHost of its loopback addresses, in place of the recorded ones
-   * @param network of the recorded addresses
-   * @param key the recorded one
+   * @param prefix the prefix of the recorded names
+   * @param firstHost the first loopback address that replaces a recorded address
+   * @param network the network of the recorded addresses
+   * @param key the recorded gossip key
    */
   RecordedCluster(String prefix, int firstHost, String network, String key) {
     this.prefix = prefix;
@@ -78,7 +78,7 @@ final class RecordedCluster implements AutoCloseable {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The one that the recorded clients were connected to. */
+  /** Returns the agent that the recorded clients were connected to. */
   ServedAgent agent() {
     return first;
   }
@@ -87,7 +87,7 @@ final class RecordedCluster implements AutoCloseable {
     return Loopback.address(firstHost + host);
   }
 
-  /** Our address for a recorded one, which may have a port. */
+  /** Maps a recorded address, which may have a port, to an address of this cluster. */
   String here(String recorded) {
     String text = recorded;
     for (int host : HOSTS.reversed()) {
@@ -96,7 +96,7 @@ final class RecordedCluster implements AutoCloseable {
     return text;
   }
 
-  /** Our addresses, with the recorded ones that they stand for. */
+  /** Maps the addresses of this cluster to the recorded addresses. */
   Map<String, String> addresses() {
     var addresses = new LinkedHashMap<String, String>();
     for (int host : HOSTS.reversed()) {
@@ -114,7 +114,7 @@ final class RecordedCluster implements AutoCloseable {
     }
   }
 
-  /** Brings the cluster into the state that the recorded one had before that session. */
+  /** Puts the cluster into the state that the recorded cluster had before this session. */
   void prepare(String session) {
     if (session.equals("members-failed")) {
       second.close();

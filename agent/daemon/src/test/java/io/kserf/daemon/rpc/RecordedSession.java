@@ -16,10 +16,10 @@ import java.util.List;
  */
 record RecordedSession(String name, List<Step> steps, boolean closed) {
 
-  /** Bytes of one direction. */
+  /** Bytes that were sent in one direction. */
   record Step(boolean fromClient, byte[] bytes) {}
 
-  /** All of a file, in the order in which they were recorded. */
+  /** Returns all sessions of a file, in the order in which they were recorded. */
   static List<RecordedSession> all(String file) {
     var sessions = new ArrayList<RecordedSession>();
     try (var in = RecordedSession.class.getResourceAsStream("/vectors/" + file)) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.msgpack.core.MessagePack;
 
-/** What a client that is hostile, broken or only busy can do to an agent. */
+/** Checks that a hostile, broken or busy client cannot harm the agent. */
 @Timeout(120)
 @Isolated("It measures the heap of this process.")
 class RpcLimitsTest {
@@ -183,7 +183,7 @@ class RpcLimitsTest {
     }
   }
 
-  /** Every hundredth is too large. */
+  /** Every hundredth event is too large. */
   private static RpcRequest event(int number) {
     return new RpcRequest.Event("e" + number, new byte[number % 100 == 1 ? 513 : 0], false);
   }
@@ -239,7 +239,7 @@ class RpcLimitsTest {
       }
       client.send(9000, query("q", anHour));
       assertThat(client.error(9000))
-          .isEqualTo("More than 1024 queries under way on one connection");
+          .isEqualTo("More than 1024 queries in progress on one connection");
     }
     try (var client = client()) {
       client.send(2, query("q", Duration.ofMillis(100)));

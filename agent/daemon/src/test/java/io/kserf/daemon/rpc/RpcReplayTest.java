@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Our agent answers the recorded clients' bytes as HashiCorp's agent did, byte for byte. */
+/** Checks that the agent responds to recorded requests as HashiCorp's agent did, byte for byte. */
 class RpcReplayTest {
   private static final HexFormat HEX = HexFormat.of();
 
@@ -66,8 +66,8 @@ class RpcReplayTest {
   }
 
   /**
-   * The port is the recorded one, and each run has an address of its own: a process that another
-   * test starts holds a copy of a closed socket for a moment.
+   * The port is the recorded port. Each run has its own address, because a process that another
+   * test starts briefly holds a copy of a closed socket.
    */
   @ParameterizedTest
   @CsvSource({

@@ -158,7 +158,7 @@ class RpcServerTest {
     try (var other = ServedAgent.start("two")) {
       other.agent().join(List.of(served.agent().serf().localMember().address().toString()), false);
       await().untilAsserted(() -> assertThat(client.members()).hasSize(2));
-      // Each member sends 12 copies of an announcement, two in a second.
+      // Each member sends 12 copies of an announcement, two per second.
       await()
           .untilAsserted(
               () -> {
@@ -207,7 +207,7 @@ class RpcServerTest {
     client.userEvent("other", bytes(""), true);
     await().untilAsserted(() -> assertThat(coalesced).hasSize(1));
     assertThat(Duration.ofNanos(System.nanoTime() - sent)).isGreaterThan(Duration.ofMillis(900));
-    // If the agent held back both, the first stream would be the first to get it.
+    // If the agent delayed the event for both streams, the first stream would receive it first.
     assertThat(order).containsExactly("raw", "coalesced");
     var event = (RpcEvent.User) coalesced.getFirst();
     assertThat(event.name()).isEqualTo("deploy");
@@ -382,14 +382,13 @@ class RpcServerTest {
     assertThatThrownBy(
             () -> RpcClient.connect(RpcOptions.of(served.rpcAddress()).withAuthKey("wrong")))
         .hasMessageContaining("Invalid authentication token");
-    var authenticator = new RpcAuthenticator(TokenStore.of("right", ""));
-    authenticator.handshake(new RpcRequest.Handshake(1));
+    var authenticator = new RpcAuthenticator("right", "", true);
+    authenticator.handshake(1);
     for (int i = 0; i < 5; i++) {
-      assertThat(authenticator.shouldClose()).isFalse();
-      assertThat(authenticator.authenticate(new RpcRequest.Auth("wrong")))
-          .isEqualTo("Invalid authentication token");
+      assertThat(authenticator.hasTooManyWrongTokens()).isFalse();
+      assertThat(authenticator.authenticate("wrong")).isFalse();
     }
-    assertThat(authenticator.shouldClose()).isTrue();
+    assertThat(authenticator.hasTooManyWrongTokens()).isTrue();
     assertThat(authenticator.isAuthenticated()).isFalse();
   }
 

@@ -17,8 +17,8 @@ import org.msgpack.core.MessagePack;
 import org.msgpack.value.Value;
 
 /**
- * What an agent sent on one connection: its answers by request, and the records of streams,
- * monitors and queries, whose order may vary. Thread-safe.
+ * Collects what an agent sent on one connection: its responses by request, and the records of
+ * streams, monitors and queries, whose order may vary. Thread-safe.
  */
 final class RpcTranscript {
   private final NormalisedMessage normalisedMessage;
@@ -78,8 +78,8 @@ final class RpcTranscript {
   }
 
   /**
-   * Adds one record for each member of an event, as it depends on timing which members one event
-   * contains.
+   * Adds one record for each member of an event, because timing decides which members share an
+   * event.
    */
   private synchronized void addRecord(Value record) {
     String event = normalisedMessage.of(RawClient.field(record, "Event"));
@@ -91,7 +91,7 @@ final class RpcTranscript {
     }
   }
 
-  /** By the request's number. */
+  /** Returns the responses by sequence number. */
   synchronized Map<Long, String> answers() {
     return Map.copyOf(answers);
   }

@@ -23,7 +23,7 @@ public record ServedAgent(
     implements AutoCloseable {
   public static final String IP = Loopback.address(31);
 
-  /** On ports that are free, unless the flags say otherwise. */
+  /** Starts the agent on free ports, unless the flags specify ports. */
   public static ServedAgent start(String name, String... flags) {
     return start(RpcTimeouts.DEFAULT, name, flags);
   }

@@ -169,7 +169,7 @@ class TlsPortTest {
     serve(new RpcTimeouts(Duration.ofSeconds(60), Duration.ofSeconds(60), Duration.ofMillis(20)));
     RawClient early = client(trusting());
     Socket first = connect();
-    // The beginning of a TLS record, and nothing more.
+    // Sends only the start of a TLS record.
     first.getOutputStream().write(new byte[] {22, 3, 1, 1});
     for (int i = 0; i < 2 * ConnectionRegistry.MAX_UNAUTHENTICATED; i++) {
       connect();

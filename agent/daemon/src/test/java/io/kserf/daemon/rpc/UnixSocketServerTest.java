@@ -18,9 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UnixSocketServerTest {
-  private static final TokenStore NO_TOKEN = TokenStore.of("", "");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private ServedAgent served(String... more) {
     var flags = Stream.concat(Stream.of("-rpc-socket=" + socket()), Stream.of(more));
@@ -28,11 +27,11 @@ class UnixSocketServerTest {
   }
 
   private Path socket() {
-    return folder.resolve("rpc.sock");
+    return directory.resolve("rpc.sock");
   }
 
   private Path withToken() throws IOException {
-    return Files.writeString(folder.resolve("c.json"), "{\"rpc_auth\": \"right\"}");
+    return Files.writeString(directory.resolve("c.json"), "{\"rpc_auth\": \"right\"}");
   }
 
   private static void assertServes(RawClient client) throws IOException {
@@ -60,8 +59,8 @@ class UnixSocketServerTest {
     try (var agent = served("-rpc-addr=none")) {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(socket())))
           .isEqualTo("rw-------");
-      assertThat(folder).isDirectoryContaining(socket()::equals);
-      try (var files = Files.list(folder)) {
+      assertThat(directory).isDirectoryContaining(socket()::equals);
+      try (var files = Files.list(directory)) {
         assertThat(files).hasSize(1);
       }
       try (var client = RawClient.unix(socket()).handshake()) {
@@ -88,7 +87,8 @@ class UnixSocketServerTest {
 
   @Test
   void theSocketOfADeadAgentIsReplaced() throws IOException {
-    // It never listened: a process that another test starts may hold a copy of it for a moment.
+    // The socket must never listen, because a process that another test starts may briefly hold a
+    // copy of it.
     try (var dead = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       dead.bind(UnixDomainSocketAddress.of(socket()));
     }
@@ -103,10 +103,10 @@ class UnixSocketServerTest {
   void theSocketOfARunningAgentIsNotReplaced() throws IOException {
     try (var _ = served();
         var client = RawClient.unix(socket()).handshake()) {
-      assertThatThrownBy(() -> UnixListener.open(socket(), NO_TOKEN))
+      assertThatThrownBy(() -> Listener.unix(socket()))
           .isInstanceOf(AgentException.class)
           .hasMessage(
-              "Error starting RPC listener: listen unix %s: a running agent listens there (stop that one, or give -rpc-socket another path)"
+              "Error starting RPC listener: listen unix %s: a running agent uses this socket (stop that agent, or set -rpc-socket to another path)"
                   .formatted(socket()));
       assertServes(client);
       RawClient.unix(socket()).handshake().close();
@@ -115,9 +115,9 @@ class UnixSocketServerTest {
 
   @Test
   void aSocketThatAnotherAgentHasPutThereMeanwhileIsLeftAlone() throws IOException {
-    var first = UnixListener.open(socket(), NO_TOKEN);
+    var first = Listener.unix(socket());
     Files.delete(socket());
-    var second = UnixListener.open(socket(), NO_TOKEN);
+    var second = Listener.unix(socket());
     first.close();
     assertThat(socket()).exists();
     second.close();
@@ -128,37 +128,40 @@ class UnixSocketServerTest {
   void aFileThatIsNoSocketIsNeverReplaced() throws IOException {
     Files.writeString(socket(), "important data");
     assertRefused(
-        socket(), "something else is there (remove it, or give -rpc-socket another path)");
+        socket(), "the file is not a socket (remove it, or set -rpc-socket to another path)");
     assertThat(socket()).hasContent("important data");
-    Path link = Files.createSymbolicLink(folder.resolve("link"), socket());
-    assertRefused(link, "something else is there");
+    Path link = Files.createSymbolicLink(directory.resolve("link"), socket());
+    assertRefused(link, "the file is not a socket");
   }
 
   @Test
   void aNamedPipeIsNeverReplaced() throws IOException, InterruptedException {
     assertThat(new ProcessBuilder("mkfifo", socket().toString()).start().waitFor()).isZero();
-    assertRefused(socket(), "something else is there");
+    assertRefused(socket(), "the file is not a socket");
   }
 
   @Test
   void aPathThatIsTooLongIsRefusedWithItsLimit() {
-    Path longest = folder.resolve("x".repeat(106 - 1 - folder.toString().length()));
-    UnixListener.open(longest, NO_TOKEN).close();
+    Path longest = directory.resolve("x".repeat(106 - 1 - directory.toString().length()));
+    Listener.unix(longest).close();
     assertRefused(
-        Path.of(longest + "x"), "the path is too long: it may have 106 bytes, and its folder 98");
+        Path.of(longest + "x"),
+        "the path is too long: it may have 106 bytes, and its directory 98");
     assertRefused(
-        folder.resolve("y".repeat(99 - 1 - folder.toString().length()) + "/s"),
+        directory.resolve("y".repeat(99 - 1 - directory.toString().length()) + "/s"),
         "the path is too long");
   }
 
   @Test
-  void aFolderThatDoesNotExistIsNamed() {
-    Path nowhere = folder.resolve("nowhere");
-    assertRefused(nowhere.resolve("s"), "there is no folder %s (make it first)".formatted(nowhere));
+  void aDirectoryThatDoesNotExistIsNamed() {
+    Path nowhere = directory.resolve("nowhere");
+    assertRefused(
+        nowhere.resolve("s"),
+        "the directory %s does not exist (create it first)".formatted(nowhere));
   }
 
   private static void assertRefused(Path path, String why) {
-    assertThatThrownBy(() -> UnixListener.open(path, NO_TOKEN))
+    assertThatThrownBy(() -> Listener.unix(path))
         .isInstanceOf(AgentException.class)
         .hasMessageStartingWith(
             "Error starting RPC listener: listen unix %s: %s".formatted(path, why));

@@ -158,7 +158,7 @@ class WriteQueueTest {
           }
         });
     assertThat(writeQueue.isStuckFor(Duration.ZERO)).isFalse();
-    // Which thread writes it, and so which one is stuck, depends on which comes first.
+    // A race decides which thread writes the message and gets stuck.
     Thread.ofVirtual().start(() -> answerUnlessClosed(message(1)));
     await().until(() -> writeQueue.isStuckFor(Duration.ofMillis(20)));
     taken.countDown();
@@ -209,7 +209,7 @@ class WriteQueueTest {
     WriteQueue.StreamQueue stream = writeQueue.newStreamQueue();
     writeQueue.answer(message(1), stream);
     writer.join();
-    writeQueue.close(); // As the connection does.
+    writeQueue.close(); // The connection closes the queue in the same way.
     assertThat(stream.offer(message(2))).isFalse();
   }
 

@@ -6,22 +6,25 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The bodies of the command {@code sync-handlers}, an extension of Kserf. With this command the
- * operator gives an agent the pods on its node that handle events, and the messages that these pods
- * have not accepted yet. The agent reports the current state and does not wait for any pod. The
- * command is idempotent: the operator repeats it until all results are final.
+ * The bodies of the {@code sync-handlers} command, a Kserf extension. The operator uses it to tell
+ * an agent which pods on its node handle events, and which messages those pods have not accepted
+ * yet. The agent reports the current state without waiting for any pod. The command is idempotent,
+ * and the operator repeats it until all results are final.
  */
 public final class HandlerSync {
-  /** The endpoint that stands for the agent's own event handlers, such as scripts. */
+  /** The endpoint ID of the agent's own event handlers, such as scripts. */
   public static final String SCRIPTS = "scripts";
 
-  /** The most endpoints, and the most messages, in one request. An agent refuses more. */
+  /** The maximum number of endpoints, and of messages, in one request. */
   public static final int MAX_ENTRIES = 256;
 
-  /** The answer of a pod to a query is cut after this many bytes. */
+  /** A pod's response to a query is truncated to this many bytes. */
   public static final int MAX_ANSWER_BYTES = 1024;
 
-  /** How an agent's response to a gossiped query starts if it holds the answers of pods. */
+  /**
+   * The prefix of an agent's response to a gossiped query, if that response contains the responses
+   * of pods.
+   */
   public static final String POD_ANSWERS_PREFIX = "{\"pods\":";
 
   private static final Pattern POD_ANSWERS =
@@ -31,23 +34,23 @@ public final class HandlerSync {
 
   private HandlerSync() {}
 
-  /** Whether a member's response to a query holds the answers of pods, and not that of a script. */
+  /** Whether a member's response to a query comes from pods rather than from a script. */
   public static boolean isPodAnswers(byte[] response) {
     return POD_ANSWERS.matcher(new String(response, StandardCharsets.ISO_8859_1)).matches();
   }
 
   /**
-   * A pod that one SerfHandler selects.
+   * A pod that a SerfHandler selects.
    *
    * @param id identifies the SerfHandler and the pod by their UIDs
    * @param pod {@code NAMESPACE/NAME}
-   * @param url with the IP address and port of the pod
-   * @param events filters in Serf's syntax
-   * @param timeout for one event, including retries
-   * @param isReady whether the pod is ready. Otherwise its events wait
+   * @param url contains the pod's IP address and port
+   * @param events event filters in Serf's syntax
+   * @param timeout the time limit for one event, including retries
+   * @param isReady whether the pod is ready; events wait until it is
    * @param signingKey empty if requests are not signed
-   * @param confirmedEpoch the {@link EndpointState#epoch} during which the operator has seen at the
-   *     API server that the pod still has this address; 0 for none
+   * @param confirmedEpoch the {@link EndpointState#epoch} during which the API server confirmed to
+   *     the operator that the pod still has this address, or 0
    */
   public record Endpoint(
       String id,
@@ -67,9 +70,9 @@ public final class HandlerSync {
   /**
    * A SerfEvent or SerfQuery.
    *
-   * @param uid of the resource
-   * @param namespace of a message that is not gossiped; empty for a gossiped message
-   * @param lamportTime of a gossiped message, by which the agent recognizes the gossiped copy
+   * @param uid the UID of the resource
+   * @param namespace the namespace of a message that is not gossiped; empty for a gossiped message
+   * @param lamportTime lets the agent recognize the gossiped copy of the message
    */
   public record Message(
       String uid,
@@ -85,10 +88,10 @@ public final class HandlerSync {
   }
 
   /**
-   * A message for some endpoints.
+   * A message and the endpoints that must receive it.
    *
-   * @param timeLeft no request starts later than this
-   * @param endpoints their ids, or {@link #SCRIPTS}
+   * @param timeLeft the agent starts no request after this time has passed
+   * @param endpoints endpoint IDs, or {@link #SCRIPTS}
    */
   public record Delivery(Message message, Duration timeLeft, List<String> endpoints) {}
 
@@ -97,11 +100,15 @@ public final class HandlerSync {
       implements RpcResponse.Body {}
 
   /**
-   * @param epoch identifies the period since which the port has been open without interruption; 0
-   *     while the port is not open
-   * @param isConfirmed whether the operator has confirmed this epoch, so that events are delivered
-   * @param portError why the last connection to the port failed; empty if it did not
-   * @param lastFailure why the latest event failed; empty if it did not
+   * The agent's view of an endpoint.
+   *
+   * @param epoch identifies the current period in which the port has been open without
+   *     interruption; 0 while the port is not open
+   * @param isConfirmed whether the operator has confirmed this epoch, which allows events to be
+   *     delivered
+   * @param portError why the last connection to the port failed; empty, as on the wire, if it
+   *     succeeded
+   * @param lastFailure why the last event failed; empty if it was delivered
    */
   public record EndpointState(
       String id, long epoch, boolean isConfirmed, String portError, String lastFailure) {}
@@ -109,11 +116,11 @@ public final class HandlerSync {
   /**
    * The final result of one message at one endpoint. Unfinished deliveries have no result.
    *
-   * @param message its UID
-   * @param error empty if the endpoint has accepted the message
-   * @param httpStatus of a response that is an error; 0 otherwise
-   * @param answer to a query
-   * @param isCut whether the answer was longer than {@link #MAX_ANSWER_BYTES}
+   * @param message the UID of the message
+   * @param error empty, as on the wire, if the endpoint accepted the message
+   * @param httpStatus the status of an error response, otherwise 0
+   * @param answer the response to a query
+   * @param isCut whether the response was longer than {@link #MAX_ANSWER_BYTES}
    */
   public record Result(
       String message,

@@ -1,8 +1,8 @@
 package io.kserf.rpc.protocol;
 
 /**
- * Bytes that are not Serf's RPC, or that exceed its limits. After this error the start of the next
- * value is unknown, so the connection has to be closed.
+ * The peer sent bytes that are not valid Serf RPC, or that exceed a limit. The start of the next
+ * value is then unknown, so the connection must be closed.
  */
 public final class MalformedRpcException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -18,7 +18,7 @@ public final class MalformedRpcException extends RuntimeException {
     this.body = body;
   }
 
-  /** The same error, marked as one in the body that follows a header. */
+  /** Returns a copy that is marked as an error in a body. */
   MalformedRpcException inBody() {
     return new MalformedRpcException(String.valueOf(getMessage()), true);
   }

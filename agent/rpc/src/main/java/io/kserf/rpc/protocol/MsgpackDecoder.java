@@ -7,9 +7,9 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Cuts a stream into msgpack values, within {@link RpcLimits}. Memory grows with the bytes that
- * have arrived, never with the length that a header announces. Reads ahead, so it must be the
- * stream's only reader. Not thread-safe.
+ * Splits a stream into msgpack values and enforces {@link RpcLimits}. Memory use grows with the
+ * bytes that have arrived, never with the length that a header announces. The decoder buffers, so
+ * it must be the stream's only reader. Not thread-safe.
  */
 final class MsgpackDecoder {
   private static final int BUFFER_BYTES = 8_192;
@@ -34,7 +34,7 @@ final class MsgpackDecoder {
     this.limits = limits;
   }
 
-  /** Waits for the next value; false at the end of the stream. */
+  /** Waits for the next value, and returns false at the end of the stream. */
   boolean hasNext() throws IOException {
     if (inputPosition == inputEnd) {
       inputPosition = 0;
@@ -49,10 +49,10 @@ final class MsgpackDecoder {
   }
 
   /**
-   * The bytes of the next value.
+   * Returns the bytes of the next value.
    *
    * @throws EOFException if the stream ends before or within the value
-   * @throws MalformedRpcException if it is no msgpack or exceeds a limit
+   * @throws MalformedRpcException if the value is not msgpack or exceeds a limit
    */
   byte[] next() throws IOException {
     valueLength = 0;
@@ -82,7 +82,7 @@ final class MsgpackDecoder {
     readElements(MsgpackFormat.elementCount(value, start), depth + 1);
   }
 
-  /** Reads the elements of a list or map. Other values have none. */
+  /** Reads the elements of a list or map. For other values, {@code count} is 0. */
   private void readElements(long count, int depth) throws IOException {
     if (count > 0 && depth > limits.depth()) {
       throw new MalformedRpcException("more than %d levels deep".formatted(limits.depth()));

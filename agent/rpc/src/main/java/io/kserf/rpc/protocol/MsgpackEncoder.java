@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes structs as Serf does: every field, in ascending order of its name (the caller must keep
- * this order). An empty byte array or list is written as nil, an empty map is not. Serf's own
- * client and server do the same in all but a few cases, and readers accept both.
+ * Writes structs as Serf does. The caller must write every field, in ascending order of name. An
+ * empty byte array or list is written as nil, but an empty map is not. Serf's own client and server
+ * do the same in almost all cases, and readers accept both forms.
  */
 final class MsgpackEncoder {
   private final MsgpackWriter out = MsgpackWriter.modern();
@@ -22,7 +22,7 @@ final class MsgpackEncoder {
   }
 
   /**
-   * Writes only the name of a field. Its value, a struct or a list, is written by further calls.
+   * Writes the name of a field whose value, a struct or a list, is written by the following calls.
    */
   MsgpackEncoder name(String name) {
     out.field(name);

@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * A received struct, read as Serf reads one: names are case-sensitive, unknown fields are ignored,
- * absent and nil ones have the zero value of the requested type. Each method throws a {@link
- * MalformedRpcException} if the field has another type.
+ * A received struct, read by Serf's rules: names are case-sensitive, unknown fields are ignored,
+ * and absent or nil fields have the zero value of the requested type. Each method throws a {@link
+ * MalformedRpcException} if the field has a different type.
  */
 final class MsgpackStruct {
   private static final byte NIL = (byte) 0xc0;
@@ -21,7 +21,7 @@ final class MsgpackStruct {
   private final String structName;
   private final byte[] bytes;
 
-  /** Where each field's value begins. */
+  /** The offset of each field's value in {@link #bytes}. */
   private final Map<String, Integer> offsets;
 
   private MsgpackStruct(String structName, byte[] bytes, Map<String, Integer> offsets) {
@@ -38,7 +38,7 @@ final class MsgpackStruct {
   }
 
   /**
-   * @param fieldOrder the order of the fields, if the struct may also be a list of values without
+   * @param fieldOrder the order of the fields if the struct is encoded as a list of values without
    *     names
    */
   static MsgpackStruct of(byte[] value, String structName, List<String> fieldOrder) {
@@ -80,7 +80,10 @@ final class MsgpackStruct {
     return read(name, MsgpackReader::string, "");
   }
 
-  /** Byte arrays may be encoded as strings: the older msgpack did not distinguish them. */
+  /**
+   * Also accepts a string, because older versions of msgpack did not distinguish strings from byte
+   * arrays.
+   */
   byte[] bytes(String name) {
     return read(name, in -> Objects.requireNonNullElse(in.bytes(), NO_BYTES), NO_BYTES);
   }
@@ -105,7 +108,7 @@ final class MsgpackStruct {
     return read(name, MsgpackReader::int64, 0L);
   }
 
-  /** Unsigned: values beyond {@link Long#MAX_VALUE} come as negative ones. */
+  /** Returns values above {@link Long#MAX_VALUE} as negative numbers. */
   long u64(String name) {
     return read(name, MsgpackReader::uint64, 0L);
   }
@@ -141,7 +144,7 @@ final class MsgpackStruct {
     return list(name, in -> readStruct(in, bytes, path(name), List.of()));
   }
 
-  /** The struct itself as a map of maps, for {@code stats}. */
+  /** Returns the struct itself as a map of maps, which is the response to {@code stats}. */
   Map<String, Map<String, String>> sections() {
     var sections = new LinkedHashMap<String, Map<String, String>>();
     offsets.keySet().forEach(name -> sections.put(name, stringMap(name)));

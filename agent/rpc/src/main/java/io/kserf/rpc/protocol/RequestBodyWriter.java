@@ -55,7 +55,7 @@ final class RequestBodyWriter {
     }
   }
 
-  /** A plain query is byte for byte what Serf's clients write. */
+  /** Encodes a plain query to exactly the bytes that Serf's clients send. */
   private static void query(MsgpackEncoder out, RpcRequest.Query r) {
     out.struct(r.event() ? 8 : 7);
     if (r.event()) {

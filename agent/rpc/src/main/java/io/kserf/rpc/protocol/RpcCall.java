@@ -1,8 +1,9 @@
 package io.kserf.rpc.protocol;
 
 /**
- * A request with its sequence number, as it is sent.
+ * A request with its sequence number.
  *
- * @param seq chosen by the client; every message that answers this request carries it. Unsigned.
+ * @param seq an unsigned number that the client chooses; every message in response to the request
+ *     carries it
  */
 public record RpcCall(long seq, RpcRequest request) {}

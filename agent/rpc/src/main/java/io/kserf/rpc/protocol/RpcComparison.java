@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How the members of a cluster see it.
+ * The result of comparing the member lists of all members.
  *
- * @param groups members that agree, the largest group first
- * @param lines what the largest group sees, then all that is wrong. There is one if all agree
- * @param silent why alive members have not answered, by name
+ * @param groups the groups of members that agree with each other, largest first
+ * @param lines a summary of the largest group's view, followed by one line for each problem
+ * @param silent for each alive member that did not answer, the reason
  */
 public record RpcComparison(List<Group> groups, List<String> lines, Map<String, String> silent) {
   public RpcComparison {
@@ -20,8 +20,8 @@ public record RpcComparison(List<Group> groups, List<String> lines, Map<String, 
   }
 
   /**
-   * @param members names of those that agree
-   * @param alive the addresses of the members that they see alive, by name
+   * @param members the names of the members in this group
+   * @param alive the addresses of the members that this group considers alive, by name
    */
   public record Group(List<String> members, Map<String, String> alive) {
     public Group {
@@ -30,7 +30,7 @@ public record RpcComparison(List<Group> groups, List<String> lines, Map<String, 
     }
   }
 
-  /** For users: the lines, and one for each silent member. */
+  /** Returns the report for users: {@link #lines}, followed by one line for each silent member. */
   public String text() {
     var all = new ArrayList<>(lines);
     new TreeMap<>(silent)

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A network coordinate as an agent reports it (Vivaldi, as Serf parametrises it): seconds, except
- * {@code error}, which has no unit.
+ * A Vivaldi network coordinate, as an agent reports it. All values are in seconds, except {@code
+ * error}, which has no unit.
  */
 public record RpcCoordinate(List<Double> vec, double error, double adjustment, double height) {
   private static final double NANOS_PER_SECOND = 1e9;
@@ -15,10 +15,10 @@ public record RpcCoordinate(List<Double> vec, double error, double adjustment, d
   }
 
   /**
-   * The estimated round trip between two nodes, cut to whole nanoseconds. The adjustments are
-   * ignored if the result would not be positive.
+   * Estimates the round-trip time between two nodes, truncated to nanoseconds. The adjustments are
+   * ignored if they would make the result zero or negative.
    *
-   * @throws IllegalArgumentException if the coordinates differ in dimensions
+   * @throws IllegalArgumentException if the coordinates have different dimensions
    */
   public Duration distanceTo(RpcCoordinate other) {
     if (vec.size() != other.vec.size()) {

@@ -3,9 +3,8 @@ package io.kserf.rpc.protocol;
 import java.util.Arrays;
 
 /**
- * Encodes messages, for clients and servers. Each call returns one whole message (header and body).
- * Write it in one piece: records of streams may come between the answers to other requests, never
- * within them.
+ * Encodes messages for clients and servers. Each call returns a complete message with header and
+ * body. Write it in one piece: stream records may come between responses, but never inside one.
  */
 public final class RpcEncoder {
   private RpcEncoder() {}
@@ -18,18 +17,17 @@ public final class RpcEncoder {
   }
 
   /**
-   * A response without a body: to commands that have none, and to every request that is refused
-   * before it is carried out.
+   * Encodes a response without a body.
    *
-   * @param error empty for success
+   * @param error the protocol uses the empty string for success
    */
   public static byte[] response(long seq, String error) {
     return header(seq, error).bytes();
   }
 
   /**
-   * A response with its body, or a record of the stream, monitor or query that started with {@code
-   * seq}. Responses to join and key commands have a body even with an error.
+   * Encodes a response with a body, or a record of the stream, monitor or query that started with
+   * {@code seq}. See also {@link RpcRequest#hasResponseBodyOnError}.
    */
   public static byte[] response(long seq, String error, RpcResponse body) {
     var out = header(seq, error);
@@ -37,7 +35,7 @@ public final class RpcEncoder {
     return out.bytes();
   }
 
-  /** As {@link #response(long, String, RpcResponse)}, with a body from {@link #body}. */
+  /** Encodes a response whose body was already encoded by {@link #body}. */
   public static byte[] response(long seq, String error, byte[] body) {
     byte[] header = response(seq, error);
     byte[] whole = Arrays.copyOf(header, header.length + body.length);
@@ -45,7 +43,7 @@ public final class RpcEncoder {
     return whole;
   }
 
-  /** Only a body, for a server that sends the same one to many requests. */
+  /** Encodes only a body, so that a server can reuse it for many responses. */
   public static byte[] body(RpcResponse body) {
     var out = new MsgpackEncoder();
     ResponseBodies.write(out, body);

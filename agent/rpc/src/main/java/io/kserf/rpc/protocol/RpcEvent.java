@@ -1,14 +1,13 @@
 package io.kserf.rpc.protocol;
 
-import io.kserf.rpc.RpcClient;
 import java.util.List;
 
 /** An event that an agent reports in a stream. */
 public sealed interface RpcEvent extends RpcResponse {
   /**
    * @param event {@code member-join}, {@code member-leave}, {@code member-failed}, {@code
-   *     member-update}, {@code member-reap}, or, only if the filter names them, {@code
-   *     member-unreachable} and {@code member-reachable}
+   *     member-update} or {@code member-reap}. The events {@code member-unreachable} and {@code
+   *     member-reachable} are sent only if the filter names them.
    */
   record Members(String event, List<RpcMember> members) implements RpcEvent {}
 
@@ -16,7 +15,8 @@ public sealed interface RpcEvent extends RpcResponse {
       implements RpcEvent {}
 
   /**
-   * @param id for {@link RpcClient#respond}, valid on this connection until the query's deadline
+   * @param id identifies the query in a {@link RpcRequest.Respond}; valid on this connection until
+   *     the query's deadline
    */
   record Query(long id, long lamportTime, String name, byte[] payload) implements RpcEvent {}
 }

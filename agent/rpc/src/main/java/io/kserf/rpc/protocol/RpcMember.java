@@ -4,15 +4,15 @@ import io.kserf.swim.Address;
 import java.util.Map;
 
 /**
- * A member as an agent reports it.
+ * A member, as an agent reports it.
  *
- * @param addr IP address bytes, 4 or 16
+ * @param addr the 4 or 16 bytes of the IP address
  * @param status {@code alive}, {@code leaving}, {@code left} or {@code failed}
- * @param failureCause {@code hung} if its process does not respond, {@code crashed} if only its
- *     machine does, {@code unreachable} if not even that; empty if this is unknown, or it has not
- *     failed
- * @param isUnreachable whether it is alive, but several members get no answer from it, not even
- *     from its kernel. HashiCorp's agents never report this
+ * @param failureCause {@code hung} if the member's process does not respond, {@code crashed} if the
+ *     process is gone but its machine responds, and {@code unreachable} if the machine does not
+ *     respond either; empty if the member has not failed or the cause is unknown
+ * @param isUnreachable whether the member is still alive, although several members get no answer
+ *     even from its kernel. HashiCorp's agents never report this.
  */
 public record RpcMember(
     String name,
@@ -29,7 +29,7 @@ public record RpcMember(
     int delegateCur,
     boolean isUnreachable) {
 
-  /** {@code ip:port} as Serf prints it. */
+  /** Returns {@code ip:port}, as Serf prints it. */
   public String address() {
     return switch (addr.length) {
       case 4, 16 -> Address.of(addr, port).toString();

@@ -4,14 +4,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What an agent found at a TCP port of members. Members that are neither answering nor silent did
- * not answer, but one of their addresses is missing or has never answered, so a firewall may drop
- * the packets.
+ * The result of probing a TCP port of members. A member is in neither {@code answering} nor {@code
+ * silent} if it did not answer, but one of its addresses is missing or has never answered. In that
+ * case a firewall may be dropping the packets.
  *
- * @param answering names of the members whose machines answered at one address or more, even if
- *     they refused the connection
- * @param answeringPartly those of them that lack an address tag, or did not answer at every address
- * @param silent names of those that answered at no address, although they had at each before
+ * @param answering the members whose machines answered at one or more addresses; a refused
+ *     connection counts as an answer
+ * @param answeringPartly the answering members that lack an address tag, or did not answer at every
+ *     address
+ * @param silent the members that answered at no address, although each of their addresses had
+ *     answered before
  */
 public record RpcPortProbe(
     List<String> answering, List<String> answeringPartly, List<String> silent) {
@@ -21,7 +23,7 @@ public record RpcPortProbe(
     silent = List.copyOf(silent);
   }
 
-  /** Names of the members that answered at every address. */
+  /** Returns the members that answered at every address. */
   public List<String> answeringFully() {
     var partly = Set.copyOf(answeringPartly);
     return answering.stream().filter(name -> !partly.contains(name)).toList();

@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The requests to an agent: one type for each command of Serf's RPC, with the fields of its body.
- * Commands that have no body have no fields. Absent fields of a body are empty, zero or false, as
- * in Serf.
+ * A request to an agent. There is one type for each RPC command, with the fields of that command's
+ * body. As in Serf, absent fields are empty, zero or false.
  */
 public sealed interface RpcRequest {
-  /** The command's name on the wire. */
+  /** Returns the command's name on the wire. */
   default String command() {
     return switch (this) {
       case Handshake _ -> "handshake";
@@ -50,7 +49,7 @@ public sealed interface RpcRequest {
     };
   }
 
-  /** Must come first on every connection. The only version so far is 1. */
+  /** The first request on every connection. */
   record Handshake(int version) implements RpcRequest {
     public static final int VERSION = 1;
   }
@@ -70,15 +69,15 @@ public sealed interface RpcRequest {
 
   record Members() implements RpcRequest {}
 
-  /** Regular expressions; an empty one matches every member. */
+  /** Each filter is a regular expression. An empty expression matches every member. */
   record MembersFiltered(Map<String, String> tags, String status, String name)
       implements RpcRequest {}
 
-  /** Changes the agent's own tags: deletes first, then sets. */
+  /** Deletes and then sets tags of the agent. */
   record Tags(Map<String, String> tags, List<String> deleteTags) implements RpcRequest {}
 
   /**
-   * @param type event filter such as {@code member-join,user:deploy} or {@code *}
+   * @param type an event filter, such as {@code member-join,user:deploy} or {@code *}
    */
   record StreamEvents(String type) implements RpcRequest {
     /** A Kserf extension: a filter with this prefix selects events before they are coalesced. */
@@ -91,16 +90,16 @@ public sealed interface RpcRequest {
   record Monitor(String logLevel) implements RpcRequest {}
 
   /**
-   * @param seq the sequence number of the stream or monitor to end
+   * @param seq the sequence number of the stream or monitor to stop
    */
   record Stop(long seq) implements RpcRequest {}
 
   /**
    * @param filterTags regular expressions by tag
-   * @param relayFactor 0 to 255
-   * @param timeout zero for the agent's default
-   * @param event an extension of Kserf, written only if true: members deliver it as a user event.
-   *     Serf's agents ignore it, and send a query
+   * @param relayFactor from 0 to 255
+   * @param timeout zero selects the agent's default
+   * @param event a Kserf extension that makes members deliver the query as a user event. It is
+   *     encoded only if true, and HashiCorp's agents ignore it.
    */
   record Query(
       String name,
@@ -114,7 +113,7 @@ public sealed interface RpcRequest {
       implements RpcRequest {}
 
   /**
-   * @param id of a {@link RpcEvent.Query} that this connection's stream delivered
+   * @param id the ID of a {@link RpcEvent.Query} that a stream on this connection delivered
    */
   record Respond(long id, byte[] payload) implements RpcRequest {}
 
@@ -153,12 +152,11 @@ public sealed interface RpcRequest {
   record ListKeys() implements RpcRequest {}
 
   /**
-   * An extension of Kserf: replaces the keys and cleartext settings of this agent only, at once.
-   * Serf's agents do not support it.
+   * A Kserf extension that replaces the keys and cleartext settings of this agent only.
    *
-   * @param keys base64, the primary first; empty turns encryption off
-   * @param acceptClear whether to accept clear gossip as well
-   * @param sendClear whether the agent sends clear gossip
+   * @param keys base64, with the primary key first; an empty list turns encryption off
+   * @param acceptClear whether the agent also accepts unencrypted gossip
+   * @param sendClear whether the agent sends unencrypted gossip
    */
   record SetEncryption(List<String> keys, boolean acceptClear, boolean sendClear)
       implements RpcRequest {
@@ -174,39 +172,36 @@ public sealed interface RpcRequest {
   record GetCoordinate(String node) implements RpcRequest {}
 
   /**
-   * An extension of Kserf: whether these members' machines answer at a TCP port. Serf's agents do
-   * not support it.
+   * A Kserf extension that checks whether the machines of these members answer on a TCP port.
    *
-   * @param port 1 to 65,535
-   * @param addressTags tags with further IP addresses of a member's machine
+   * @param port from 1 to 65535
+   * @param addressTags tags that hold additional IP addresses of a member's machine
    */
   record ProbePort(List<String> nodes, int port, List<String> addressTags) implements RpcRequest {
-    /** The most nodes in one request; agents refuse more. */
+    /** The maximum number of nodes in one request. */
     public static final int MAX_NODES = 100;
   }
 
-  /**
-   * An extension of Kserf: how each member of the cluster sees it. Serf's agents do not support it.
-   */
+  /** A Kserf extension that compares the member lists of all members. */
   record CompareViews() implements RpcRequest {}
 
   /**
-   * An extension of Kserf: the Lamport time of the last event or query that this connection has
-   * sent. Serf's agents do not support it.
+   * A Kserf extension that returns the Lamport time of the last event or query sent over this
+   * connection.
    */
   record LamportTime() implements RpcRequest {}
 
   /**
-   * An extension of Kserf, see {@link HandlerSync}. Serf's agents do not support it.
+   * A Kserf extension; see {@link HandlerSync}.
    *
    * @param endpoints replace all previous endpoints
-   * @param deliveries in the order in which the endpoints get them
+   * @param deliveries are listed in the order in which the endpoints must receive them
    */
   record SyncHandlers(List<HandlerSync.Endpoint> endpoints, List<HandlerSync.Delivery> deliveries)
       implements RpcRequest {}
 
   /**
-   * An unknown command. Whether a body follows it is unknown too, so a server answers {@code
+   * An unknown command. The server cannot know whether a body follows, so it responds with {@code
    * Unsupported command} and closes the connection.
    */
   record Unsupported(String command) implements RpcRequest {}

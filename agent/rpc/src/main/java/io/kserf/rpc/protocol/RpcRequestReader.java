@@ -28,7 +28,7 @@ public final class RpcRequestReader {
   private static final List<String> HEADER = List.of("Command", "Seq");
 
   private final MsgpackDecoder in;
-  // A header without a field means the previous request's value: clients may rely on it.
+  // As in Serf, a field that is missing from a header keeps its value from the previous request.
   private String command = "";
   private long seq;
 
@@ -37,11 +37,10 @@ public final class RpcRequestReader {
   }
 
   /**
-   * Waits for the next request. Empty when the client closed the connection between two requests.
+   * Waits for the next request. Returns empty if the client closed the connection between requests.
    *
-   * @throws EOFException if it was closed within a request
-   * @throws MalformedRpcException if the bytes are no valid request: the connection has to be
-   *     closed
+   * @throws EOFException if the client closed the connection within a request
+   * @throws MalformedRpcException if the request is invalid; the connection must then be closed
    */
   public Optional<RpcCall> next() throws IOException {
     if (!in.hasNext()) {

@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a response or record. Every message of an agent is a header (error text and sequence
- * number), and for some commands one of these.
+ * The body of a response or record. Every message from an agent has a header with an error text and
+ * a sequence number. For some commands, a body follows.
  */
 public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQueryRecord {
-  /** A body that answers a request once. */
+  /** Any body other than an event or a query record. */
   sealed interface Body extends RpcResponse
       permits Joined,
           MemberList,
@@ -24,13 +24,13 @@ public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQuery
           HandlerSync.Report {}
 
   /**
-   * To {@link RpcRequest.Join}, also beside an error.
+   * The response to {@link RpcRequest.Join}, even if the join failed.
    *
-   * @param num members contacted
+   * @param num the number of members that were contacted
    */
   record Joined(int num) implements Body {}
 
-  /** To {@link RpcRequest.Members} and {@link RpcRequest.MembersFiltered}. */
+  /** The response to {@link RpcRequest.Members} and {@link RpcRequest.MembersFiltered}. */
   record MemberList(List<RpcMember> members) implements Body {}
 
   /**
@@ -52,17 +52,20 @@ public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQuery
       implements Body {}
 
   /**
-   * @param sections by section, then by key
+   * @param sections the values by section, then by key
    */
   record Stats(Map<String, Map<String, String>> sections) implements Body {}
 
-  /** Empty for a node whose coordinate the agent does not know. */
+  /** The coordinate is empty if the agent does not know it. */
   record Coordinate(Optional<RpcCoordinate> coordinate) implements Body {}
 
   /** To {@link RpcRequest.ProbePort}. */
   record PortProbed(RpcPortProbe probe) implements Body {}
 
-  /** To {@link RpcRequest.LamportTime}; 0 if the connection has sent nothing. */
+  /**
+   * The response to {@link RpcRequest.LamportTime}. The time is 0 if the connection has sent
+   * nothing.
+   */
   record Sent(long lamportTime) implements Body {}
 
   /** To {@link RpcRequest.CompareViews}. */
@@ -71,7 +74,7 @@ public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQuery
   /**
    * A record of {@link RpcRequest.Monitor}.
    *
-   * @param log without line end
+   * @param log one line, without the line terminator
    */
   record LogLine(String log) implements Body {}
 }

@@ -10,14 +10,14 @@ import java.util.Date;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The certificates of a PEM file, in its order. */
+/** Reads the certificates in a PEM file, in file order. */
 final class Certificates {
   private Certificates() {}
 
   /**
-   * @param fileRole names the file in errors
-   * @param warnings receives a line for each certificate that is not valid now. This is no error,
-   *     as the other side's clock decides
+   * @param fileRole describes the file in error messages
+   * @param warnings receives a line for each certificate that is not currently valid. That is not
+   *     an error, because the peer's clock decides.
    */
   static List<X509Certificate> read(String fileRole, Path file, Consumer<String> warnings) {
     List<X509Certificate> certificates = new ArrayList<>();

@@ -5,20 +5,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The certificates that a client trusts, and the one that it presents. Contains only file names:
- * changed files are read again for the next connection, so renewed files need no restart.
+ * The certificates that a client trusts and presents. Files that change are read again for the next
+ * connection, so renewing a certificate needs no restart.
  *
- * @param ca PEM file with the trusted certificates, one of which must have issued the server's;
- *     empty for those that the Java runtime trusts
- * @param certificate PEM file with the client's certificate, then those of its issuers; empty for
- *     none
- * @param key PEM file with its private key; empty if that is in {@code certificate} as well
- * @param serverName the name that the server's certificate must contain; empty for the host that is
- *     dialled
+ * @param ca a PEM file with the trusted CA certificates; empty to use the Java runtime's trust
+ *     store
+ * @param certificate a PEM file with the client's certificate, followed by its issuers; empty if
+ *     the client presents none
+ * @param key a PEM file with the private key; empty if the key is in {@code certificate}
+ * @param serverName the name that the server's certificate must contain; empty to use the host that
+ *     is dialed
  */
 public record ClientTls(
     Optional<Path> ca, Optional<Path> certificate, Optional<Path> key, String serverName) {
-  /** Trusts what the Java runtime trusts. */
+  /** Uses the Java runtime's trust store. */
   public static ClientTls ofRuntime() {
     return new ClientTls(Optional.empty(), Optional.empty(), Optional.empty(), "");
   }
@@ -35,7 +35,10 @@ public record ClientTls(
     return new ClientTls(ca, Optional.of(certificateFile), Optional.of(keyFile), serverName);
   }
 
-  /** For an address that is not in the certificate, such as a pod's IP or a forwarded port. */
+  /**
+   * Sets the expected name. Use it if the address is not in the certificate, such as a pod IP or a
+   * forwarded port.
+   */
   public ClientTls withServerName(String name) {
     return new ClientTls(ca, certificate, key, name);
   }

@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The part of DER (X.690) that is needed to convert older forms of private keys to PKCS#8. */
+/** The subset of DER (X.690) that is needed to convert older private key formats to PKCS#8. */
 final class Der {
   static final int INTEGER = 0x02;
   static final int OCTET_STRING = 0x04;
@@ -36,7 +36,7 @@ final class Der {
     return out.toByteArray();
   }
 
-  /** The contents of the first element with that tag directly in a sequence. */
+  /** Returns the contents of a sequence's first direct child that has this tag. */
   static Optional<byte[]> child(byte[] sequence, int tag) {
     var whole = new Cursor(sequence, 0, sequence.length);
     if (!whole.hasNext() || whole.tag() != SEQUENCE) {

@@ -8,8 +8,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 
 /**
- * Identifies the version of a file, to detect that it was replaced. Links are followed: Kubernetes
- * renews the files of a Secret by pointing a link to another folder.
+ * Identifies a version of a file, so that a replacement can be detected. Symbolic links are
+ * followed, because Kubernetes updates a mounted Secret by pointing a link to a new directory.
  *
  * @param key the inode, if the file system has inodes
  */

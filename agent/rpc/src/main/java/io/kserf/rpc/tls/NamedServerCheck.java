@@ -11,9 +11,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks servers' certificates as the JDK does, and also accepts names with an underscore. Docker
- * gives services such names, and other clients accept them, but the JDK trusts no certificate for
- * them.
+ * Checks server certificates as the JDK does, but also accepts names with an underscore. Docker
+ * gives services such names and other clients accept them, but the JDK rejects every certificate
+ * for them.
  */
 final class NamedServerCheck extends X509ExtendedTrustManager {
   private static final int DNS_NAME = 2;
@@ -22,7 +22,8 @@ final class NamedServerCheck extends X509ExtendedTrustManager {
   private final String serverName;
 
   /**
-   * @param serverName the name that a certificate must contain; empty for the host that is dialled
+   * @param serverName the name that a certificate must contain; empty to use the host that is
+   *     dialed
    */
   NamedServerCheck(X509ExtendedTrustManager jdk, String serverName) {
     this.jdk = jdk;
@@ -62,7 +63,7 @@ final class NamedServerCheck extends X509ExtendedTrustManager {
     return !serverName.isEmpty() ? serverName : dialled == null ? "" : dialled;
   }
 
-  /** RFC 9525, section 6.3: a wildcard stands for the whole first label. */
+  /** A wildcard matches exactly the first label (RFC 9525 §6.3). */
   private static void requireName(String name, X509Certificate certificate)
       throws CertificateException {
     var names = certificate.getSubjectAlternativeNames();
@@ -76,7 +77,7 @@ final class NamedServerCheck extends X509ExtendedTrustManager {
       }
     }
     throw new CertificateException(
-        "No subject alternative DNS name matching " + name + " found."); // The JDK's words.
+        "No subject alternative DNS name matching " + name + " found."); // As in the JDK.
   }
 
   @Override

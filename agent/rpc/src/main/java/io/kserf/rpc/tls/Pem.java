@@ -14,11 +14,11 @@ import java.util.List;
 /**
  * One block of a PEM file (RFC 7468). Text between blocks is ignored.
  *
- * @param label such as {@code CERTIFICATE}; begins with {@code ENCRYPTED} for keys that need a
- *     password, also for the older form, which marks them in a header line
+ * @param label for example {@code CERTIFICATE}. It starts with {@code ENCRYPTED} for every
+ *     password-protected key, including the older format that marks encryption in a header line.
  */
 record Pem(String label, byte[] der) {
-  /** A bundle of all public CAs has a quarter of this size. */
+  /** A bundle of all public CAs is about a quarter of this size. */
   private static final int MAX_BYTES = 1 << 20;
 
   private static final String BEGIN = "-----BEGIN ";
@@ -26,7 +26,7 @@ record Pem(String label, byte[] der) {
   private static final String DASHES = "-----";
 
   /**
-   * @param fileRole names the file in errors: {@code the certificate}
+   * @param fileRole describes the file in error messages, for example {@code the certificate}
    */
   static List<Pem> read(String fileRole, Path file) {
     byte[] bytes;

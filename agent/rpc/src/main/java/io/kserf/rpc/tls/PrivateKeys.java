@@ -9,8 +9,9 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
 
 /**
- * Private keys in PKCS#8 ({@code PRIVATE KEY}) and in what cert-manager and openssl write by
- * default: PKCS#1 ({@code RSA PRIVATE KEY}, RFC 8017) and SEC1 ({@code EC PRIVATE KEY}, RFC 5915).
+ * Reads private keys in PKCS#8 ({@code PRIVATE KEY}), and in the formats that cert-manager and
+ * OpenSSL write by default: PKCS#1 ({@code RSA PRIVATE KEY}, RFC 8017) and SEC1 ({@code EC PRIVATE
+ * KEY}, RFC 5915).
  */
 final class PrivateKeys {
   private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS");
@@ -30,7 +31,7 @@ final class PrivateKeys {
 
   private PrivateKeys() {}
 
-  /** The first key in a file. */
+  /** Returns the first key in a file. */
   static PrivateKey read(Path file) {
     for (Pem block : Pem.read("the private key", file)) {
       if (!block.label().endsWith("PRIVATE KEY")) {
@@ -86,7 +87,7 @@ final class PrivateKeys {
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
       } catch (InvalidKeySpecException | NoSuchAlgorithmException e) {
-        // It may be of another kind.
+        // Try the next algorithm.
       }
     }
     throw new TlsException(

@@ -12,7 +12,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a {@link TlsServer} for its newest context, for each new connection. */
+/** A context that delegates each new connection to the current context of a {@link TlsServer}. */
 final class ReloadingSslContext extends SSLContext {
   ReloadingSslContext(TlsServer server) {
     super(new Spi(server), server.currentContext().getProvider(), "TLS");

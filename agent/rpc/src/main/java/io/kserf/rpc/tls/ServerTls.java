@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The certificate that a server presents, and those that it trusts for its clients.
+ * The certificates that a server presents and trusts.
  *
- * @param certificate PEM file with the server's certificate, then those of its issuers
- * @param key PEM file with its private key
- * @param clientCa PEM file with the trusted certificates, one of which must have issued the
- *     client's; empty if clients need none
+ * @param certificate a PEM file with the server's certificate, followed by its issuers
+ * @param key a PEM file with the private key
+ * @param clientCa a PEM file with the CA certificates that are trusted for clients; empty if
+ *     clients need no certificate
  */
 public record ServerTls(Path certificate, Path key, Optional<Path> clientCa) {}

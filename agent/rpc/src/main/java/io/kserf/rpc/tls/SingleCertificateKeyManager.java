@@ -15,7 +15,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** The certificate that one side presents, with those of its issuers, and its private key. */
+/** Holds the one certificate chain that a client or server presents, and its private key. */
 final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
   private static final String ALIAS = "own";
 
@@ -61,11 +61,11 @@ final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
       signature.update(text);
       return signature.verify(signed);
     } catch (GeneralSecurityException e) {
-      return false; // Another curve's, for instance.
+      return false; // For example, the keys use different curves.
     }
   }
 
-  /** There is only one certificate: it is presented whenever its type of key is accepted. */
+  /** Selects the only certificate if its key type is acceptable. */
   private @Nullable String alias(String... keyTypes) {
     for (String type : keyTypes) {
       if (type.equals(key.getAlgorithm()) || type.startsWith(key.getAlgorithm() + "_")) {
@@ -75,8 +75,8 @@ final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
     return null;
   }
 
-  // The certificate is presented even if the other side does not list its issuer: the refusal then
-  // gives a better reason than a missing certificate.
+  // The certificate is presented even if the peer does not list its issuer, because the peer's
+  // refusal is then more informative than that for a missing certificate.
 
   @Override
   public @Nullable String chooseClientAlias(

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the JDK's TLS contexts with certificates from PEM files. */
 final class SslContexts {
-  /** Older ones are not needed. */
   static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
   /** By default the JDK keeps the sessions of the last 20,480 connections for a day. */
@@ -29,8 +28,7 @@ final class SslContexts {
   private SslContexts() {}
 
   /**
-   * @param clientCa the authorities that are trusted for clients; empty if clients need no
-   *     certificate
+   * @param clientCa the CAs that are trusted for clients; empty if clients need no certificate
    */
   static SSLContext ofServer(
       SingleCertificateKeyManager keyManager, Optional<Path> clientCa, Consumer<String> warnings) {
@@ -39,9 +37,9 @@ final class SslContexts {
   }
 
   /**
-   * @param ca the trusted authorities; empty for those that the Java runtime trusts
-   * @param serverName the name that a server's certificate must contain; empty for the host that is
-   *     dialled
+   * @param ca the trusted CAs; empty to use the Java runtime's trust store
+   * @param serverName the name that a server's certificate must contain; empty to use the host that
+   *     is dialed
    */
   static SSLContext ofClient(
       Optional<SingleCertificateKeyManager> keyManager,
@@ -79,7 +77,7 @@ final class SslContexts {
             .collect(Collectors.toSet());
     try {
       var parameters = new PKIXBuilderParameters(anchors, new X509CertSelector());
-      // Private authorities seldom publish revocation lists.
+      // Private CAs rarely publish revocation lists.
       parameters.setRevocationEnabled(false);
       var factory = TrustManagerFactory.getInstance("PKIX");
       factory.init(new CertPathTrustManagerParameters(parameters));

@@ -13,11 +13,10 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's side of TLS 1.2 and 1.3. A server must present a certificate that was issued by a
- * trusted authority and contains the name that was dialled. Reads the files for the first
- * connection, and again for the next one after a file has changed. Use one object for many
- * connections: the files are then read once, and later connections to the same server resume the
- * session, without new signatures. Thread-safe.
+ * The client side of TLS 1.2 and 1.3. A server must present a certificate that a trusted CA issued
+ * for the dialed name. The files are read for the first connection, and again whenever they have
+ * changed. Share one instance between connections, so that later connections to a server resume the
+ * session instead of repeating the full handshake. Thread-safe.
  */
 public final class TlsClient {
   private final ClientTls files;
@@ -27,7 +26,7 @@ public final class TlsClient {
   private @Nullable SSLContext context;
   private List<FileVersion> fileVersions = List.of();
 
-  /** Reads nothing yet. Logs problems that are not fatal. */
+  /** Creates a client that logs its warnings. The files are not read yet. */
   public TlsClient(ClientTls files) {
     this(files, TlsClient::warn);
   }
@@ -37,10 +36,10 @@ public final class TlsClient {
   }
 
   /**
-   * Reads nothing yet.
+   * Creates a client. The files are not read yet.
    *
    * @param warnings receives a line for each problem that is not fatal, such as an expired
-   *     certificate; called on a thread that connects
+   *     certificate; runs on the connecting thread
    */
   public TlsClient(ClientTls files, Consumer<String> warnings) {
     this.files = files;
@@ -52,12 +51,14 @@ public final class TlsClient {
   }
 
   /**
-   * For HTTP clients and others that create their sockets themselves, and check names.
+   * Returns a context for clients that create their own sockets and verify host names, such as HTTP
+   * clients.
    *
    * @throws TlsException if a file cannot be used
    */
   public synchronized SSLContext context() {
-    // Taken before the files are read: if one is replaced meanwhile, the next check detects it.
+    // The versions are taken first, so that the next call detects a file that is replaced while it
+    // is read.
     List<FileVersion> currentVersions = files.paths().map(FileVersion::of).toList();
     if (context == null || !currentVersions.equals(fileVersions)) {
       context = read(files, warnings);
@@ -84,11 +85,11 @@ public final class TlsClient {
   }
 
   /**
-   * Adds TLS to a connected socket. Sends nothing yet: {@link SSLSocket#startHandshake} or the
-   * first read or write does. If a writer may be stuck, close the connected socket and not the
-   * returned one, which would wait for the writer.
+   * Adds TLS to a connected socket. Nothing is sent before {@link SSLSocket#startHandshake} or the
+   * first read or write. If a writer may be blocked, close the underlying socket, because closing
+   * the returned socket would wait for the writer.
    *
-   * @param host as it was dialled: a name or an IP address
+   * @param host the name or IP address that was dialed
    * @throws TlsException if a file cannot be used
    */
   public SSLSocket wrap(Socket connected, String host) throws IOException {
@@ -99,7 +100,7 @@ public final class TlsClient {
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setProtocols(SslContexts.PROTOCOLS);
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    // Servers in Java refuse a client that indicates a name with an underscore.
+    // Java servers refuse a server name indication that contains an underscore.
     if (!isAddress(name) && !NamedServerCheck.isNeededFor(name)) {
       parameters.setServerNames(List.of(serverNameIndication(name)));
     }
@@ -125,20 +126,21 @@ public final class TlsClient {
   }
 
   /**
-   * Why the handshake failed.
+   * Explains why the handshake failed.
    *
    * @param agent names the server in the message
    */
   public TlsException explainHandshake(IOException failure, String agent) {
-    // A server that refuses may have closed the connection before its reason is read.
+    // A server that refuses the client may close the connection before the client has read the
+    // alert.
     return HandshakeFailure.of(failure)
         .orElse(HandshakeFailure.CLOSED)
         .toClientException(agent, files, failure);
   }
 
   /**
-   * Why a read or write failed; empty if it is not related to TLS. A server may refuse a client's
-   * certificate after the client has completed the handshake.
+   * Explains why a read or write failed, if the cause is related to TLS. A server may refuse a
+   * client's certificate after the client has completed the handshake.
    *
    * @param agent names the server in the message
    */

@@ -3,8 +3,8 @@ package io.kserf.rpc.tls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS failed: a file cannot be used, or the other side has no valid certificate. The message is one
- * line that names the file or the server, what is wrong and what to do.
+ * A TLS file cannot be used, or the peer has no valid certificate. The message is one line that
+ * names the file or server, the problem, and what to do.
  */
 public final class TlsException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -18,12 +18,12 @@ public final class TlsException extends RuntimeException {
     this.advice = advice;
   }
 
-  /** The message without advice. */
+  /** Returns the message without the advice. */
   public String reason() {
     return reason;
   }
 
-  /** What to check; may be empty. */
+  /** Returns what the user should check; may be empty. */
   public String advice() {
     return advice;
   }

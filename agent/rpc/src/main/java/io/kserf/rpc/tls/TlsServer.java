@@ -14,10 +14,10 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * A server's side of TLS 1.2 and 1.3. Uses renewed files for new connections: it checks them when a
- * client connects, at most once a second. If they cannot be used, for instance because only one of
- * two has been replaced yet, this is reported once, and the last valid ones stay in use.
- * Thread-safe.
+ * The server side of TLS 1.2 and 1.3. When a client connects, the server checks whether its files
+ * have changed, at most once per second. If the new files are unusable, for example because only
+ * the certificate has been replaced so far, the server warns once and keeps using the previous
+ * files. Thread-safe.
  */
 public final class TlsServer {
   private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
@@ -25,8 +25,8 @@ public final class TlsServer {
   private static final int MAX_UNREAD_BYTES = 64 << 10;
 
   static {
-    // There is one certificate, so nothing depends on the name that a client indicates. The JDK
-    // would refuse clients that indicate one with an underscore, which Docker gives to services.
+    // The server has only one certificate, so it does not need the server name indication. The JDK
+    // would refuse names with an underscore, which Docker gives to services.
     System.setProperty("jdk.tls.server.disableExtensions", "server_name");
   }
 
@@ -52,8 +52,7 @@ public final class TlsServer {
    * Reads the files.
    *
    * @param warnings receives a line for each problem that is not fatal, such as an expired
-   *     certificate, and for renewed files that cannot be used; called on a thread that calls
-   *     {@link #handshake}
+   *     certificate or unusable new files; runs on a thread that calls {@link #handshake}
    * @throws TlsException if a file cannot be used
    */
   public static TlsServer load(ServerTls files, Consumer<String> warnings) {
@@ -65,20 +64,20 @@ public final class TlsServer {
   }
 
   /**
-   * Does the handshake with a client. Blocks until the client has completed it, or until another
-   * thread closes the accepted socket. A refused client still receives the reason, which may take a
-   * second longer.
+   * Performs the handshake with a client. Blocks until the handshake is complete, or another thread
+   * closes the accepted socket. Refusing a client may take an extra second, so that the client
+   * receives the reason.
    *
-   * <p>To end the connection, close the accepted socket and not the returned one: closing that
-   * leaves the accepted one open, and waits for a writer that is stuck.
+   * <p>To end the connection, close the accepted socket. Closing the returned socket leaves the
+   * accepted socket open, and waits for a blocked writer.
    *
-   * @throws IOException if one side refuses the other, or the client disconnects; {@link #explain}
-   *     returns the reason. The accepted socket is closed then.
+   * @throws IOException if either side refuses the other, or the client disconnects. The accepted
+   *     socket is then closed, and {@link #explain} returns the reason.
    */
   public SSLSocket handshake(Socket accepted) throws IOException {
     String client = accepted.getInetAddress().getHostAddress();
-    // The accepted socket stays open (autoClose is false): closing it would reset the connection,
-    // and the client would not receive the reason of a refusal.
+    // autoClose is false, because closing the accepted socket would reset the connection before the
+    // client has received the reason for a refusal.
     var socket =
         (SSLSocket)
             currentContext()
@@ -106,18 +105,15 @@ public final class TlsServer {
     }
   }
 
-  /**
-   * Why a read, write or handshake with a client failed, for a log; empty if it is not related to
-   * TLS.
-   */
+  /** Returns a log text for a failed read, write or handshake, if the cause is related to TLS. */
   public static Optional<String> explain(IOException failure) {
     return HandshakeFailure.of(failure)
         .map(handshakeFailure -> handshakeFailure.describeForServer(failure));
   }
 
   /**
-   * For servers that do the handshake themselves: a context that uses renewed files, too. Its
-   * default parameters demand certificates of clients if this server does.
+   * Returns a context for servers that perform their own handshakes. It also picks up renewed
+   * files, and its default parameters require client certificates if this server does.
    */
   public SSLContext context() {
     return new ReloadingSslContext(this);
@@ -147,8 +143,8 @@ public final class TlsServer {
   }
 
   /**
-   * @param currentVersions the versions before the files are read: if one is replaced meanwhile,
-   *     the next check detects it
+   * @param currentVersions taken before the files are read, so that the next check detects a file
+   *     that is replaced in the meantime
    */
   private void reload(List<FileVersion> currentVersions) {
     fileVersions = currentVersions;

@@ -1,6 +1,6 @@
 /**
- * TLS for both ends of RPC, from PEM files as cert-manager, openssl and Kubernetes write them.
- * Separate from the other classes, so that a program without TLS loads none of it.
+ * TLS for RPC clients and servers, based on PEM files as cert-manager, OpenSSL and Kubernetes write
+ * them. A program that does not use TLS loads none of these classes.
  */
 @NullMarked
 package io.kserf.rpc.tls;

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Damaged recordings end in a value, an end of stream or a {@link MalformedRpcException}: nothing
- * else.
+ * Decoding a corrupted recording must yield a value, the end of the stream, or a {@link
+ * MalformedRpcException}.
  */
 class FuzzedRpcTest {
   private static final int RUNS = 200;

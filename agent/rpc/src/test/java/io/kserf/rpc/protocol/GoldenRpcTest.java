@@ -136,7 +136,7 @@ class GoldenRpcTest {
     RpcResponse apply(MsgpackStruct body);
   }
 
-  /** The decoder of the body that follows a header, by the request; null if there is none. */
+  /** Returns the decoder for the body that follows a header, or null if no body follows. */
   private static Body body(RpcRequest request, boolean first, String error) {
     boolean refused = error.equals("Authentication required");
     return switch (request) {

@@ -14,9 +14,7 @@ import java.util.List;
  * @param file which HashiCorp build was recorded
  */
 record Transcript(String file, String name, byte[] toServer, byte[] toClient) {
-  /**
-   * The recording of the monitor ends after a record's header, so that header is removed as well.
-   */
+  /** The recorded monitor session ends after a record's header, so that header is removed. */
   private static final String CUT = header(3) + header(4);
 
   static List<Transcript> all() {

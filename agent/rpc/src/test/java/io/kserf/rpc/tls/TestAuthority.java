@@ -40,7 +40,7 @@ public final class TestAuthority {
     this.certificate = sign(this.name, keys, List.of(), true, from(DAY.negated()), from(DAY));
   }
 
-  /** The authority's own certificate, in a new file of that folder. */
+  /** Writes the CA's certificate to a new file in the directory. */
   public Path certificateIn(Path folder) {
     return TestCertificate.write(folder, "ca", certificate);
   }
@@ -114,7 +114,7 @@ public final class TestAuthority {
     return keys("EC");
   }
 
-  /** It takes a second to find one, so all tests share it. */
+  /** Generating an RSA key takes a second, so all tests share one. */
   private static final class RsaKeys {
     static final KeyPair SHARED = newKeys("RSA");
   }
@@ -130,7 +130,7 @@ public final class TestAuthority {
     try {
       var generator = KeyPairGenerator.getInstance(algorithm);
       switch (algorithm) {
-        case "RSA" -> generator.initialize(2048); // Larger ones take seconds to find.
+        case "RSA" -> generator.initialize(2048); // Larger keys take seconds to generate.
         case "EC" -> generator.initialize(new ECGenParameterSpec("secp256r1"));
         default -> {}
       }

@@ -17,17 +17,17 @@ import org.bouncycastle.util.io.pem.PemObject;
 
 /** A certificate and its key, to be written into files. */
 public record TestCertificate(List<X509Certificate> chain, KeyPair keys) {
-  /** The certificate, in a new file of that folder. */
+  /** Writes the certificate to a new file in the directory. */
   public Path certificateIn(Path folder) {
     return write(folder, "cert", chain.toArray());
   }
 
-  /** The key in PKCS#8, in a new file of that folder. */
+  /** Writes the key in PKCS#8 to a new file in the directory. */
   public Path keyIn(Path folder) {
     return write(folder, "key", pkcs8());
   }
 
-  /** The key in openssl's traditional form, PKCS#1 or SEC1. */
+  /** Writes the key in OpenSSL's traditional format, PKCS#1 or SEC1. */
   Path traditionalKeyIn(Path folder) {
     return write(
         folder,
@@ -55,7 +55,7 @@ public record TestCertificate(List<X509Certificate> chain, KeyPair keys) {
     }
   }
 
-  /** A server's files with this certificate, in that folder. */
+  /** Writes this certificate and its key to the directory, as the files of a server. */
   public ServerTls serverIn(Path folder) {
     return new ServerTls(certificateIn(folder), keyIn(folder), Optional.empty());
   }

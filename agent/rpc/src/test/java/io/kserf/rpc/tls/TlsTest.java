@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Client and server, over loopback. */
+/** Tests a TLS client and server over loopback. */
 @Timeout(120)
 class TlsTest {
   private final TestAuthority authority = new TestAuthority("test");
@@ -135,7 +135,7 @@ class TlsTest {
     assertThat(exchange(stranger, server).client().orElseThrow()).contains("does not lead to");
   }
 
-  /** As clients in other languages do. */
+  /** Clients in other languages send such names. */
   @Test
   void aServerTakesClientsThatIndicateANameWithAnUnderscore() throws Exception {
     TlsServer server = server(authority.issue("127.0.0.1").serverIn(folder));
@@ -349,7 +349,7 @@ class TlsTest {
                     .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
                 plain.getInputStream().readAllBytes();
               } catch (IOException e) {
-                // The client left.
+                // The client disconnected.
               }
             });
     TlsClient client = new TlsClient(trusting(), warnings::add);
