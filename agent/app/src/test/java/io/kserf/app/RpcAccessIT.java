@@ -50,7 +50,7 @@ class RpcAccessIT {
         assertThat(second.exit()).isEqualTo(1);
         assertThat(second.lines().getLast())
             .isEqualTo(
-                "==> Error starting RPC listener: listen unix %s: a running agent listens there (stop that one, or give -rpc-socket another path)"
+                "==> Error starting RPC listener: listen unix %s: a running agent uses this socket (stop that agent, or set -rpc-socket to another path)"
                     .formatted(socket));
       }
       killed.signal("KILL").exit();
@@ -85,8 +85,8 @@ class RpcAccessIT {
       String address = "-rpc-addr=" + ADDRESS;
       assertThat(members(0, address, trust, certificate, key)).startsWith("one");
       agent.awaitLine("Accepted client: 127.0.0.1:").awaitLine("(CN=test)");
-      assertThat(members(1, address, trust)).contains("demands a certificate");
-      agent.awaitLine("it shows no certificate, and rpc_tls_client_ca demands one");
+      assertThat(members(1, address, trust)).contains("requires a client certificate");
+      agent.awaitLine("it presents no certificate, but rpc_tls_client_ca requires one");
       // At most one refusal a second is logged: the first of these may follow the one above too
       // soon.
       await()
@@ -105,7 +105,7 @@ class RpcAccessIT {
           .untilAsserted(
               () ->
                   assertThat(members(1, address, trust, certificate, key))
-                      .contains("does not lead to the CA"));
+                      .contains("was not issued by the CA"));
     }
   }
 }

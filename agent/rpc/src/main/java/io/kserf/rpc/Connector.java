@@ -71,7 +71,7 @@ final class Connector {
       String cause = SocketError.text(e);
       String advice =
           switch (SocketError.of(e)) {
-            case PERMISSION_DENIED -> "the socket's permissions say who may use it";
+            case PERMISSION_DENIED -> "check the permissions of the socket file";
             case TRY_AGAIN -> "the socket's backlog is full: the agent hangs or is overloaded";
             default -> "is an agent running with -rpc-socket=%s?".formatted(path);
           };
@@ -165,7 +165,7 @@ final class Connector {
     String cause = (e instanceof SocketTimeoutException ? "" : "connect: ") + SocketError.text(e);
     return RpcException.failure(
         "dial tcp %s: %s".formatted(target, cause),
-        "is an agent running with -rpc-addr=%s, and may this host reach it?".formatted(target),
+        "is an agent running with -rpc-addr=%s, and can this host reach it?".formatted(target),
         e);
   }
 

@@ -12,8 +12,7 @@ import java.util.List;
  *     is twice as long, and jitter shortens every pause by up to half.
  * @param pauseMax the longest pause
  */
-public record ReconnectOptions(
-    List<RpcOptions> agents, Duration pauseMin, Duration pauseMax, Duration silence) {
+public record ReconnectOptions(List<RpcOptions> agents, Duration pauseMin, Duration pauseMax) {
   public ReconnectOptions {
     agents = List.copyOf(agents);
     if (agents.isEmpty()) {
@@ -21,25 +20,16 @@ public record ReconnectOptions(
     }
     if (!pauseMin.isPositive() || pauseMin.compareTo(pauseMax) > 0) {
       throw new IllegalArgumentException(
-          "pauses from %s to %s: the first must be positive, and not longer than the last"
-              .formatted(pauseMin, pauseMax));
-    }
-    if (!silence.isPositive()) {
-      throw new IllegalArgumentException("a silence of %s: it must be positive".formatted(silence));
+          "pauseMin (%s) must be positive and at most pauseMax (%s)".formatted(pauseMin, pauseMax));
     }
   }
 
   /** Returns options with pauses from 0.5 s to 30 s. */
   public static ReconnectOptions of(RpcOptions... agents) {
-    return new ReconnectOptions(
-        List.of(agents), Duration.ofMillis(500), Duration.ofSeconds(30), Duration.ofSeconds(30));
+    return new ReconnectOptions(List.of(agents), Duration.ofMillis(500), Duration.ofSeconds(30));
   }
 
   public ReconnectOptions withPauses(Duration min, Duration max) {
-    return new ReconnectOptions(agents, min, max, silence);
-  }
-
-  public ReconnectOptions withSilence(Duration limit) {
-    return new ReconnectOptions(agents, pauseMin, pauseMax, limit);
+    return new ReconnectOptions(agents, min, max);
   }
 }

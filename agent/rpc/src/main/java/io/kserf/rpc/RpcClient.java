@@ -217,9 +217,7 @@ public final class RpcClient implements AutoCloseable {
    *     a storage network. A machine counts as silent only if none of its addresses answers.
    */
   public RpcPortProbe probePort(List<String> nodes, int port, List<String> addressTags) {
-    return call(new RpcRequest.ProbePort(nodes, port, addressTags))
-        .requireBody(RpcResponse.PortProbed.class)
-        .probe();
+    return call(new RpcRequest.ProbePort(nodes, port, addressTags)).requireBody(RpcPortProbe.class);
   }
 
   /**
@@ -227,9 +225,7 @@ public final class RpcClient implements AutoCloseable {
    * 30 seconds, because only lasting differences are reported. Requires a Kserf agent.
    */
   public RpcComparison compareViews() {
-    return call(new RpcRequest.CompareViews())
-        .requireBody(RpcResponse.ViewsCompared.class)
-        .comparison();
+    return call(new RpcRequest.CompareViews()).requireBody(RpcComparison.class);
   }
 
   /** Used by the Kserf operator; see {@link HandlerSync}. */

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * repeats a call, because the agent may already have executed it. Thread-safe.
  */
 public final class RpcReconnector implements AutoCloseable {
+  /** After this time without a message from the agent, the reconnector sends a keep-alive. */
+  static final Duration MAX_SILENCE = Duration.ofSeconds(30);
+
   /** No stream has the number 0, so this request has no effect, but every agent answers it. */
   private static final RpcRequest KEEP_ALIVE = new RpcRequest.Stop(0);
 
@@ -200,7 +203,7 @@ public final class RpcReconnector implements AutoCloseable {
         probed = false;
       }
       Duration silence = Duration.ofNanos(now - silentSince);
-      Duration limit = probed ? options.silence().plus(callTimeout) : options.silence();
+      Duration limit = probed ? MAX_SILENCE.plus(callTimeout) : MAX_SILENCE;
       if (silence.compareTo(limit) < 0) {
         timer.await(limit.minus(silence));
       } else if (probed) {

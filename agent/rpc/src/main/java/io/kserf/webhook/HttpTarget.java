@@ -52,7 +52,7 @@ public final class HttpTarget {
     }
     InetAddress ip = InetAddress.getByName(host.get());
     String literal = ip.getHostAddress();
-    String dialled =
+    String dialed =
         "%s://%s%s%s%s"
             .formatted(
                 uri.getScheme(),
@@ -60,6 +60,6 @@ public final class HttpTarget {
                 uri.getRawAuthority().substring(host.get().length()),
                 uri.getRawPath(),
                 uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
-    return HttpRequest.newBuilder(URI.create(dialled)).header("Host", uri.getRawAuthority());
+    return HttpRequest.newBuilder(URI.create(dialed)).header("Host", uri.getRawAuthority());
   }
 }

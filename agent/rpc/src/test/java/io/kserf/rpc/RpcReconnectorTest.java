@@ -28,7 +28,7 @@ class RpcReconnectorTest {
   private static final Duration MIN = Duration.ofMillis(500);
   private static final Duration MAX = Duration.ofSeconds(8);
   private static final AtomicInteger ADDRESSES = new AtomicInteger();
-  private static final Duration SILENCE = Duration.ofSeconds(30);
+  private static final Duration SILENCE = RpcReconnector.MAX_SILENCE;
 
   private final BlockingQueue<RpcRequest> requests = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> changes = new LinkedBlockingQueue<>();
@@ -48,7 +48,7 @@ class RpcReconnectorTest {
   }
 
   private RpcReconnector link(Consumer<RpcClient> onConnected, RpcOptions... agents) {
-    var options = ReconnectOptions.of(agents).withPauses(MIN, MAX).withSilence(SILENCE);
+    var options = ReconnectOptions.of(agents).withPauses(MIN, MAX);
     var listener =
         new RpcReconnector.Listener() {
           @Override
@@ -370,8 +370,7 @@ class RpcReconnectorTest {
             throw new IllegalStateException("listener's mistake");
           }
         };
-    var options =
-        ReconnectOptions.of(to(agent.address())).withPauses(MIN, MAX).withSilence(SILENCE);
+    var options = ReconnectOptions.of(to(agent.address())).withPauses(MIN, MAX);
     RpcReconnector link = RpcReconnector.start(options, listener, alarm, new SplittableRandom(1));
     open.add(link);
     link.client().forceLeave("x", false);

@@ -27,10 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsRpcTest {
   private final TestAuthority authority = new TestAuthority("test");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private ClientTls trusting(TestAuthority trusted) {
-    return ClientTls.trusting(trusted.certificateIn(folder));
+    return ClientTls.trusting(trusted.certificateIn(directory));
   }
 
   private static TlsServer server(ServerTls files) {
@@ -38,7 +38,7 @@ class TlsRpcTest {
   }
 
   private FakeRpcServer agent(TestCertificate certificate) {
-    return agent(certificate.serverIn(folder));
+    return agent(certificate.serverIn(directory));
   }
 
   private static FakeRpcServer agent(ServerTls files) {
@@ -68,7 +68,7 @@ class TlsRpcTest {
       var options = RpcOptions.of(agent.address());
       String the = "the certificate of agent %s ".formatted(agent.address());
       assertFailure(
-          options.withTls(trusting(new TestAuthority("test"))), the + "does not lead to the CA ");
+          options.withTls(trusting(new TestAuthority("test"))), the + "was not issued by the CA ");
       assertFailure(
           options.withTls(trusting(authority).withServerName("other.example")),
           the + "is for another name: ");
@@ -82,26 +82,27 @@ class TlsRpcTest {
 
   @RepeatedTest(10) // the refusal races with the client's first request
   void anAgentThatDemandsACertificateIsReported() throws IOException {
-    ServerTls files = authority.issue("127.0.0.1").serverIn(folder);
+    ServerTls files = authority.issue("127.0.0.1").serverIn(directory);
     var clients = new TestAuthority("clients");
     var demanding =
-        new ServerTls(files.certificate(), files.key(), Optional.of(clients.certificateIn(folder)));
+        new ServerTls(
+            files.certificate(), files.key(), Optional.of(clients.certificateIn(directory)));
     TestCertificate own = clients.issue("operator");
     TestCertificate strange = authority.issue("operator");
     try (var agent = agent(demanding)) {
       var options = RpcOptions.of(agent.address());
       assertFailure(
           options.withTls(trusting(authority)),
-          "agent %s demands a certificate".formatted(agent.address()));
+          "agent %s requires a client certificate".formatted(agent.address()));
       assertFailure(
           options.withTls(
               trusting(authority)
-                  .withCertificate(strange.certificateIn(folder), strange.keyIn(folder))),
+                  .withCertificate(strange.certificateIn(directory), strange.keyIn(directory))),
           "agent %s does not accept this certificate".formatted(agent.address()));
       RpcClient.connect(
               options.withTls(
                   trusting(authority)
-                      .withCertificate(own.certificateIn(folder), own.keyIn(folder))))
+                      .withCertificate(own.certificateIn(directory), own.keyIn(directory))))
           .close();
     }
   }
@@ -109,8 +110,8 @@ class TlsRpcTest {
   @Test
   void aFileThatCannotBeReadIsReportedBeforeAnyAgentIsDialled() {
     assertFailure(
-        RpcOptions.of("nosuch.invalid:7373").withTls(ClientTls.trusting(folder.resolve("none"))),
-        "cannot read the CA's certificate %s/none: no such file".formatted(folder));
+        RpcOptions.of("nosuch.invalid:7373").withTls(ClientTls.trusting(directory.resolve("none"))),
+        "cannot read the CA's certificate %s/none: no such file".formatted(directory));
   }
 
   @Test
@@ -155,7 +156,7 @@ class TlsRpcTest {
   @Test
   void closingDoesNotWaitForAnAgentThatHasStoppedReading() throws Exception {
     var done = new CountDownLatch(1);
-    TlsServer tls = server(authority.issue("127.0.0.1").serverIn(folder));
+    TlsServer tls = server(authority.issue("127.0.0.1").serverIn(directory));
     try (var agent =
         FakeRpcServer.behaving(
             client -> {

@@ -135,8 +135,8 @@ class UnixTransportTest {
   /** No process accepts connections, so a blocking connect would wait forever. */
   @Test
   void aFullQueueFailsAtOnce() throws IOException {
-    try (var first = dialled();
-        var second = dialled()) {
+    try (var first = dialed();
+        var second = dialed()) {
       assertThat(first.isConnected() && second.isConnected()).isTrue();
       assertFailure(
           "unix:" + socket,
@@ -145,7 +145,7 @@ class UnixTransportTest {
     }
   }
 
-  private SocketChannel dialled() throws IOException {
+  private SocketChannel dialed() throws IOException {
     return SocketChannel.open(UnixDomainSocketAddress.of(socket));
   }
 

@@ -366,8 +366,7 @@ public final class FakeAgent implements AutoCloseable {
                   new RpcResponse.Coordinate(Optional.ofNullable(coordinates.get(where.node())))));
       case RpcRequest.Query query -> query(client, seq);
       case RpcRequest.ProbePort probePort ->
-          client.write(
-              RpcEncoder.response(seq, "", new RpcResponse.PortProbed(probe(probePort.nodes()))));
+          client.write(RpcEncoder.response(seq, "", probe(probePort.nodes())));
       case RpcRequest.Stats stats ->
           client.write(
               RpcEncoder.response(

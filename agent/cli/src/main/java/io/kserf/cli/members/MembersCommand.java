@@ -174,7 +174,7 @@ public final class MembersCommand implements Command {
     if (compare && e.reason().contains("Unsupported command")) {
       return failure.withAdvice("HashiCorp's agents do not compare members: use -spectate=HOST");
     }
-    return filtered && e.reason().equals("client closed")
+    return filtered && e.connectionClosed()
         ? failure.withAdvice(
             "the agent hung up, as it does when a filter is no regular expression: "
                 + "check -name, -status, -tag and -role")

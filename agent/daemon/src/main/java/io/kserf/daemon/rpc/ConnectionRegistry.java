@@ -41,7 +41,9 @@ final class ConnectionRegistry {
     if (connections.size() >= MAX_CONNECTIONS) {
       log.log(
           Level.WARN,
-          () -> "agent.ipc: Refused a client: %d are connected".formatted(MAX_CONNECTIONS));
+          () ->
+              "agent.ipc: Refused a client: the limit of %d connections is reached"
+                  .formatted(MAX_CONNECTIONS));
       return false;
     }
     connections.add(connection);

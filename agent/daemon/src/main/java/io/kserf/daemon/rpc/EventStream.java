@@ -3,8 +3,8 @@ package io.kserf.daemon.rpc;
 import io.kserf.rpc.protocol.RpcEncoder;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.event.HandlerFilter;
-import io.kserf.swim.Log.Level;
 import io.kserf.swim.Log;
+import io.kserf.swim.Log.Level;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -45,7 +45,7 @@ final class EventStream implements Consumer<ClusterEvent> {
       if (lost > 0) {
         log.log(
             Level.WARN,
-            () -> "agent.ipc: %s reads again, %d events were dropped".formatted(client, lost));
+            () -> "agent.ipc: %s is reading again; %d events were dropped".formatted(client, lost));
       }
     } else if (!stream.isClosed() && dropped.getAndIncrement() == 0) {
       log.log(

@@ -22,7 +22,7 @@ final class LogMonitor implements Consumer<LogLine> {
   /** Never blocks. */
   @Override
   public void accept(LogLine line) {
-    if (dropped > 0 && offer("(" + dropped + " lines were dropped: they were not read)")) {
+    if (dropped > 0 && offer("(" + dropped + " lines were dropped: they were not read in time)")) {
       dropped = 0;
     }
     if (!offer(line.text())) {

@@ -3,7 +3,6 @@ package io.kserf.daemon.rpc;
 import io.kserf.rpc.protocol.RpcPortProbe;
 import io.kserf.serf.SerfMember;
 import io.kserf.swim.SocketError;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -118,13 +117,19 @@ final class PortProber {
   /** The kernel completes the connections, so an agent that is starved of CPU misses no answer. */
   private Set<InetSocketAddress> answering(List<InetSocketAddress> addresses) {
     var answering = new HashSet<InetSocketAddress>();
-    var connections = new Connections();
     long start = nanoTime.getAsLong();
     try {
-      addresses.forEach(address -> connections.start(address, answering::add));
-      connections.await(WAIT, answering::add);
-    } finally {
-      Thread.startVirtualThread(() -> awaitLateAnswers(connections, start));
+      var connections = new Connections(Selector.open(), new HashSet<>());
+      try {
+        for (InetSocketAddress address : addresses) {
+          connections.start(address, answering::add);
+        }
+        connections.await(WAIT, answering::add);
+      } finally {
+        Thread.startVirtualThread(() -> awaitLateAnswers(connections, start));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     long now = nanoTime.getAsLong();
     lateAnswers.values().removeIf(until -> now - until > 0);
@@ -140,6 +145,8 @@ final class PortProber {
             long at = nanoTime.getAsLong();
             lateAnswers.put(address, at + (at - start) + LATE_ANSWER_MARGIN.toNanos());
           });
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -147,80 +154,49 @@ final class PortProber {
    * The connection attempts in progress. A local error is thrown, because it says nothing about the
    * remote machine.
    */
-  private static final class Connections implements AutoCloseable {
-    private final Selector selector = unchecked(Selector::open);
-    private final Set<SocketChannel> pending = new HashSet<>();
-
-    private interface Io<T> {
-      T call() throws IOException;
-    }
-
-    void start(InetSocketAddress address, Consumer<InetSocketAddress> onAnswer) {
-      var channel = unchecked(SocketChannel::open);
+  private record Connections(Selector selector, Set<SocketChannel> pending)
+      implements AutoCloseable {
+    void start(InetSocketAddress address, Consumer<InetSocketAddress> onAnswer) throws IOException {
+      var channel = SocketChannel.open();
       pending.add(channel);
-      unchecked(
-          () ->
-              channel
-                  .configureBlocking(false)
-                  .register(selector, SelectionKey.OP_CONNECT, address));
-      advance(channel, () -> channel.connect(address), () -> onAnswer.accept(address));
+      advance(
+          channel.configureBlocking(false).register(selector, SelectionKey.OP_CONNECT, address),
+          onAnswer);
     }
 
-    void await(Duration duration, Consumer<InetSocketAddress> onAnswer) {
-      Consumer<SelectionKey> finish =
-          key -> {
-            var channel = (SocketChannel) key.channel();
-            advance(
-                channel,
-                channel::finishConnect,
-                () -> onAnswer.accept((InetSocketAddress) key.attachment()));
-          };
+    void await(Duration duration, Consumer<InetSocketAddress> onAnswer) throws IOException {
       long deadline = System.nanoTime() + duration.toNanos();
       for (long left = duration.toMillis();
           left > 0 && !pending.isEmpty() && !Thread.currentThread().isInterrupted();
           left = (deadline - System.nanoTime()) / 1_000_000) {
-        long timeout = left;
-        unchecked(() -> selector.select(finish, timeout));
+        selector.select(key -> advance(key, onAnswer), left);
       }
-      unchecked(() -> selector.selectNow(finish));
+      selector.selectNow(key -> advance(key, onAnswer));
     }
 
-    private void advance(SocketChannel channel, Io<Boolean> connect, Runnable onAnswer) {
+    /** Starts or finishes a connection attempt. */
+    private void advance(SelectionKey key, Consumer<InetSocketAddress> onAnswer) {
+      var channel = (SocketChannel) key.channel();
+      var address = (InetSocketAddress) key.attachment();
       try {
-        if (!connect.call()) {
+        if (!(channel.isConnectionPending() ? channel.finishConnect() : channel.connect(address))) {
           return;
         }
-        onAnswer.run();
+        onAnswer.accept(address);
       } catch (IOException e) {
         // Any other error comes from a router or the local kernel, not from the member's machine.
         if (SocketError.of(e) == SocketError.REFUSED) {
-          onAnswer.run();
+          onAnswer.accept(address);
         }
       }
       pending.remove(channel);
-      close(channel);
+      ClientChannel.closeQuietly(channel);
     }
 
     @Override
     public void close() {
-      close(selector);
-      pending.forEach(Connections::close);
-    }
-
-    private static void close(Closeable resource) {
-      unchecked(
-          () -> {
-            resource.close();
-            return resource;
-          });
-    }
-
-    private static <T> T unchecked(Io<T> io) {
-      try {
-        return io.call();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      ClientChannel.closeQuietly(selector);
+      pending.forEach(ClientChannel::closeQuietly);
     }
   }
 }

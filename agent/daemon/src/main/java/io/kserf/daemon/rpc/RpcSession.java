@@ -16,7 +16,6 @@ import io.kserf.serf.Coordinate;
 import io.kserf.serf.KeyResult;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.SerfException;
-import io.kserf.serf.SerfMember;
 import io.kserf.serf.event.HandlerFilter;
 import io.kserf.spectator.SpectatorConfig;
 import io.kserf.spectator.ViewCollector;
@@ -153,7 +152,7 @@ final class RpcSession implements AutoCloseable {
           run(seq, () -> agent.serf().setEncryption(r.keys(), r.acceptClear(), r.sendClear()));
       case RpcRequest.Stats _ -> answer(seq, new RpcResponse.Stats(AgentStats.of(agent)));
       case RpcRequest.GetCoordinate r -> coordinate(seq, agent.serf().coordinate(r.node()));
-      case RpcRequest.ProbePort r -> answer(seq, new RpcResponse.PortProbed(probePort(r)));
+      case RpcRequest.ProbePort r -> answer(seq, probePort(r));
       case RpcRequest.CompareViews _ -> compareViews(seq);
       case RpcRequest.LamportTime _ -> answer(seq, new RpcResponse.Sent(lastLamportTime));
       case RpcRequest.SyncHandlers r -> syncHandlers(seq, r);
@@ -266,7 +265,7 @@ final class RpcSession implements AutoCloseable {
             result.numErrors(),
             result.numNodes(),
             result.numResponses());
-    responseBatch.add(RpcEncoder.response(seq, result.error(), body));
+    responseBatch.add(RpcEncoder.response(seq, result.isSuccess() ? "" : result.summary(), body));
   }
 
   private void leave(long seq) throws InterruptedException {
@@ -363,7 +362,7 @@ final class RpcSession implements AutoCloseable {
 
   private void compareViews(long seq) throws InterruptedException {
     var result = new ViewCollector(SpectatorConfig.of(agent.serf())).compare();
-    answer(seq, new RpcResponse.ViewsCompared(RpcMembers.comparison(result)));
+    answer(seq, RpcMembers.comparison(result));
   }
 
   private RpcPortProbe probePort(RpcRequest.ProbePort request) {
@@ -371,7 +370,7 @@ final class RpcSession implements AutoCloseable {
     require(
         names.size() <= RpcRequest.ProbePort.MAX_NODES,
         "More than " + RpcRequest.ProbePort.MAX_NODES + " nodes");
-    require(request.port() != 0, "Port takes a number from 1 to 65535");
+    require(request.port() != 0, "Port must be a number from 1 to 65535");
     var members =
         agent.serf().members().stream().filter(member -> names.contains(member.name())).toList();
     return portProber.probe(members, request.port(), request.addressTags());

@@ -29,6 +29,11 @@ public record ServedAgent(
   }
 
   static ServedAgent start(RpcTimeouts timeouts, String name, String... flags) {
+    return start(timeouts, Telemetry.none(), name, flags);
+  }
+
+  static ServedAgent start(
+      RpcTimeouts timeouts, Telemetry serverTelemetry, String name, String... flags) {
     var words =
         new ArrayList<>(List.of("-node=" + name, "-bind=" + IP + ":0", "-rpc-addr=" + IP + ":0"));
     words.addAll(List.of(flags));
@@ -40,7 +45,7 @@ public record ServedAgent(
     var left = new CompletableFuture<Void>();
     var server =
         RpcServer.start(
-            config.rpc(), agent, log, Telemetry.none(), () -> left.complete(null), timeouts);
+            config.rpc(), agent, log, serverTelemetry, () -> left.complete(null), timeouts);
     return new ServedAgent(agent, server, logged, left);
   }
 

@@ -121,14 +121,15 @@ class TlsPortTest {
   @Test
   void aClientWithoutACertificateIsRefusedWithTheReason() {
     serve(demanding());
-    assertRefused(trusting(), "it shows no certificate, and rpc_tls_client_ca demands one");
+    assertRefused(trusting(), "it presents no certificate, but rpc_tls_client_ca requires one");
   }
 
   @Test
   void aCertificateOfAnotherAuthorityIsRefusedWithTheReason() {
     serve(demanding());
     assertRefused(
-        showing(authority.issue("operator")), "its certificate does not lead to rpc_tls_client_ca");
+        showing(authority.issue("operator")),
+        "its certificate was not issued by rpc_tls_client_ca");
   }
 
   private void assertRefused(ClientTls tls, String why) {

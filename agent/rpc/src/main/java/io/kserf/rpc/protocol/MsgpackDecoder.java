@@ -70,7 +70,7 @@ final class MsgpackDecoder {
     read(1);
     int type = value[start] & 0xff;
     if (type == MsgpackFormat.UNUSED) {
-      throw new MalformedRpcException("not msgpack: no value begins with c1");
+      throw new MalformedRpcException("not msgpack: no value starts with c1");
     }
     read(MsgpackFormat.headerLength(type) - 1);
     long payload = MsgpackFormat.payloadLength(value, start);
@@ -89,7 +89,7 @@ final class MsgpackDecoder {
     }
     if (count > limits.elements() - elementCount) {
       throw new MalformedRpcException(
-          "a list or map of %d values, where %d are left of the limit"
+          "a list or map of %d values, but the limit allows only %d more"
               .formatted(count, limits.elements() - elementCount));
     }
     elementCount += (int) count;

@@ -19,12 +19,12 @@ final class ResponseBodies {
         b.sections().forEach(out::stringMap);
       }
       case RpcResponse.Coordinate b -> coordinate(out, b.coordinate());
-      case RpcResponse.PortProbed b ->
+      case RpcPortProbe b ->
           out.struct(3)
-              .strings("Answering", b.probe().answering())
-              .strings("AnsweringPartly", b.probe().answeringPartly())
-              .strings("Silent", b.probe().silent());
-      case RpcResponse.ViewsCompared b -> comparison(out, b.comparison());
+              .strings("Answering", b.answering())
+              .strings("AnsweringPartly", b.answeringPartly())
+              .strings("Silent", b.silent());
+      case RpcComparison b -> comparison(out, b);
       case RpcResponse.Sent b -> out.struct(1).unsigned("LTime", b.lamportTime());
       case HandlerSync.Report b -> HandlerSync.write(out, b);
       case RpcResponse.LogLine b -> out.struct(1).field("Log", b.log());
@@ -154,21 +154,19 @@ final class ResponseBodies {
                 c.doubles("Vec"), c.f64("Error"), c.f64("Adjustment"), c.f64("Height"))));
   }
 
-  static RpcResponse.PortProbed portProbed(MsgpackStruct body) {
-    return new RpcResponse.PortProbed(
-        new RpcPortProbe(
-            body.strings("Answering"), body.strings("AnsweringPartly"), body.strings("Silent")));
+  static RpcPortProbe portProbed(MsgpackStruct body) {
+    return new RpcPortProbe(
+        body.strings("Answering"), body.strings("AnsweringPartly"), body.strings("Silent"));
   }
 
-  static RpcResponse.ViewsCompared viewsCompared(MsgpackStruct body) {
+  static RpcComparison viewsCompared(MsgpackStruct body) {
     List<RpcComparison.Group> groups =
         body.structs("Groups").stream()
             .map(
                 group ->
                     new RpcComparison.Group(group.strings("Members"), group.stringMap("Alive")))
             .toList();
-    return new RpcResponse.ViewsCompared(
-        new RpcComparison(groups, body.strings("Lines"), body.stringMap("Silent")));
+    return new RpcComparison(groups, body.strings("Lines"), body.stringMap("Silent"));
   }
 
   static RpcResponse.LogLine logLine(MsgpackStruct body) {
@@ -195,7 +193,8 @@ final class ResponseBodies {
       case "response" -> new RpcQueryRecord.Response(body.string("From"), body.bytes("Payload"));
       case "done" -> new RpcQueryRecord.Done();
       default ->
-          throw new MalformedRpcException("query.Type: '%s' is no kind of answer".formatted(type));
+          throw new MalformedRpcException(
+              "query.Type: '%s' is not a known record type".formatted(type));
     };
   }
 

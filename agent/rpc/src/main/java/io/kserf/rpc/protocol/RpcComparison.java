@@ -12,7 +12,8 @@ import java.util.TreeMap;
  * @param lines a summary of the largest group's view, followed by one line for each problem
  * @param silent for each alive member that did not answer, the reason
  */
-public record RpcComparison(List<Group> groups, List<String> lines, Map<String, String> silent) {
+public record RpcComparison(List<Group> groups, List<String> lines, Map<String, String> silent)
+    implements RpcResponse.Body {
   public RpcComparison {
     groups = List.copyOf(groups);
     lines = List.copyOf(lines);

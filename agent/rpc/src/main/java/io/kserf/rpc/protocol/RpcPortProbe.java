@@ -16,7 +16,8 @@ import java.util.Set;
  *     answered before
  */
 public record RpcPortProbe(
-    List<String> answering, List<String> answeringPartly, List<String> silent) {
+    List<String> answering, List<String> answeringPartly, List<String> silent)
+    implements RpcResponse.Body {
   public RpcPortProbe {
     answering = List.copyOf(answering);
     answeringPartly = List.copyOf(answeringPartly);

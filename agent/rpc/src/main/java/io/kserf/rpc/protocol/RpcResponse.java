@@ -17,9 +17,9 @@ public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQuery
           Keys,
           Stats,
           Coordinate,
-          PortProbed,
+          RpcPortProbe,
           Sent,
-          ViewsCompared,
+          RpcComparison,
           LogLine,
           HandlerSync.Report {}
 
@@ -59,17 +59,11 @@ public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQuery
   /** The coordinate is empty if the agent does not know it. */
   record Coordinate(Optional<RpcCoordinate> coordinate) implements Body {}
 
-  /** To {@link RpcRequest.ProbePort}. */
-  record PortProbed(RpcPortProbe probe) implements Body {}
-
   /**
    * The response to {@link RpcRequest.LamportTime}. The time is 0 if the connection has sent
    * nothing.
    */
   record Sent(long lamportTime) implements Body {}
-
-  /** To {@link RpcRequest.CompareViews}. */
-  record ViewsCompared(RpcComparison comparison) implements Body {}
 
   /**
    * A record of {@link RpcRequest.Monitor}.

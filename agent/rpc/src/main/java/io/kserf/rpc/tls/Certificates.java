@@ -28,7 +28,7 @@ final class Certificates {
     }
     if (certificates.isEmpty()) {
       throw new TlsException(
-          "%s %s holds no certificate".formatted(fileRole, file),
+          "%s %s contains no certificate".formatted(fileRole, file),
           "expected a block 'BEGIN CERTIFICATE'",
           null);
     }
@@ -36,11 +36,11 @@ final class Certificates {
     for (X509Certificate certificate : certificates) {
       if (certificate.getNotAfter().before(now)) {
         warnings.accept(
-            "%s %s has expired at %s: renew it"
+            "%s %s expired at %s: renew it"
                 .formatted(fileRole, file, certificate.getNotAfter().toInstant()));
       } else if (certificate.getNotBefore().after(now)) {
         warnings.accept(
-            "%s %s is valid only from %s: is this machine's clock right?"
+            "%s %s is valid only from %s: check this machine's clock"
                 .formatted(fileRole, file, certificate.getNotBefore().toInstant()));
       }
     }
@@ -54,7 +54,7 @@ final class Certificates {
     } catch (CertificateException e) {
       throw new TlsException(
           "%s %s cannot be read: %s".formatted(fileRole, file, e.getMessage()),
-          "was it cut off or edited?",
+          "was the file truncated or edited?",
           e);
     }
   }

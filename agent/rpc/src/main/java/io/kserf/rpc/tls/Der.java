@@ -1,7 +1,8 @@
 package io.kserf.rpc.tls;
 
 import java.io.ByteArrayOutputStream;
-import java.util.Arrays;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** The subset of DER (X.690) that is needed to convert older private key formats to PKCS#8. */
@@ -38,53 +39,33 @@ final class Der {
 
   /** Returns the contents of a sequence's first direct child that has this tag. */
   static Optional<byte[]> child(byte[] sequence, int tag) {
-    var whole = new Cursor(sequence, 0, sequence.length);
-    if (!whole.hasNext() || whole.tag() != SEQUENCE) {
-      return Optional.empty();
-    }
-    var children = new Cursor(sequence, whole.contentStart(), whole.contentEnd());
-    for (; children.hasNext(); children = children.next()) {
-      if (children.tag() == tag) {
-        return Optional.of(
-            Arrays.copyOfRange(sequence, children.contentStart(), children.contentEnd()));
+    try {
+      var in = ByteBuffer.wrap(sequence);
+      ByteBuffer children = (in.get() & 0xff) == SEQUENCE ? contents(in) : ByteBuffer.allocate(0);
+      while (children.hasRemaining()) {
+        boolean isWanted = (children.get() & 0xff) == tag;
+        ByteBuffer child = contents(children);
+        if (isWanted) {
+          byte[] bytes = new byte[child.remaining()];
+          child.get(bytes);
+          return Optional.of(bytes);
+        }
       }
+    } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
+      // The key is truncated or corrupted.
     }
     return Optional.empty();
   }
 
-  /** The element that begins at {@code start}, within what ends at {@code end}. */
-  private record Cursor(byte[] bytes, int start, int end) {
-    /** Whether a whole element with a plain tag and a length below 2^23 stands here. */
-    boolean hasNext() {
-      return end - start >= 2
-          && end - start >= 2 + lengthBytes()
-          && lengthBytes() <= 3
-          && contentEnd() <= end;
+  /** Consumes the length and contents of an element, and returns the contents. */
+  private static ByteBuffer contents(ByteBuffer in) {
+    int first = in.get() & 0xff;
+    int length = first < LONG_FORM ? first : 0;
+    for (int i = LONG_FORM; i < first; i++) {
+      length = length << Byte.SIZE | in.get() & 0xff;
     }
-
-    int tag() {
-      return bytes[start] & 0xff;
-    }
-
-    private int lengthBytes() {
-      int first = bytes[start + 1] & 0xff;
-      return first < LONG_FORM ? 0 : first - LONG_FORM;
-    }
-
-    int contentStart() {
-      return start + 2 + lengthBytes();
-    }
-
-    int contentEnd() {
-      int length = lengthBytes() == 0 ? bytes[start + 1] & 0xff : 0;
-      for (int i = 0; i < lengthBytes(); i++) {
-        length = length << Byte.SIZE | bytes[start + 2 + i] & 0xff;
-      }
-      return contentStart() + length;
-    }
-
-    Cursor next() {
-      return new Cursor(bytes, contentEnd(), end);
-    }
+    ByteBuffer contents = in.slice(in.position(), length);
+    in.position(in.position() + length);
+    return contents;
   }
 }

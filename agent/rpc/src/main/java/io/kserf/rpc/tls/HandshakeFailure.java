@@ -9,6 +9,7 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -72,76 +73,59 @@ enum HandshakeFailure {
   }
 
   TlsException toClientException(String agent, ClientTls files, IOException failure) {
-    String trusted = files.ca().map(ca -> "the CA " + ca).orElse("what this Java runtime trusts");
+    String trusted =
+        files.ca().map(ca -> "the CA " + ca).orElse("a CA that this Java runtime trusts");
     boolean hasCertificate = files.certificate().isPresent();
-    return switch (this) {
+    String certificate = "the certificate of agent " + agent;
+    BiFunction<String, String, TlsException> error =
+        (reason, advice) -> new TlsException(reason, advice, failure);
+    return switch (this == WANTS_CERTIFICATE && hasCertificate ? CERTIFICATE_REJECTED : this) {
       case UNTRUSTED ->
-          new TlsException(
-              "the certificate of agent %s does not lead to %s".formatted(agent, trusted),
-              "is it the CA that issued the agent's certificate?",
-              failure);
+          error.apply(
+              certificate + " was not issued by " + trusted,
+              "check which CA issued the agent's certificate");
       case EXPIRED ->
-          new TlsException(
-              "the certificate of agent %s has expired".formatted(agent),
-              "renew it there; an agent takes up the new file by itself",
-              failure);
+          error.apply(
+              certificate + " has expired", "renew it; the agent reloads the file automatically");
       case NOT_YET_VALID ->
-          new TlsException(
-              "the certificate of agent %s is not valid yet".formatted(agent),
-              "is this machine's clock right?",
-              failure);
+          error.apply(certificate + " is not valid yet", "check this machine's clock");
       case OTHER_NAME ->
-          new TlsException(
-              "the certificate of agent %s is for another name: %s"
-                  .formatted(agent, innermostMessage(failure)),
-              "dial a name that is in it, or say which one to expect: -rpc-tls-server-name",
-              failure);
+          error.apply(
+              certificate + " is for another name: " + innermostMessage(failure),
+              "connect to a name in the certificate, or set -rpc-tls-server-name");
       case OTHER_CERTIFICATE_FAULT ->
-          new TlsException(
-              "the certificate of agent %s is not accepted: %s"
-                  .formatted(agent, innermostMessage(failure)),
-              "",
-              failure);
+          error.apply(certificate + " is invalid: " + innermostMessage(failure), "");
       case NO_TLS ->
-          new TlsException(
+          error.apply(
               "agent %s does not speak TLS".formatted(agent),
-              "is it started with -rpc-tls-cert? Otherwise leave the -rpc-tls flags out here",
-              failure);
+              "start it with -rpc-tls-cert, or omit the -rpc-tls flags here");
       case WANTS_CERTIFICATE ->
-          hasCertificate
-              ? certificateRejected(agent, failure)
-              : new TlsException(
-                  "agent %s demands a certificate".formatted(agent),
-                  "give one that its -rpc-tls-client-ca knows: -rpc-tls-cert and -rpc-tls-key",
-                  failure);
-      case CERTIFICATE_REJECTED -> certificateRejected(agent, failure);
+          error.apply(
+              "agent %s requires a client certificate".formatted(agent),
+              "pass one from its -rpc-tls-client-ca with -rpc-tls-cert and -rpc-tls-key");
+      case CERTIFICATE_REJECTED ->
+          error.apply(
+              "agent %s does not accept this certificate".formatted(agent),
+              "check that it has not expired, and that the agent's -rpc-tls-client-ca issued it");
       case CLOSED ->
-          new TlsException(
+          error.apply(
               "agent %s closed the connection in the TLS handshake".formatted(agent),
-              "does it speak TLS there, and demand a certificate? Its log says why",
-              failure);
+              "check its log: it may not use TLS on this port, or may require a client certificate");
       case NO_CLIENT_CERTIFICATE, OTHER ->
-          new TlsException(
-              "TLS with agent %s failed: %s".formatted(agent, failure.getMessage()), "", failure);
+          error.apply("TLS with agent %s failed: %s".formatted(agent, failure.getMessage()), "");
     };
   }
 
-  private static TlsException certificateRejected(String agent, IOException failure) {
-    return new TlsException(
-        "agent %s does not accept this certificate".formatted(agent),
-        "has it expired, and does it lead to the agent's -rpc-tls-client-ca?",
-        failure);
-  }
-
-  /** For a server's log. */
+  /** Returns the reason why a client was refused, for the server's log. */
   String describeForServer(IOException failure) {
     return switch (this) {
-      case UNTRUSTED -> "its certificate does not lead to rpc_tls_client_ca";
+      case UNTRUSTED -> "its certificate was not issued by rpc_tls_client_ca";
       case EXPIRED -> "its certificate has expired";
       case NOT_YET_VALID -> "its certificate is not valid yet";
       case OTHER_NAME, OTHER_CERTIFICATE_FAULT ->
-          "its certificate is not accepted: " + innermostMessage(failure);
-      case NO_CLIENT_CERTIFICATE -> "it shows no certificate, and rpc_tls_client_ca demands one";
+          "its certificate is invalid: " + innermostMessage(failure);
+      case NO_CLIENT_CERTIFICATE ->
+          "it presents no certificate, but rpc_tls_client_ca requires one";
       case NO_TLS -> "it does not speak TLS";
       case WANTS_CERTIFICATE, CERTIFICATE_REJECTED ->
           "it does not accept this agent's certificate: " + failure.getMessage();

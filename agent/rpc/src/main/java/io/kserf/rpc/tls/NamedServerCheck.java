@@ -59,8 +59,8 @@ final class NamedServerCheck extends X509ExtendedTrustManager {
   }
 
   private String expectedName(SSLSession handshake) {
-    @Nullable String dialled = handshake.getPeerHost();
-    return !serverName.isEmpty() ? serverName : dialled == null ? "" : dialled;
+    @Nullable String dialed = handshake.getPeerHost();
+    return !serverName.isEmpty() ? serverName : dialed == null ? "" : dialed;
   }
 
   /** A wildcard matches exactly the first label (RFC 9525 §6.3). */

@@ -45,7 +45,7 @@ record Pem(String label, byte[] der) {
     } catch (IllegalArgumentException e) {
       throw new TlsException(
           "%s %s is not valid PEM: %s".formatted(fileRole, file, e.getMessage()),
-          "was it cut off or edited?",
+          "was the file truncated or edited?",
           e);
     }
   }
@@ -71,7 +71,7 @@ record Pem(String label, byte[] der) {
       }
     }
     if (!label.isEmpty()) {
-      throw new IllegalArgumentException("'%s' has no end".formatted(label));
+      throw new IllegalArgumentException("'%s' has no END line".formatted(label));
     }
     return blocks;
   }

@@ -40,15 +40,15 @@ final class PrivateKeys {
       if (block.label().startsWith("ENCRYPTED")) {
         throw new TlsException(
             "the private key %s is encrypted".formatted(file),
-            "no password can be entered here: openssl pkey -in %s -out FILE writes the key"
+            "passwords are not supported: decrypt the key with openssl pkey -in %s -out FILE"
                     .formatted(file)
-                + " without one; guard that file by its permissions",
+                + ", and restrict that file's permissions",
             null);
       }
       return key(pkcs8(block, file), file);
     }
     throw new TlsException(
-        "%s holds no private key".formatted(file),
+        "%s contains no private key".formatted(file),
         "expected a block 'BEGIN PRIVATE KEY', 'BEGIN RSA PRIVATE KEY' or 'BEGIN EC PRIVATE KEY'",
         null);
   }
@@ -64,16 +64,15 @@ final class PrivateKeys {
                     () ->
                         new TlsException(
                             "the private key %s does not name its curve".formatted(file),
-                            "write it anew: openssl pkcs8 -topk8 -nodes -in %s -out FILE"
+                            "convert it: openssl pkcs8 -topk8 -nodes -in %s -out FILE"
                                 .formatted(file),
                             null));
         yield toPkcs8(Der.element(Der.SEQUENCE, EC, curve), block.der());
       }
       default ->
           throw new TlsException(
-              "the private key %s is a '%s', which TLS has no use for"
-                  .formatted(file, block.label()),
-              "RSA, EC and Ed25519 keys will do",
+              "the private key %s is a '%s', which is not supported".formatted(file, block.label()),
+              "use an RSA, EC or Ed25519 key",
               null);
     };
   }
@@ -92,7 +91,7 @@ final class PrivateKeys {
     }
     throw new TlsException(
         "the private key %s cannot be read".formatted(file),
-        "RSA, EC and Ed25519 keys will do; was the file cut off or edited?",
+        "use an RSA, EC or Ed25519 key; was the file truncated or edited?",
         null);
   }
 }

@@ -36,8 +36,9 @@ final class SingleCertificateKeyManager extends X509ExtendedKeyManager {
     PrivateKey key = PrivateKeys.read(keyFile);
     if (!fits(chain.getFirst().getPublicKey(), key)) {
       throw new TlsException(
-          "the private key %s does not fit the certificate %s".formatted(keyFile, certificateFile),
-          "both must come from one issuance; in the certificate's file its issuers come after it",
+          "the private key %s does not match the certificate %s"
+              .formatted(keyFile, certificateFile),
+          "they must be issued together, and the certificate must come before its issuers in the file",
           null);
     }
     return new SingleCertificateKeyManager(chain.toArray(X509Certificate[]::new), key);

@@ -78,7 +78,7 @@ public final class TlsClient {
     if (keyManager.isEmpty() && files.key().isPresent()) {
       throw new TlsException(
           "a private key without a certificate: " + files.key().get(),
-          "give the certificate's file, too",
+          "specify the certificate file as well",
           null);
     }
     return SslContexts.ofClient(keyManager, files.ca(), files.serverName(), warnings);
@@ -119,8 +119,8 @@ public final class TlsClient {
       return new SNIHostName(name);
     } catch (IllegalArgumentException e) {
       throw new TlsException(
-          "'%s' cannot be the name of a server".formatted(name),
-          "it is a host name such as agent.example or an IP address",
+          "'%s' is not a valid server name".formatted(name),
+          "use a host name such as agent.example, or an IP address",
           e);
     }
   }

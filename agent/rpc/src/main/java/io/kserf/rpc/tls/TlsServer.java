@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -39,7 +38,7 @@ public final class TlsServer {
   private List<FileVersion> fileVersions;
   private long checkedAt;
 
-  private TlsServer(ServerTls files, Consumer<String> warnings, LongSupplier nanoTime) {
+  TlsServer(ServerTls files, Consumer<String> warnings, LongSupplier nanoTime) {
     this.files = files;
     this.warnings = warnings;
     this.nanoTime = nanoTime;
@@ -56,11 +55,7 @@ public final class TlsServer {
    * @throws TlsException if a file cannot be used
    */
   public static TlsServer load(ServerTls files, Consumer<String> warnings) {
-    return load(files, warnings, System::nanoTime);
-  }
-
-  static TlsServer load(ServerTls files, Consumer<String> warnings, LongSupplier nanoTime) {
-    return new TlsServer(files, warnings, nanoTime);
+    return new TlsServer(files, warnings, System::nanoTime);
   }
 
   /**
@@ -84,7 +79,8 @@ public final class TlsServer {
                 .getSocketFactory()
                 .createSocket(accepted, client, accepted.getPort(), false);
     socket.setUseClientMode(false);
-    socket.setSSLParameters(restrict(socket.getSSLParameters()));
+    socket.setEnabledProtocols(SslContexts.PROTOCOLS);
+    socket.setNeedClientAuth(files.clientCa().isPresent());
     try {
       socket.startHandshake();
       return socket;
@@ -111,21 +107,7 @@ public final class TlsServer {
         .map(handshakeFailure -> handshakeFailure.describeForServer(failure));
   }
 
-  /**
-   * Returns a context for servers that perform their own handshakes. It also picks up renewed
-   * files, and its default parameters require client certificates if this server does.
-   */
-  public SSLContext context() {
-    return new ReloadingSslContext(this);
-  }
-
-  SSLParameters restrict(SSLParameters parameters) {
-    parameters.setProtocols(SslContexts.PROTOCOLS);
-    parameters.setNeedClientAuth(files.clientCa().isPresent());
-    return parameters;
-  }
-
-  synchronized SSLContext currentContext() {
+  private synchronized SSLContext currentContext() {
     long now = nanoTime.getAsLong();
     if (now - checkedAt >= CHECK_NANOS) {
       checkedAt = now;

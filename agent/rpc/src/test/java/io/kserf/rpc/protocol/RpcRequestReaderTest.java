@@ -140,7 +140,7 @@ class RpcRequestReaderTest {
     String join = "82a7436f6d6d616e64a46a6f696ea353657102";
     String list = "dc9c40" + "c0".repeat(40_000);
     assertMalformed(
-        "a list or map of 40000 values, where 25532 are left",
+        "a list or map of 40000 values, but the limit allows only 25532 more",
         join + "82a141" + list + "a142" + list); // two unknown fields
   }
 

@@ -21,13 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PrivateKeysTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC", "Ed25519"})
   void keysInPkcs8AreRead(String algorithm) {
     TestCertificate issued = issued(TestAuthority.keys(algorithm));
-    assertThat(PrivateKeys.read(issued.keyIn(folder)).getEncoded())
+    assertThat(PrivateKeys.read(issued.keyIn(directory)).getEncoded())
         .isEqualTo(issued.keys().getPrivate().getEncoded());
   }
 
@@ -35,7 +35,7 @@ class PrivateKeysTest {
   @ValueSource(strings = {"RSA", "EC"})
   void theOlderFormsHoldTheSameKeys(String algorithm) throws IOException {
     KeyPair keys = TestAuthority.keys(algorithm);
-    Path file = issued(keys).traditionalKeyIn(folder);
+    Path file = issued(keys).traditionalKeyIn(directory);
     assertThat(file).content().startsWith("-----BEGIN %s PRIVATE KEY-----".formatted(algorithm));
 
     assertSame(PrivateKeys.read(file), keys.getPrivate());
@@ -56,11 +56,11 @@ class PrivateKeysTest {
     TestCertificate issued = issued(TestAuthority.ecKeys());
     Path file =
         Files.writeString(
-            folder.resolve("both.pem"),
+            directory.resolve("both.pem"),
             "Bag Attributes: none\n"
                 + "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n"
-                + Files.readString(issued.certificateIn(folder))
-                + Files.readString(issued.traditionalKeyIn(folder)).replace("\n", "\r\n"));
+                + Files.readString(issued.certificateIn(directory))
+                + Files.readString(issued.traditionalKeyIn(directory)).replace("\n", "\r\n"));
 
     assertSame(PrivateKeys.read(file), issued.keys().getPrivate());
   }
@@ -83,7 +83,7 @@ class PrivateKeysTest {
                 .build("x".toCharArray()));
 
     for (Object encrypted : new Object[] {pkcs8, traditional}) {
-      Path file = TestCertificate.write(folder, "key", encrypted);
+      Path file = TestCertificate.write(directory, "key", encrypted);
       assertThatThrownBy(() -> PrivateKeys.read(file))
           .isInstanceOf(TlsException.class)
           .hasMessageStartingWith("the private key %s is encrypted (".formatted(file))
@@ -93,30 +93,30 @@ class PrivateKeysTest {
 
   @Test
   void filesWithoutAUsableKeyAreReported() throws IOException {
-    Path missing = folder.resolve("missing");
-    Path certificate = issued(TestAuthority.ecKeys()).certificateIn(folder);
-    Path cut = Files.writeString(folder.resolve("cut"), "-----BEGIN PRIVATE KEY-----\nMIG\n");
+    Path missing = directory.resolve("missing");
+    Path certificate = issued(TestAuthority.ecKeys()).certificateIn(directory);
+    Path cut = Files.writeString(directory.resolve("cut"), "-----BEGIN PRIVATE KEY-----\nMIG\n");
     Path garbage =
         Files.writeString(
-            folder.resolve("garbage"),
+            directory.resolve("garbage"),
             "-----BEGIN EC PRIVATE KEY-----\nMIGHAgEA\n-----END EC PRIVATE KEY-----\n");
     Path unknown =
         Files.writeString(
-            folder.resolve("unknown"),
+            directory.resolve("unknown"),
             "-----BEGIN PRIVATE KEY-----\nMIGHAgEA\n-----END PRIVATE KEY-----\n");
     Path dsa =
         Files.writeString(
-            folder.resolve("dsa"),
+            directory.resolve("dsa"),
             "-----BEGIN DSA PRIVATE KEY-----\nMIGHAgEA\n-----END DSA PRIVATE KEY-----\n");
-    Path large = Files.write(folder.resolve("large"), new byte[(1 << 20) + 1]);
+    Path large = Files.write(directory.resolve("large"), new byte[(1 << 20) + 1]);
 
     assertRefusal(missing, "cannot read the private key %s: no such file (is the path right");
-    assertRefusal(folder, "cannot read the private key %s: it is a directory");
-    assertRefusal(certificate, "%s holds no private key (expected a block 'BEGIN PRIVATE KEY'");
-    assertRefusal(cut, "the private key %s is not valid PEM: 'PRIVATE KEY' has no end");
+    assertRefusal(directory, "cannot read the private key %s: it is a directory");
+    assertRefusal(certificate, "%s contains no private key (expected a block 'BEGIN PRIVATE KEY'");
+    assertRefusal(cut, "the private key %s is not valid PEM: 'PRIVATE KEY' has no END line");
     assertRefusal(garbage, "the private key %s does not name its curve");
     assertRefusal(unknown, "the private key %s cannot be read");
-    assertRefusal(dsa, "the private key %s is a 'DSA PRIVATE KEY', which TLS has no use for");
+    assertRefusal(dsa, "the private key %s is a 'DSA PRIVATE KEY', which is not supported");
     assertRefusal(large, "the private key %s is larger than 1 MiB");
   }
 

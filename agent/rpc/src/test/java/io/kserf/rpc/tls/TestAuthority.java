@@ -41,8 +41,8 @@ public final class TestAuthority {
   }
 
   /** Writes the CA's certificate to a new file in the directory. */
-  public Path certificateIn(Path folder) {
-    return TestCertificate.write(folder, "ca", certificate);
+  public Path certificateIn(Path directory) {
+    return TestCertificate.write(directory, "ca", certificate);
   }
 
   /** A certificate for host names and IP addresses, valid for a day. */
@@ -140,9 +140,9 @@ public final class TestAuthority {
     }
   }
 
-  static Path newFile(Path folder, String name) {
+  static Path newFile(Path directory, String name) {
     try {
-      return Files.createTempFile(Files.createDirectories(folder), name, ".pem");
+      return Files.createTempFile(Files.createDirectories(directory), name, ".pem");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -18,19 +18,19 @@ import org.bouncycastle.util.io.pem.PemObject;
 /** A certificate and its key, to be written into files. */
 public record TestCertificate(List<X509Certificate> chain, KeyPair keys) {
   /** Writes the certificate to a new file in the directory. */
-  public Path certificateIn(Path folder) {
-    return write(folder, "cert", chain.toArray());
+  public Path certificateIn(Path directory) {
+    return write(directory, "cert", chain.toArray());
   }
 
   /** Writes the key in PKCS#8 to a new file in the directory. */
-  public Path keyIn(Path folder) {
-    return write(folder, "key", pkcs8());
+  public Path keyIn(Path directory) {
+    return write(directory, "key", pkcs8());
   }
 
   /** Writes the key in OpenSSL's traditional format, PKCS#1 or SEC1. */
-  Path traditionalKeyIn(Path folder) {
+  Path traditionalKeyIn(Path directory) {
     return write(
-        folder,
+        directory,
         "key",
         keys.getPrivate() instanceof java.security.interfaces.ECPrivateKey key
             ? new PemObject("EC PRIVATE KEY", sec1(key))
@@ -56,8 +56,8 @@ public record TestCertificate(List<X509Certificate> chain, KeyPair keys) {
   }
 
   /** Writes this certificate and its key to the directory, as the files of a server. */
-  public ServerTls serverIn(Path folder) {
-    return new ServerTls(certificateIn(folder), keyIn(folder), Optional.empty());
+  public ServerTls serverIn(Path directory) {
+    return new ServerTls(certificateIn(directory), keyIn(directory), Optional.empty());
   }
 
   private JcaPKCS8Generator pkcs8() {
@@ -68,9 +68,9 @@ public record TestCertificate(List<X509Certificate> chain, KeyPair keys) {
     }
   }
 
-  static Path write(Path folder, String name, Object... objects) {
+  static Path write(Path directory, String name, Object... objects) {
     try {
-      return Files.writeString(TestAuthority.newFile(folder, name), pem(objects));
+      return Files.writeString(TestAuthority.newFile(directory, name), pem(objects));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -43,7 +43,7 @@ class TlsTest {
   private final AtomicLong nanos = new AtomicLong();
   private ServerSocket listener;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeEach
   void listen() throws IOException {
@@ -95,24 +95,24 @@ class TlsTest {
   }
 
   private TlsServer server(ServerTls files) {
-    return TlsServer.load(files, warnings::add, nanos::get);
+    return new TlsServer(files, warnings::add, nanos::get);
   }
 
   private ClientTls trusting() {
-    return ClientTls.trusting(authority.certificateIn(folder));
+    return ClientTls.trusting(authority.certificateIn(directory));
   }
 
   private ServerTls demanding(TestAuthority clients) {
-    ServerTls files = authority.issue("127.0.0.1").serverIn(folder);
+    ServerTls files = authority.issue("127.0.0.1").serverIn(directory);
     return new ServerTls(
-        files.certificate(), files.key(), Optional.of(clients.certificateIn(folder)));
+        files.certificate(), files.key(), Optional.of(clients.certificateIn(directory)));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC", "Ed25519"})
   void aCertificateForTheAddressOfTheAgentIsTrusted(String algorithm) throws Exception {
     TestCertificate issued = authority.issue(TestAuthority.keys(algorithm), "127.0.0.1");
-    Outcome outcome = exchange(trusting(), server(issued.serverIn(folder)));
+    Outcome outcome = exchange(trusting(), server(issued.serverIn(directory)));
     assertThat(outcome)
         .isEqualTo(
             new Outcome(
@@ -123,22 +123,22 @@ class TlsTest {
   /** Docker gives services such names. */
   @Test
   void aNameMayHaveAnUnderscore() throws Exception {
-    TlsServer server = server(authority.issue("my_serf_1").serverIn(folder));
+    TlsServer server = server(authority.issue("my_serf_1").serverIn(directory));
     assertThat(exchange(trusting().withServerName("my_serf_1"), server).client()).isEmpty();
     assertThat(exchange(trusting().withServerName("my_serf_2"), server).client().orElseThrow())
         .startsWith("the certificate of agent AGENT is for another name: ");
     ClientTls stranger =
         ClientTls.trusting(
                 new TestAuthority("other")
-                    .certificateIn(Files.createDirectory(folder.resolve("other"))))
+                    .certificateIn(Files.createDirectory(directory.resolve("other"))))
             .withServerName("my_serf_1");
-    assertThat(exchange(stranger, server).client().orElseThrow()).contains("does not lead to");
+    assertThat(exchange(stranger, server).client().orElseThrow()).contains("was not issued by");
   }
 
   /** Clients in other languages send such names. */
   @Test
   void aServerTakesClientsThatIndicateANameWithAnUnderscore() throws Exception {
-    TlsServer server = server(authority.issue("127.0.0.1").serverIn(folder));
+    TlsServer server = server(authority.issue("127.0.0.1").serverIn(directory));
     var serverSide = new CompletableFuture<Optional<String>>();
     Thread.ofVirtual().start(() -> serverSide.complete(serve(server)));
     try (var raw = new Socket(listener.getInetAddress(), listener.getLocalPort());
@@ -157,7 +157,7 @@ class TlsTest {
 
   @Test
   void aConfiguredServerNameReplacesTheDialledOne() throws Exception {
-    TlsServer server = server(authority.issue("agent.example").serverIn(folder));
+    TlsServer server = server(authority.issue("agent.example").serverIn(directory));
     assertThat(exchange(trusting().withServerName("agent.example"), server).client()).isEmpty();
     assertThat(exchange(trusting(), server).client().orElseThrow())
         .startsWith("the certificate of agent AGENT is for another name: ")
@@ -168,30 +168,31 @@ class TlsTest {
 
   @Test
   void aCertificateOfAnotherAuthorityIsRefused() throws Exception {
-    TlsServer server = server(new TestAuthority("test").issue("127.0.0.1").serverIn(folder));
+    TlsServer server = server(new TestAuthority("test").issue("127.0.0.1").serverIn(directory));
     // A server that still writes when the client disconnects does not read the client's reason.
     await()
         .untilAsserted(
             () -> {
               Outcome outcome = exchange(trusting(), server);
               assertThat(outcome.client().orElseThrow())
-                  .startsWith("the certificate of agent AGENT does not lead to the CA " + folder);
+                  .startsWith(
+                      "the certificate of agent AGENT was not issued by the CA " + directory);
               assertThat(outcome.server().orElseThrow())
                   .startsWith("it does not accept this agent's certificate");
             });
     assertThat(exchange(ClientTls.ofRuntime(), server).client().orElseThrow())
         .startsWith(
-            "the certificate of agent AGENT does not lead to what this Java runtime trusts");
+            "the certificate of agent AGENT was not issued by a CA that this Java runtime trusts");
   }
 
   @Test
   void anExpiredCertificateIsShownWithAWarningAndRefusedByTheClient() throws Exception {
-    ServerTls files = authority.issueExpired("127.0.0.1").serverIn(folder);
+    ServerTls files = authority.issueExpired("127.0.0.1").serverIn(directory);
     TlsServer server = server(files);
     assertThat(warnings)
         .singleElement()
         .asString()
-        .startsWith("the certificate %s has expired at ".formatted(files.certificate()));
+        .startsWith("the certificate %s expired at ".formatted(files.certificate()));
     assertThat(exchange(trusting(), server).client().orElseThrow())
         .startsWith("the certificate of agent AGENT has expired");
   }
@@ -201,15 +202,17 @@ class TlsTest {
     var clients = new TestAuthority("clients");
     TestCertificate issued = clients.issue("operator");
     ClientTls files =
-        trusting().withCertificate(issued.certificateIn(folder), issued.traditionalKeyIn(folder));
+        trusting()
+            .withCertificate(issued.certificateIn(directory), issued.traditionalKeyIn(directory));
     assertThat(exchange(files, server(demanding(clients))).client()).isEmpty();
   }
 
   @Test
   void aClientWithoutTheDemandedCertificateIsRefused() throws Exception {
     Outcome outcome = exchange(trusting(), server(demanding(new TestAuthority("clients"))));
-    assertThat(outcome.client().orElseThrow()).startsWith("agent AGENT demands a certificate (");
-    assertThat(outcome.server().orElseThrow()).startsWith("it shows no certificate");
+    assertThat(outcome.client().orElseThrow())
+        .startsWith("agent AGENT requires a client certificate (");
+    assertThat(outcome.server().orElseThrow()).startsWith("it presents no certificate");
   }
 
   @Test
@@ -218,7 +221,8 @@ class TlsTest {
     TlsServer server = server(demanding(clients));
     for (TestCertificate bad :
         List.of(authority.issue("operator"), clients.issueExpired("operator"))) {
-      ClientTls files = trusting().withCertificate(bad.certificateIn(folder), bad.keyIn(folder));
+      ClientTls files =
+          trusting().withCertificate(bad.certificateIn(directory), bad.keyIn(directory));
       Outcome outcome = exchange(files, server);
       assertThat(outcome.client().orElseThrow())
           .startsWith("agent AGENT does not accept this certificate");
@@ -233,7 +237,7 @@ class TlsTest {
     TestCertificate own = authority.issue("client");
     var client =
         new TlsClient(
-            trusting().withCertificate(own.certificateIn(folder), own.keyIn(folder)),
+            trusting().withCertificate(own.certificateIn(directory), own.keyIn(directory)),
             warnings::add);
 
     assertThat(exchange(client, server).client()).isEmpty();
@@ -252,20 +256,20 @@ class TlsTest {
 
   @Test
   void aClientTakesUpARenewedAuthorityForItsNextConnection() throws Exception {
-    TlsServer server = server(authority.issue("127.0.0.1").serverIn(folder));
+    TlsServer server = server(authority.issue("127.0.0.1").serverIn(directory));
     var other = new TestAuthority("other");
-    Path ca = other.certificateIn(Files.createDirectory(folder.resolve("other")));
+    Path ca = other.certificateIn(Files.createDirectory(directory.resolve("other")));
     var client = new TlsClient(ClientTls.trusting(ca), warnings::add);
     assertThat(exchange(client, server).client().orElseThrow()).contains("AGENT");
 
-    Files.copy(authority.certificateIn(folder), ca, StandardCopyOption.REPLACE_EXISTING);
+    Files.copy(authority.certificateIn(directory), ca, StandardCopyOption.REPLACE_EXISTING);
 
     assertThat(exchange(client, server).client()).isEmpty();
   }
 
   @Test
   void renewedFilesAreTakenUpWithinASecondForNewConnections() throws Exception {
-    ServerTls files = authority.issue("127.0.0.1").serverIn(folder);
+    ServerTls files = authority.issue("127.0.0.1").serverIn(directory);
     TlsServer server = server(files);
     X509Certificate first = exchange(trusting(), server).shown().orElseThrow();
     TestCertificate renewed = authority.issue(TestAuthority.ecKeys(), "127.0.0.1");
@@ -280,7 +284,7 @@ class TlsTest {
 
   @Test
   void whileOnlyHalfOfTheFilesIsRenewedTheLastGoodOnesStayInUse() throws Exception {
-    ServerTls files = authority.issue("127.0.0.1").serverIn(folder);
+    ServerTls files = authority.issue("127.0.0.1").serverIn(directory);
     TlsServer server = server(files);
     TestCertificate renewed = authority.issue(TestAuthority.ecKeys(), "127.0.0.1");
     byte[] oldKey = Files.readAllBytes(files.key());
@@ -297,7 +301,7 @@ class TlsTest {
         .singleElement()
         .asString()
         .startsWith(
-            "the last good TLS files stay in use: the private key %s does not fit"
+            "the last good TLS files stay in use: the private key %s does not match"
                 .formatted(files.key()));
 
     renewed.replace(files.certificate(), files.key());
@@ -307,16 +311,16 @@ class TlsTest {
 
   @Test
   void filesThatCannotBeUsedAreReported() throws IOException {
-    ServerTls good = authority.issue("127.0.0.1").serverIn(folder);
-    ServerTls other = authority.issue("127.0.0.1").serverIn(folder);
-    Path missing = folder.resolve("missing.pem");
+    ServerTls good = authority.issue("127.0.0.1").serverIn(directory);
+    ServerTls other = authority.issue("127.0.0.1").serverIn(directory);
+    Path missing = directory.resolve("missing.pem");
     assertThatThrownBy(
             () -> server(new ServerTls(good.certificate(), other.key(), Optional.empty())))
         .hasMessageStartingWith(
-            "the private key %s does not fit the certificate %s ("
+            "the private key %s does not match the certificate %s ("
                 .formatted(other.key(), good.certificate()));
     assertThatThrownBy(() -> server(new ServerTls(good.key(), good.key(), Optional.empty())))
-        .hasMessageStartingWith("the certificate %s holds no certificate".formatted(good.key()));
+        .hasMessageStartingWith("the certificate %s contains no certificate".formatted(good.key()));
     assertThatThrownBy(
             () -> server(new ServerTls(good.certificate(), good.key(), Optional.of(missing))))
         .hasMessageStartingWith(
@@ -331,7 +335,7 @@ class TlsTest {
         .hasMessageStartingWith("a private key without a certificate: " + good.key());
     Path broken =
         Files.writeString(
-            folder.resolve("broken.pem"),
+            directory.resolve("broken.pem"),
             "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n");
     assertThatThrownBy(() -> new TlsClient(ClientTls.trusting(broken), warnings::add).context())
         .hasMessageStartingWith("the CA's certificate %s cannot be read: ".formatted(broken))
@@ -361,13 +365,13 @@ class TlsTest {
               e ->
                   assertThat(client.explain(e, "AGENT").orElseThrow())
                       .hasMessageStartingWith(
-                          "agent AGENT does not speak TLS (is it started with -rpc-tls-cert?"));
+                          "agent AGENT does not speak TLS (start it with -rpc-tls-cert"));
     }
   }
 
   @Test
   void aClientWithoutTlsIsReportedByTheServer() throws Exception {
-    TlsServer server = server(authority.issue("127.0.0.1").serverIn(folder));
+    TlsServer server = server(authority.issue("127.0.0.1").serverIn(directory));
     var serverSide = new CompletableFuture<Optional<String>>();
     Thread.ofVirtual().start(() -> serverSide.complete(serve(server)));
     try (var raw = new Socket(listener.getInetAddress(), listener.getLocalPort())) {
