@@ -6,13 +6,14 @@ import java.time.Duration;
  * Latency and faults of the network. Latency is drawn for each datagram, so datagrams may be
  * reordered.
  *
- * @param latency one way
+ * @param minLatency one way; latencies are uniformly distributed up to {@code maxLatency}
  * @param loss the share of datagrams that are lost, 0 to 1; on streams the share of segments, which
  *     are sent again after a while
  * @param duplication the share of datagrams that arrive twice
  * @param delayed the share of datagrams that take ten times the longest latency
  */
-public record NetworkConditions(Latency latency, double loss, double duplication, double delayed) {
+public record NetworkConditions(
+    Duration minLatency, Duration maxLatency, double loss, double duplication, double delayed) {
 
   public NetworkConditions {
     requireShare("loss", loss);
@@ -28,27 +29,22 @@ public record NetworkConditions(Latency latency, double loss, double duplication
 
   /** A healthy network of one site: 0.2 to 2 ms, no loss. */
   public static NetworkConditions lan() {
-    var latency = Latency.between(Duration.ofNanos(200_000), Duration.ofMillis(2));
-    return new NetworkConditions(latency, 0, 0, 0);
+    return new NetworkConditions(Duration.ofNanos(200_000), Duration.ofMillis(2), 0, 0, 0);
   }
 
   public NetworkConditions withLoss(double share) {
-    return new NetworkConditions(latency, share, duplication, delayed);
+    return new NetworkConditions(minLatency, maxLatency, share, duplication, delayed);
   }
 
   public NetworkConditions withDuplication(double share) {
-    return new NetworkConditions(latency, loss, share, delayed);
+    return new NetworkConditions(minLatency, maxLatency, loss, share, delayed);
   }
 
   public NetworkConditions withDelayed(double share) {
-    return new NetworkConditions(latency, loss, duplication, share);
+    return new NetworkConditions(minLatency, maxLatency, loss, duplication, share);
   }
 
   public NetworkConditions withLatency(Duration min, Duration max) {
-    return withLatency(Latency.between(min, max));
-  }
-
-  public NetworkConditions withLatency(Latency other) {
-    return new NetworkConditions(other, loss, duplication, delayed);
+    return new NetworkConditions(min, max, loss, duplication, delayed);
   }
 }

@@ -39,7 +39,7 @@ public final class Trace {
     return brief;
   }
 
-  void setBrief(boolean on) {
+  public void setBrief(boolean on) {
     brief = on;
   }
 

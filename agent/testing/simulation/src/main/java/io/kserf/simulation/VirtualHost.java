@@ -31,7 +31,7 @@ public final class VirtualHost<P extends HostProcess> {
   private final Address address;
   private final HostServices.Boot<P> boot;
   private final RandomGenerator.SplittableGenerator random;
-  private final BandwidthLimit bandwidthLimit = new BandwidthLimit();
+
   private final Traffic traffic = new Traffic();
   private boolean poweredOff;
   private long lagNanos;
@@ -142,7 +142,7 @@ public final class VirtualHost<P extends HostProcess> {
   }
 
   /** Refuses connections for a while; datagrams still arrive. */
-  void refuseStreams(Duration duration) {
+  public void refuseStreams(Duration duration) {
     running().refusesUntil = network.time().nowNanos() + duration.toNanos();
   }
 
@@ -159,12 +159,6 @@ public final class VirtualHost<P extends HostProcess> {
   public void jumpClock(Duration forward) {
     running().jumpClock(forward.toNanos());
     network.trace().line(name, "has its clock moved by " + forward.toMillis() + " ms");
-  }
-
-  /** Limits the datagrams that leave this host from now on; 0 means no limit. */
-  public void setUplink(long bytesPerSecond) {
-    bandwidthLimit.setBytesPerSecond(bytesPerSecond);
-    network.trace().line(name, "may send " + bytesPerSecond + " bytes a second");
   }
 
   /** The traffic of all processes that have run on this host. */
@@ -256,10 +250,6 @@ public final class VirtualHost<P extends HostProcess> {
       } else {
         output.run();
       }
-    }
-
-    BandwidthLimit uplink() {
-      return bandwidthLimit;
     }
 
     Traffic traffic() {

@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +36,17 @@ public final class VirtualNetwork {
   private final SplittableRandom random;
   private final Map<Address, VirtualHost<?>> hosts = new LinkedHashMap<>();
   private final Map<String, Identity> identities = new HashMap<>();
-  private final LinkFaults linkFaults = new LinkFaults();
+  private final Map<Address, Integer> islands = new HashMap<>();
+  private final Set<Link> severed = new HashSet<>();
+  private final Set<Address> deaf = new HashSet<>();
+  private final Set<Address> mute = new HashSet<>();
+  private final Map<Address, Double> losses = new HashMap<>();
+  private final Map<Address, Long> delayNanos = new HashMap<>();
+  private int islandCount;
   private NetworkConditions conditions = NetworkConditions.lan();
   private TrafficWatch trafficWatch = new TrafficWatch() {};
+
+  private record Link(Address from, Address to) {}
 
   public VirtualNetwork(long seed) {
     this.random = new SplittableRandom(seed);
@@ -79,31 +89,32 @@ public final class VirtualNetwork {
 
   /** Cuts these hosts off from all others, but not from each other. */
   public void partition(Collection<? extends VirtualHost<?>> side) {
-    linkFaults.partition(side);
+    int island = ++islandCount;
+    side.forEach(host -> islands.put(host.address(), island));
     trace.line("network", side.size() + " hosts are cut off");
   }
 
   /** Cuts one direction between two hosts. */
   public void sever(VirtualHost<?> from, VirtualHost<?> to) {
-    linkFaults.sever(from.address(), to.address());
+    severed.add(new Link(from.address(), to.address()));
     trace.line("network", from.name() + " no longer reaches " + to.name());
   }
 
   /** Sets whether this host receives nothing, while it can still send. */
   public void setDeaf(VirtualHost<?> host, boolean on) {
-    linkFaults.setDeaf(host.address(), on);
+    include(deaf, host.address(), on);
     trace.line("network", host.name() + (on ? " receives nothing" : " receives again"));
   }
 
   /** Sets whether nothing that this host sends arrives, while it still receives. */
   public void setMute(VirtualHost<?> host, boolean on) {
-    linkFaults.setMute(host.address(), on);
+    include(mute, host.address(), on);
     trace.line("network", host.name() + (on ? " reaches no host" : " reaches others again"));
   }
 
   /** Sets the loss on this host's link, in both directions. */
   public void setLoss(VirtualHost<?> host, double share) {
-    linkFaults.setLoss(host.address(), share);
+    losses.compute(host.address(), (_, _) -> share > 0 ? share : null);
     trace.line("network", "%s loses %.0f %%".formatted(host.name(), 100 * share));
   }
 
@@ -112,7 +123,7 @@ public final class VirtualNetwork {
    * direction, so a round trip takes twice as much longer. Zero ends the delay.
    */
   public void setDelay(VirtualHost<?> host, Duration oneWay) {
-    linkFaults.setDelay(host.address(), oneWay.toNanos());
+    delayNanos.compute(host.address(), (_, _) -> oneWay.isPositive() ? oneWay.toNanos() : null);
     trace.line("network", "%s has a delay of %d ms".formatted(host.name(), oneWay.toMillis()));
   }
 
@@ -130,18 +141,30 @@ public final class VirtualNetwork {
 
   /** Removes all partitions, and all faults of single links and hosts. */
   public void heal() {
-    linkFaults.heal();
+    islands.clear();
+    severed.clear();
+    deaf.clear();
+    mute.clear();
+    losses.clear();
+    delayNanos.clear();
+
     trace.line("network", "is whole");
   }
 
   /** Whether this host has no faults on any of its links. */
   public boolean hasNoFaults(VirtualHost<?> host) {
-    return linkFaults.hasNoFaults(host.address());
+    Address address = host.address();
+    return islands.isEmpty()
+        && !deaf.contains(address)
+        && !mute.contains(address)
+        && !losses.containsKey(address)
+        && !delayNanos.containsKey(address)
+        && severed.stream().noneMatch(link -> link.from.equals(address) || link.to.equals(address));
   }
 
   /** Whether one host reaches the other, apart from random loss. */
   public boolean reaches(VirtualHost<?> from, VirtualHost<?> to) {
-    return linkFaults.reaches(from.address(), to.address());
+    return reaches(from.address(), to.address());
   }
 
   /** From now on the watch gets everything that hosts send. */
@@ -178,11 +201,10 @@ public final class VirtualNetwork {
     }
     int sent = from.traffic().sentDatagram(datagram.length);
     trafficWatch.onDatagram(from.address(), to, datagram, sent);
-    long queued = from.uplink().queue(datagram.length, time.nowNanos());
-    if (queued < 0 || chance(conditions.loss()) || isLostBetween(from.address(), to)) {
+    if (chance(conditions.loss()) || isLostBetween(from.address(), to)) {
       return;
     }
-    long held = queued + linkFaults.delayNanosBetween(from.address(), to);
+    long held = delayNanosBetween(from.address(), to);
     time.after(held + delay(), () -> arrive(from, to, datagram));
     if (chance(conditions.duplication())) {
       // The receiving process may change the bytes.
@@ -193,7 +215,7 @@ public final class VirtualNetwork {
 
   private void arrive(VirtualHost<?>.Run from, Address to, byte[] datagram) {
     var receiver = runAt(to);
-    if (receiver != null && linkFaults.reaches(from.address(), to)) {
+    if (receiver != null && reaches(from.address(), to)) {
       trace.datagram(from.name(), receiver.name(), Arrays.hashCode(datagram));
       receiver.onDatagram(from.address(), datagram);
     }
@@ -214,7 +236,7 @@ public final class VirtualNetwork {
   }
 
   private void segment(Address from, Address to, long firstResend, Runnable arrival) {
-    long delay = conditions.latency().drawNanos(random) + linkFaults.delayNanosBetween(from, to);
+    long delay = latency() + delayNanosBetween(from, to);
     long resend = firstResend;
     while (chance(conditions.loss()) || isLostBetween(from, to)) {
       delay += resend;
@@ -226,21 +248,54 @@ public final class VirtualNetwork {
     time.after(
         delay,
         () -> {
-          if (linkFaults.reaches(from, to)) {
+          if (reaches(from, to)) {
             arrival.run();
           }
         });
   }
 
   private boolean isLostBetween(Address from, Address to) {
-    return chance(linkFaults.lossBetween(from, to));
+    if (losses.isEmpty()) {
+      return false;
+    }
+    double arrives = (1 - losses.getOrDefault(from, 0.0)) * (1 - losses.getOrDefault(to, 0.0));
+    return chance(1 - arrives);
+  }
+
+  private long delayNanosBetween(Address from, Address to) {
+    return delayNanos.isEmpty()
+        ? 0
+        : delayNanos.getOrDefault(from, 0L) + delayNanos.getOrDefault(to, 0L);
+  }
+
+  private boolean reaches(Address from, Address to) {
+    // A large simulation spends most of its time without faults, so it skips the lookups.
+    if (islands.isEmpty() && severed.isEmpty() && mute.isEmpty() && deaf.isEmpty()) {
+      return true;
+    }
+    return islands.getOrDefault(from, 0).equals(islands.getOrDefault(to, 0))
+        && !severed.contains(new Link(from, to))
+        && !mute.contains(from)
+        && !deaf.contains(to);
+  }
+
+  private static void include(Set<Address> set, Address host, boolean included) {
+    if (included) {
+      set.add(host);
+    } else {
+      set.remove(host);
+    }
   }
 
   private long delay() {
-    Latency latency = conditions.latency();
     return chance(conditions.delayed())
-        ? DELAY_FACTOR * latency.longestNanos()
-        : latency.drawNanos(random);
+        ? DELAY_FACTOR * conditions.maxLatency().toNanos()
+        : latency();
+  }
+
+  private long latency() {
+    long min = conditions.minLatency().toNanos();
+    return min + random.nextLong(conditions.maxLatency().toNanos() - min + 1);
   }
 
   private boolean chance(double share) {

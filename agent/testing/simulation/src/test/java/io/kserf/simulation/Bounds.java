@@ -3,7 +3,7 @@ package io.kserf.simulation;
 import java.time.Duration;
 
 /** Time limits that follow from the formulas of LAN timing. */
-final class Bounds {
+public final class Bounds {
   private Bounds() {}
 
   /**
@@ -11,7 +11,7 @@ final class Bounds {
    * but it is random and misses a member now and then, which push/pull repairs. The first push/pull
    * comes after two intervals at the latest, which grow with the cluster.
    */
-  static Duration convergence(int size) {
+  public static Duration convergence(int size) {
     int doublings = size <= 32 ? 0 : (int) Math.ceil(Math.log(size / 32.0) / Math.log(2));
     return Duration.ofSeconds(2L * 30 * (doublings + 1) + 5);
   }
@@ -21,7 +21,7 @@ final class Bounds {
    * failed probe, the longest suspicion, and gossip. Each member probes once a second, in an order
    * of its own, so the first probe almost always comes within three seconds.
    */
-  static Duration detection(int size) {
+  public static Duration detection(int size) {
     double scale = Math.max(1, Math.log10(size));
     double shortest = 4 * scale;
     // Fewer than four members expect no confirmations, and start with the shortest timeout.

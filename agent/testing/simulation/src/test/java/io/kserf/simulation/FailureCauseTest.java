@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.kserf.serf.FailureCause;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfMember;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;

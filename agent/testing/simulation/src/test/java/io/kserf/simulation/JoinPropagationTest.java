@@ -1,11 +1,12 @@
 package io.kserf.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.kserf.simulation.cluster.ObservedStatuses;
+import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.Pacing;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** How long a join takes to reach all members, for each pacing. */
 class JoinPropagationTest {

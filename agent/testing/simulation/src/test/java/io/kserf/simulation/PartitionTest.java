@@ -1,9 +1,9 @@
 package io.kserf.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.runtime.SerfEngineConfig;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** A partitioned cluster becomes one again by itself, whatever split it and for how long. */
 class PartitionTest {

@@ -4,7 +4,7 @@ import io.kserf.swim.SwimException;
 import io.kserf.swim.runtime.CompletionHandler;
 
 /** The result of an operation, once it has ended. */
-final class SimulatedOutcome<T> implements CompletionHandler<T> {
+public final class SimulatedOutcome<T> implements CompletionHandler<T> {
   private boolean over;
   private SwimException failure;
   private T result;

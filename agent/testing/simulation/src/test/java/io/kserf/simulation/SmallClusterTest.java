@@ -3,6 +3,7 @@ package io.kserf.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.serf.MemberStatus;
+import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimConfig.Profile;
 import java.time.Duration;

@@ -1,13 +1,10 @@
 package io.kserf.simulation;
 
-import static io.kserf.serf.ClusterEvent.Members.Kind.FAILED;
-import static io.kserf.serf.ClusterEvent.Members.Kind.REACHABLE;
-import static io.kserf.serf.ClusterEvent.Members.Kind.UNREACHABLE;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.ClusterEvent.Members.Kind;
+import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfMember;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.Pacing;
 import io.kserf.swim.SwimConfig;
 import java.time.Duration;
@@ -19,6 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import static io.kserf.serf.ClusterEvent.Members.Kind.FAILED;
+import static io.kserf.serf.ClusterEvent.Members.Kind.REACHABLE;
+import static io.kserf.serf.ClusterEvent.Members.Kind.UNREACHABLE;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Late is not dead: when a member is unreachable, and when it has failed. */
 class UnreachableTest {

@@ -9,7 +9,6 @@ import io.kserf.swim.wire.MessageCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class VirtualNetworkTest {
@@ -204,19 +203,6 @@ class VirtualNetworkTest {
   }
 
   @Test
-  void aLongTailedLatencyHasItsMedianAndItsTail() {
-    var latency = Latency.longTailed(Duration.ofMillis(1), Duration.ofMillis(20));
-    long[] drawn =
-        LongStream.generate(() -> latency.drawNanos(network.random()))
-            .limit(10_000)
-            .sorted()
-            .toArray();
-    assertThat(drawn[5_000]).isBetween(900_000L, 1_100_000L);
-    assertThat(drawn[9_900]).isBetween(15_000_000L, 27_000_000L);
-    assertThat(drawn[9_999]).isLessThanOrEqualTo(200_000_000L);
-  }
-
-  @Test
   void aSlowHostHandlesWhatArrivesLaterButItsTimersAreOnTime() {
     start();
     b.setLag(Duration.ofMillis(300));
@@ -273,21 +259,6 @@ class VirtualNetworkTest {
     assertThat(fired).containsExactly("mine");
     run(Duration.ofSeconds(10));
     assertThat(fired).containsExactly("mine", "its");
-  }
-
-  @Test
-  void whatALinkHasNoRoomForWaitsAndIsLostInTheEnd() {
-    start();
-    a.setUplink(10_000);
-    for (int i = 0; i < 10; i++) {
-      a.process().services.network().send(b.address(), new byte[1_000]);
-    }
-    run(Duration.ofMillis(150));
-    assertThat(b.process().datagrams).hasSize(1);
-    run(Duration.ofSeconds(2));
-    // The queue holds a quarter of a second; the rest never leaves.
-    assertThat(b.process().datagrams).hasSize(3);
-    assertThat(a.traffic().datagramBytesSent()).isEqualTo(10 * 1_028);
   }
 
   @Test

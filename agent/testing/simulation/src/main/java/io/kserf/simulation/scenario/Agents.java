@@ -1,8 +1,8 @@
 package io.kserf.simulation.scenario;
 
-import io.kserf.simulation.SerfProcess;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.membership.JoinTarget;
 import io.kserf.swim.runtime.CompletionHandler;
@@ -59,7 +59,6 @@ final class Agents {
 
               private void retry() {
                 cluster
-                    .network()
                     .time()
                     .after(RETRY_INTERVAL.toNanos(), () -> join(cluster, host, process, targets));
               }

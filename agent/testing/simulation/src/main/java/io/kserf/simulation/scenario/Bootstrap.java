@@ -1,6 +1,9 @@
 package io.kserf.simulation.scenario;
 
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Percentiles;
+import io.kserf.simulation.measurement.Report;
+import io.kserf.simulation.measurement.VirtualStopwatch;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
@@ -8,43 +11,33 @@ import java.util.stream.IntStream;
  * All members of a new cluster start at once, each with the first few as seeds, as the operator's
  * agents do. When do all members see each other?
  */
-final class Bootstrap implements Scenario {
+final class Bootstrap {
   private static final Duration STEP = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
-  @Override
-  public String name() {
-    return "bootstrap";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "bootstrap",
+          "all members start at once: time until they all see each other",
+          Options.of(2_000, 1, TIMEOUT).with("seeds", 3).with("start-seconds", 1),
+          Bootstrap::run);
 
-  @Override
-  public String summary() {
-    return "all start at once with the same seeds: time until all members see each other";
-  }
+  private Bootstrap() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(2_000, 1, TIMEOUT).with("seeds", 3).with("start-seconds", 1);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
+  private static void run(Options options, Report report) {
     var most = new Percentiles();
     var all = new Percentiles();
-    var report =
-        reportOutput.report(
-            "nodes", "seeds", "pacing", "runs", "99 % of all views", "one view", "longest");
-    var chart = reportOutput.chart("Views of the first run", "share of all pairs");
+    report.setColumns(
+        "nodes", "seeds", "pacing", "runs", "99 % of all views", "one view", "longest");
     var row = report.newRow();
     for (int run = 0; run < options.runs(); run++) {
       var cluster = ClusterSetup.unstarted(options, options.seed() + run, config -> config);
       start(cluster, options);
-      var curve = run == 0 ? chart.curve("alive") : new Chart("", "").curve("");
-      watch(cluster, reportOutput, most, all, curve);
+      watch(cluster, report, most, all);
       row.write(
           options.nodes(),
           (int) options.number("seeds"),
-          options.serfPacing() ? "Serf's" : "ahead",
+          options.pacingName(),
           all.size(),
           most.at(50),
           all.at(50),
@@ -57,17 +50,13 @@ final class Bootstrap implements Scenario {
     var seeds = cluster.hosts().subList(0, count);
     long within = (long) (1e9 * options.number("start-seconds"));
     for (var host : cluster.hosts()) {
-      long delay = within == 0 ? 0 : cluster.network().random().nextLong(within);
-      cluster.network().time().after(delay, () -> Agents.start(cluster, host, seeds));
+      long delay = within == 0 ? 0 : cluster.random().nextLong(within);
+      cluster.time().after(delay, () -> Agents.start(cluster, host, seeds));
     }
   }
 
   private static void watch(
-      VirtualCluster cluster,
-      ReportOutput reportOutput,
-      Percentiles most,
-      Percentiles all,
-      Chart.Curve curve) {
+      VirtualCluster cluster, Report report, Percentiles most, Percentiles all) {
     int size = cluster.hosts().size();
     double pairs = (double) size * size;
     boolean mostSeen = false;
@@ -75,8 +64,7 @@ final class Bootstrap implements Scenario {
     while (true) {
       cluster.run(STEP);
       double share = IntStream.range(0, size).mapToLong(cluster.views()::aliveFor).sum() / pairs;
-      curve.point(clock.seconds(), share);
-      reportOutput.progress("%.1f s, %.1f %% of all pairs".formatted(clock.seconds(), 100 * share));
+      report.progress("%.1f s, %.1f %% of all pairs".formatted(clock.seconds(), 100 * share));
       if (!mostSeen && share >= 0.99) {
         mostSeen = true;
         most.add(clock.millis());
@@ -86,7 +74,7 @@ final class Bootstrap implements Scenario {
         return;
       }
       if (clock.millis() > TIMEOUT.toMillis()) {
-        throw new IllegalStateException("no common view within " + TIMEOUT);
+        throw new IllegalStateException("the views did not converge within " + TIMEOUT);
       }
     }
   }

@@ -1,44 +1,39 @@
 package io.kserf.simulation.scenario;
 
 import io.kserf.serf.ClusterEvent;
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Percentiles;
+import io.kserf.simulation.measurement.Report;
+import io.kserf.simulation.measurement.VirtualStopwatch;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One member sends many user events at once. When do all members have all of them? */
-final class Burst implements Scenario {
+final class Burst {
   private static final Duration STEP = Duration.ofMillis(10);
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  @Override
-  public String name() {
-    return "burst";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "burst",
+          "many user events at once: time until every member has them all",
+          Options.of(50, 5, TIMEOUT).with("events", 400).with("bytes", 400),
+          Burst::run);
 
-  @Override
-  public String summary() {
-    return "many user events at once: time until all members have all of them";
-  }
+  private Burst() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(50, 5, TIMEOUT).with("events", 400).with("bytes", 400);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
+  private static void run(Options options, Report report) {
     var most = new Percentiles();
     var all = new Percentiles();
-    var report =
-        reportOutput.report(
-            "profile", "pacing", "nodes", "runs", "99 % delivered", "all delivered", "longest");
+    report.setColumns(
+        "profile", "pacing", "nodes", "runs", "99 % delivered", "all delivered", "longest");
     var row = report.newRow();
     for (int run = 0; run < options.runs(); run++) {
-      reportOutput.progress("run %d of %d".formatted(run + 1, options.runs()));
+      report.progress("run %d of %d".formatted(run + 1, options.runs()));
       burst(ClusterSetup.formed(options, options.seed() + run), options, most, all);
       row.write(
           options.profile(),
-          options.serfPacing() ? "Serf's" : "ahead",
+          options.pacingName(),
           options.nodes(),
           all.size(),
           most.at(50),

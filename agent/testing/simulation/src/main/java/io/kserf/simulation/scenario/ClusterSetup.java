@@ -1,6 +1,6 @@
 package io.kserf.simulation.scenario;
 
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Timing;
 import io.kserf.swim.WireOptions;
@@ -26,7 +26,7 @@ final class ClusterSetup {
    * @throws IllegalStateException if the members do not form one cluster
    */
   static VirtualCluster formed(Options options, long seed) {
-    return formed(options, seed, config -> config);
+    return formed(options, seed, UnaryOperator.identity());
   }
 
   /**

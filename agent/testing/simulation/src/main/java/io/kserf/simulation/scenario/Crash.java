@@ -2,7 +2,10 @@ package io.kserf.simulation.scenario;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.MemberStatus;
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Percentiles;
+import io.kserf.simulation.measurement.Report;
+import io.kserf.simulation.measurement.VirtualStopwatch;
 import java.time.Duration;
 import java.util.HashSet;
 
@@ -11,46 +14,33 @@ import java.util.HashSet;
  * not even refuse connections. How long does it take until the first and the last of the others has
  * noticed?
  */
-final class Crash implements Scenario {
+final class Crash {
   private static final Duration STEP = Duration.ofMillis(10);
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  @Override
-  public String name() {
-    return "crash";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "crash",
+          "a member crashes: time until the first and the last member detect it",
+          Options.of(50, 30, TIMEOUT).with("crashes-in-each-cluster", 1).with("machine-off", false),
+          Crash::run);
 
-  @Override
-  public String summary() {
-    return "a member crashes: time until it is failed for one other, and for all";
-  }
+  private Crash() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(50, 30, TIMEOUT)
-        .with("crashes-in-each-cluster", 1)
-        .with("machine-off", false);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
+  private static void run(Options options, Report report) {
     var first = new Percentiles();
     var last = new Percentiles();
-    var report =
-        reportOutput.report(
-            "profile", "nodes", "ends", "crashes", "noticed by", "median", "99 %", "longest");
-    var chart = reportOutput.chart("Members that have noticed, of the first crash", "members");
+    report.setColumns(
+        "profile", "nodes", "what stops", "crashes", "detected by", "median", "99 %", "longest");
     var firstRow = report.newRow();
     var lastRow = report.newRow();
     int crashes = (int) options.number("crashes-in-each-cluster");
     for (int run = 0; run < options.runs(); run++) {
-      reportOutput.progress("run %d of %d".formatted(run + 1, options.runs()));
+      report.progress("run %d of %d".formatted(run + 1, options.runs()));
       var cluster = ClusterSetup.formed(options, options.seed() + run);
       for (int i = 0; i < crashes; i++) {
-        reportOutput.progress(
-            "crash %d of %d".formatted(last.size() + 1, options.runs() * crashes));
-        var curve = last.size() == 0 ? chart.curve("failed") : new Chart("", "").curve("");
-        crash(cluster, options.isOn("machine-off"), first, last, curve);
+        report.progress("crash %d of %d".formatted(last.size() + 1, options.runs() * crashes));
+        crash(cluster, options.isOn("machine-off"), first, last);
         write(firstRow, options, "the first", first);
         write(lastRow, options, "all", last);
       }
@@ -70,15 +60,11 @@ final class Crash implements Scenario {
   }
 
   private static void crash(
-      VirtualCluster cluster,
-      boolean machineOff,
-      Percentiles first,
-      Percentiles last,
-      Chart.Curve curve) {
-    int victim = cluster.network().random().nextInt(cluster.hosts().size());
+      VirtualCluster cluster, boolean machineOff, Percentiles first, Percentiles last) {
+    int victim = cluster.random().nextInt(cluster.hosts().size());
     var host = cluster.host(victim);
     // At a random moment, or each crash would come right after a probe.
-    cluster.run(Duration.ofMillis(cluster.network().random().nextInt(1_000)));
+    cluster.run(Duration.ofMillis(cluster.random().nextInt(1_000)));
     var noticed = new HashSet<String>();
     cluster.watch(
         (observer, event) -> {
@@ -101,7 +87,6 @@ final class Crash implements Scenario {
       }
       boolean none = noticed.isEmpty();
       cluster.run(STEP);
-      curve.point(clock.seconds(), noticed.size());
       if (none && !noticed.isEmpty()) {
         first.add(clock.millis());
       }

@@ -1,6 +1,9 @@
 package io.kserf.simulation.scenario;
 
 import io.kserf.simulation.NetworkConditions;
+import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.IncidentCounter;
+import io.kserf.simulation.measurement.Report;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +14,7 @@ import java.util.function.Predicate;
  * No member crashes, but the network loses datagrams, or members pause for a moment. How often is a
  * healthy member declared failed?
  */
-final class FalseFailures implements Scenario {
+final class FalseFailures {
   /** The time between two pauses. */
   private static final long PAUSE_EVERY_MILLIS = 5_000;
 
@@ -32,34 +35,25 @@ final class FalseFailures implements Scenario {
           new Fault("pauses of 2 s", 0, Duration.ofSeconds(2)),
           new Fault("pauses of 5 s", 0, Duration.ofSeconds(5)));
 
-  @Override
-  public String name() {
-    return "false-failures";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "false-failures",
+          "packet loss and pauses: how often a healthy member is declared failed",
+          Options.of(50, 1, Duration.ofMinutes(20)),
+          FalseFailures::run);
 
-  @Override
-  public String summary() {
-    return "loss and pauses, but no crash: how often is a healthy member declared failed?";
-  }
+  private FalseFailures() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(50, 1, Duration.ofMinutes(20));
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
-    var report =
-        reportOutput.report(
-            "profile", "nodes", "fault", "time", "false failures", "of members that stood still");
+  private static void run(Options options, Report report) {
+    report.setColumns("profile", "nodes", "fault", "time", "false failures", "of paused members");
     for (Fault fault : FAULTS) {
       var row = report.newRow();
       int healthy = 0;
       int paused = 0;
       for (int run = 0; run < options.runs(); run++) {
-        reportOutput.progress(fault.name() + ", run %d of %d".formatted(run + 1, options.runs()));
+        report.progress(fault.name() + ", run %d of %d".formatted(run + 1, options.runs()));
         var cluster = ClusterSetup.formed(options, options.seed() + run);
-        var time = cluster.network().time();
+        var time = cluster.time();
         Map<String, Long> lastPauseAt = new HashMap<>();
         long effect = fault.pause().toNanos() + IncidentCounter.INCIDENT_NANOS;
         Predicate<String> hasPaused =
@@ -71,7 +65,7 @@ final class FalseFailures implements Scenario {
         long end = options.duration().toMillis();
         for (long millis = 0; millis < end; millis += PAUSE_EVERY_MILLIS) {
           if (!fault.pause().isZero()) {
-            var host = cluster.host(cluster.network().random().nextInt(options.nodes()));
+            var host = cluster.host(cluster.random().nextInt(options.nodes()));
             host.pause(fault.pause());
             lastPauseAt.put(host.name(), time.nowNanos());
           }

@@ -1,9 +1,12 @@
 package io.kserf.simulation.scenario;
 
-import io.kserf.simulation.ObservedStatuses;
-import io.kserf.simulation.SerfProcess;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
+import io.kserf.simulation.cluster.ObservedStatuses;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.IncidentCounter;
+import io.kserf.simulation.measurement.Report;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -14,52 +17,39 @@ import java.util.stream.IntStream;
  * The links of a few members are bad: they receive nothing for 20 s and receive again for 20 s, or
  * they lose most packets. Are any others failed, and do those agree on each other?
  */
-final class FlipFlop implements Scenario {
+final class FlipFlop {
   private static final Duration STEP = Duration.ofSeconds(20);
 
-  @Override
-  public String name() {
-    return "flipflop";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "flipflop",
+          "a few members have bad links: false failures among the others",
+          Options.of(1_000, 1, Duration.ofMinutes(5)).with("bad", 10).with("loss", 0.8),
+          FlipFlop::run);
 
-  @Override
-  public String summary() {
-    return "a few members with bad links: are healthy ones failed, and do those agree?";
-  }
+  private FlipFlop() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(1_000, 1, Duration.ofMinutes(5)).with("bad", 10).with("loss", 0.8);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
+  private static void run(Options options, Report report) {
     options.requireNodes((int) options.number("bad") + 1);
-    var report =
-        reportOutput.report(
-            "fault", "nodes", "bad", "time", "healthy members failed", "healthy agree");
+    report.setColumns("fault", "nodes", "bad", "time", "healthy members failed", "healthy agree");
     for (int run = 0; run < options.runs(); run++) {
-      reportOutput.progress("forming a cluster");
+      report.progress("forming a cluster");
       var cluster = ClusterSetup.formed(options, options.seed() + run);
       var bad = cluster.hosts().subList(0, (int) options.number("bad"));
-      oneWay(cluster, bad, options, reportOutput, report);
+      oneWay(cluster, bad, options, report);
       cluster.network().heal();
       cluster.run(cluster.pushPullPeriod().multipliedBy(2));
-      lossy(cluster, bad, options, reportOutput, report);
+      lossy(cluster, bad, options, report);
     }
   }
 
   private static void oneWay(
-      VirtualCluster cluster,
-      List<VirtualHost<SerfProcess>> bad,
-      Options options,
-      ReportOutput reportOutput,
-      Report report) {
+      VirtualCluster cluster, List<VirtualHost<SerfProcess>> bad, Options options, Report report) {
     var failures = failuresAmongOthers(cluster, bad);
     var row = report.newRow();
     boolean deaf = true;
     for (long t = 0; t < options.duration().toSeconds(); t += STEP.toSeconds()) {
-      reportOutput.progress("one-way links, %d s".formatted(t));
+      report.progress("one-way links, %d s".formatted(t));
       for (var host : bad) {
         cluster.network().setDeaf(host, deaf);
       }
@@ -70,17 +60,13 @@ final class FlipFlop implements Scenario {
   }
 
   private static void lossy(
-      VirtualCluster cluster,
-      List<VirtualHost<SerfProcess>> bad,
-      Options options,
-      ReportOutput reportOutput,
-      Report report) {
+      VirtualCluster cluster, List<VirtualHost<SerfProcess>> bad, Options options, Report report) {
     var failures = failuresAmongOthers(cluster, bad);
     double loss = options.number("loss");
     bad.forEach(host -> cluster.network().setLoss(host, loss));
     var row = report.newRow();
     for (long t = 0; t < options.duration().toSeconds(); t += STEP.toSeconds()) {
-      reportOutput.progress("lossy links, %d s".formatted(t));
+      report.progress("lossy links, %d s".formatted(t));
       cluster.run(STEP);
       write(row, "%.0f %% of packets lost".formatted(100 * loss), cluster, bad.size(), t, failures);
     }

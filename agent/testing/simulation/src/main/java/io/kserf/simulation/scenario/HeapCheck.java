@@ -10,7 +10,7 @@ final class HeapCheck {
 
   /** For a cluster that fits while it is idle, but not with all its messages. */
   static final String EXHAUSTED =
-      "the heap of %,d MiB is full: set KSERF_JAVA_OPTS=-Xmx%dm or take fewer --nodes"
+      "the heap of %,d MiB is full: set KSERF_JAVA_OPTS=-Xmx%dm or use fewer --nodes"
           .formatted(heapMebibytes(), 2 * heapMebibytes());
 
   private HeapCheck() {}
@@ -26,7 +26,7 @@ final class HeapCheck {
     long needed = (long) nodes * nodes * BYTES_OF_A_PAIR + nodes * BYTES_OF_A_MEMBER;
     if (needed > maxBytes) {
       throw new IllegalArgumentException(
-          "%,d members need some %,d MiB of heap, and there are %,d: set KSERF_JAVA_OPTS=-Xmx%dm or take fewer --nodes"
+          "%,d members need about %,d MiB of heap, but the limit is %,d MiB: set KSERF_JAVA_OPTS=-Xmx%dm or use fewer --nodes"
               .formatted(
                   nodes, needed / MEBIBYTE, maxBytes / MEBIBYTE, (needed + needed / 4) / MEBIBYTE));
     }

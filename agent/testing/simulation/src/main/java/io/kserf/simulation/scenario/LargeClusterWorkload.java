@@ -1,9 +1,12 @@
 package io.kserf.simulation.scenario;
 
 import io.kserf.serf.ClusterEvent;
-import io.kserf.simulation.SerfProcess;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.IncidentCounter;
+import io.kserf.simulation.measurement.Report;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Timing;
 import java.time.Duration;
@@ -16,35 +19,26 @@ import java.util.function.Predicate;
  * A large cluster in normal operation: now and then a member crashes and returns, or sends an
  * event. Do all members get the events, and is a healthy member declared failed?
  */
-final class LargeClusterWorkload implements Scenario {
+final class LargeClusterWorkload {
   /** The time that a crashed member is down. */
   private static final Duration DOWN_TIME = Duration.ofSeconds(30);
 
   /** After its return a member may still be declared failed because of the crash. */
   private static final long UNHEALTHY_NANOS = DOWN_TIME.toNanos() + IncidentCounter.INCIDENT_NANOS;
 
-  @Override
-  public String name() {
-    return "fleet";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "fleet",
+          "a large cluster with occasional crashes, restarts and events",
+          Options.of(2_000, 1, Duration.ofMinutes(10)).with("every-seconds", 10),
+          LargeClusterWorkload::run);
 
-  @Override
-  public String summary() {
-    return "a large cluster at work: now and then a crash, a start and an event. How long it takes goes to stderr";
-  }
+  private LargeClusterWorkload() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(2_000, 1, Duration.ofMinutes(10)).with("every-seconds", 10);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
-    var report =
-        reportOutput.report(
-            "nodes", "time", "crashes", "events", "delivered", "healthy members failed");
+  private static void run(Options options, Report report) {
+    report.setColumns("nodes", "time", "crashes", "events", "delivered", "healthy members failed");
     for (int run = 0; run < options.runs(); run++) {
-      reportOutput.progress("forming a cluster");
+      report.progress("forming a cluster");
       var cluster =
           ClusterSetup.formed(
               options,
@@ -52,7 +46,7 @@ final class LargeClusterWorkload implements Scenario {
               ClusterSetup.startsSettled(options)
                   ? LargeClusterWorkload::withoutPushPulls
                   : config -> config);
-      work(cluster, options, reportOutput, report);
+      work(cluster, options, report);
     }
   }
 
@@ -70,11 +64,10 @@ final class LargeClusterWorkload implements Scenario {
   private static void crash(VirtualCluster cluster, VirtualHost<SerfProcess> host) {
     host.crash();
     var seeds = cluster.hosts().subList(0, 1);
-    cluster.network().time().after(DOWN_TIME.toNanos(), () -> Agents.start(cluster, host, seeds));
+    cluster.time().after(DOWN_TIME.toNanos(), () -> Agents.start(cluster, host, seeds));
   }
 
-  static void work(
-      VirtualCluster cluster, Options options, ReportOutput reportOutput, Report report) {
+  static void work(VirtualCluster cluster, Options options, Report report) {
     var delivered = new AtomicLong();
     cluster.watch(
         (observer, event) -> {
@@ -82,7 +75,7 @@ final class LargeClusterWorkload implements Scenario {
             delivered.incrementAndGet();
           }
         });
-    var time = cluster.network().time();
+    var time = cluster.time();
     Map<String, Long> lastCrashAt = new HashMap<>();
     Predicate<String> isHealthy =
         name ->
@@ -96,7 +89,7 @@ final class LargeClusterWorkload implements Scenario {
     long expected = 0;
     var row = report.newRow();
     for (int turn = 0; turn < turns; turn++) {
-      reportOutput.progress(
+      report.progress(
           "%d of %d s".formatted(turn * turnTime.toSeconds(), options.duration().toSeconds()));
       // One member after the other, and never the first, which sends the events.
       var victim = cluster.host(1 + turn % (cluster.hosts().size() - 1));

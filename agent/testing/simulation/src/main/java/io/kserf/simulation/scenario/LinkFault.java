@@ -1,14 +1,19 @@
 package io.kserf.simulation.scenario;
 
 import io.kserf.serf.ClusterEvent.Members.Kind;
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.IncidentCounter;
+import io.kserf.simulation.measurement.MemberEventTimes;
+import io.kserf.simulation.measurement.Percentiles;
+import io.kserf.simulation.measurement.Report;
 import java.time.Duration;
 
 /**
  * The link of one healthy member is slow, or down for a moment. In how many runs does any member
  * fail, in how many is the member unreachable, and when is it reachable again for all?
  */
-final class LinkFault implements Scenario {
+final class LinkFault {
   /** The fault is tried at so many evenly spaced lengths, up to the longest. */
   private static final int LENGTHS = 4;
 
@@ -18,43 +23,31 @@ final class LinkFault implements Scenario {
     this.isOutage = isOutage;
   }
 
-  /** The delay applies to each direction, starts at once, and lasts for the run's duration. */
-  static LinkFault slowLink() {
-    return new LinkFault(false);
-  }
+  /** The delay applies to each direction, starts at once, and lasts for the whole run. */
+  static final Scenario SLOW_LINK =
+      new Scenario(
+          "slow-link",
+          "one link delays all packets: runs with a failed or unreachable member",
+          Options.of(50, 20, Duration.ofSeconds(30)).with("most-seconds", 3.0),
+          new LinkFault(false)::run);
 
-  static LinkFault outage() {
-    return new LinkFault(true);
-  }
+  static final Scenario OUTAGE =
+      new Scenario(
+          "outage",
+          "one link is down briefly: runs with a failed or unreachable member",
+          Options.of(50, 20, Duration.ofSeconds(30)).with("most-seconds", 3.5),
+          new LinkFault(true)::run);
 
-  @Override
-  public String name() {
-    return isOutage ? "outage" : "slow-link";
-  }
-
-  @Override
-  public String summary() {
-    return (isOutage ? "a link is down for a moment" : "a link delays everything, each way")
-        + ": runs with a failure, and with an unreachable member";
-  }
-
-  @Override
-  public Options defaults() {
-    return Options.of(50, 20, Duration.ofSeconds(30)).with("most-seconds", isOutage ? 3.5 : 3);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
+  private void run(Options options, Report report) {
     options.requireNodes(2);
-    var report =
-        reportOutput.report(
-            "profile",
-            "nodes",
-            isOutage ? "outage" : "delay",
-            "runs",
-            "with a failure",
-            "unreachable",
-            "reachable again, at the latest");
+    report.setColumns(
+        "profile",
+        "nodes",
+        isOutage ? "outage" : "delay",
+        "runs",
+        "with a failure",
+        "unreachable",
+        "reachable again, at the latest");
     for (int length = 1; length <= LENGTHS; length++) {
       double seconds = options.number("most-seconds") * length / LENGTHS;
       var row = report.newRow();
@@ -62,7 +55,7 @@ final class LinkFault implements Scenario {
       int failed = 0;
       int unreachable = 0;
       for (int run = 1; run <= options.runs(); run++) {
-        reportOutput.progress("%.2f s, run %d of %d".formatted(seconds, run, options.runs()));
+        report.progress("%.2f s, run %d of %d".formatted(seconds, run, options.runs()));
         var cluster = ClusterSetup.formed(options, options.seed() + run);
         var failures = new IncidentCounter(cluster, (_, _) -> true);
         var events = disturb(cluster, Duration.ofMillis((long) (1_000 * seconds)), options);

@@ -1,46 +1,41 @@
 package io.kserf.simulation.scenario;
 
-import io.kserf.simulation.ObservedStatuses;
-import io.kserf.simulation.SerfProcess;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
+import io.kserf.simulation.cluster.ObservedStatuses;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.Report;
+import io.kserf.simulation.measurement.VirtualStopwatch;
 import java.time.Duration;
 
 /**
  * Many members crash at once and return after a while, as when nodes get a new kernel. How long
  * does a running member not see another running one?
  */
-final class MassRestart implements Scenario {
+final class MassRestart {
   private static final Duration STEP = Duration.ofSeconds(1);
   private static final int SEEDS = 3;
 
-  @Override
-  public String name() {
-    return "restart";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "restart",
+          "many members restart at once: how long running members miss each other",
+          Options.of(500, 1, Duration.ofMinutes(15))
+              .with("restarted", 1.0)
+              .with("down-seconds", 10)
+              .with("within-seconds", 30)
+              .with("disk", true),
+          MassRestart::run);
 
-  @Override
-  public String summary() {
-    return "many members restart at once: how long is a live member invisible to another?";
-  }
+  private MassRestart() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(500, 1, Duration.ofMinutes(15))
-        .with("restarted", 1.0)
-        .with("down-seconds", 10)
-        .with("within-seconds", 30)
-        .with("disk", true);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
+  private static void run(Options options, Report report) {
     options.requireNodes(SEEDS);
-    var report =
-        reportOutput.report(
-            "nodes", "restarted", "disk", "longest invisible", "all see all", "push/pull period");
+    report.setColumns(
+        "nodes", "restarted", "disk", "longest invisible", "all see all", "push/pull period");
     for (int run = 0; run < options.runs(); run++) {
-      reportOutput.progress("forming a cluster");
+      report.progress("forming a cluster");
       var cluster = ClusterSetup.unstarted(options, options.seed() + run, config -> config);
       if (options.isOn("disk")) {
         cluster.keepSnapshots();
@@ -62,9 +57,10 @@ final class MassRestart implements Scenario {
       boolean isOver = false;
       while (!isOver) {
         if (clock.seconds() > options.duration().toSeconds()) {
-          throw new IllegalStateException("no common view within " + options.duration());
+          throw new IllegalStateException(
+              "the views did not converge within " + options.duration());
         }
-        reportOutput.progress("%.0f s after the first restart".formatted(clock.seconds()));
+        report.progress("%.0f s after the first restart".formatted(clock.seconds()));
         cluster.run(STEP);
         invisible.update();
         isOver = clock.seconds() >= down + 1 && cluster.viewsAgree();
@@ -84,9 +80,9 @@ final class MassRestart implements Scenario {
     long within = (long) (1e9 * options.number("within-seconds"));
     long down = (long) (1e9 * options.number("down-seconds"));
     for (var host : cluster.hosts().subList(0, (int) count)) {
-      long at = within == 0 ? 0 : cluster.network().random().nextLong(within);
-      cluster.network().time().after(at, host::crash);
-      cluster.network().time().after(at + down, () -> start(cluster, host));
+      long at = within == 0 ? 0 : cluster.random().nextLong(within);
+      cluster.time().after(at, host::crash);
+      cluster.time().after(at + down, () -> start(cluster, host));
     }
   }
 

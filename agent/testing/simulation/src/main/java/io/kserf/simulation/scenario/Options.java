@@ -3,9 +3,14 @@ package io.kserf.simulation.scenario;
 import io.kserf.swim.Pacing;
 import io.kserf.swim.SwimConfig.Profile;
 import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The options of a run.
@@ -30,10 +35,10 @@ record Options(
       throw new IllegalArgumentException("--nodes " + nodes + " is not in 2..65536");
     }
     if (runs < 1) {
-      throw new IllegalArgumentException("--runs " + runs + " is not 1 or more");
+      throw new IllegalArgumentException("--runs " + runs + " must be at least 1");
     }
     if (!duration.isPositive()) {
-      throw new IllegalArgumentException("--duration " + duration + " is not longer than zero");
+      throw new IllegalArgumentException("--duration " + duration + " must be positive");
     }
     settings = Collections.unmodifiableMap(new TreeMap<>(settings));
   }
@@ -45,22 +50,6 @@ record Options(
 
   Options withNodes(int other) {
     return new Options(other, seed, runs, duration, profile, serfPacing, settings);
-  }
-
-  Options withSeed(long other) {
-    return new Options(nodes, other, runs, duration, profile, serfPacing, settings);
-  }
-
-  Options withRuns(int other) {
-    return new Options(nodes, seed, other, duration, profile, serfPacing, settings);
-  }
-
-  Options withDuration(Duration other) {
-    return new Options(nodes, seed, runs, other, profile, serfPacing, settings);
-  }
-
-  Options withProfile(Profile other) {
-    return new Options(nodes, seed, runs, duration, other, serfPacing, settings);
   }
 
   Options withSerfPacing(boolean other) {
@@ -75,21 +64,6 @@ record Options(
   }
 
   /**
-   * Changes a setting of the scenario.
-   *
-   * @throws IllegalArgumentException if the scenario has no such key
-   */
-  Options set(String key, String value) {
-    if (!settings.containsKey(key)) {
-      throw new IllegalArgumentException(
-          settings.isEmpty()
-              ? "there is nothing to set here, not even " + key
-              : "there is no '%s' to set (there are %s)".formatted(key, settings.keySet()));
-    }
-    return with(key, value);
-  }
-
-  /**
    * Checks that the cluster is large enough for the scenario.
    *
    * @throws IllegalArgumentException if it has fewer members
@@ -97,7 +71,7 @@ record Options(
   void requireNodes(int least) {
     if (nodes < least) {
       throw new IllegalArgumentException(
-          "--nodes %d is too few: with these settings the scenario needs %d"
+          "--nodes %d is too small: with these settings the scenario needs %d"
               .formatted(nodes, least));
     }
   }
@@ -108,7 +82,7 @@ record Options(
     try {
       return Double.parseDouble(value);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("--set %s=%s is no number".formatted(key, value), e);
+      throw new IllegalArgumentException("--set %s=%s is not a number".formatted(key, value), e);
     }
   }
 
@@ -124,5 +98,77 @@ record Options(
 
   Pacing pacing() {
     return serfPacing ? Pacing.SERF : Pacing.EAGER;
+  }
+
+  String pacingName() {
+    return serfPacing ? "Serf's" : "Kserf's";
+  }
+
+  /**
+   * Returns these options, overridden by command-line flags.
+   *
+   * @throws IllegalArgumentException with a message for the user, if a flag or its value is invalid
+   */
+  Options withFlags(List<String> flags) {
+    int nodes = this.nodes;
+    long seed = this.seed;
+    int runs = this.runs;
+    Duration duration = this.duration;
+    Profile profile = this.profile;
+    var settings = new TreeMap<>(this.settings);
+    for (Iterator<String> words = flags.iterator(); words.hasNext(); ) {
+      String flag = words.next();
+      switch (flag) {
+        case "--nodes" -> nodes = value(flag, words, Integer::valueOf, "an integer");
+        case "--seed" -> seed = value(flag, words, Long::valueOf, "an integer");
+        case "--runs" -> runs = value(flag, words, Integer::valueOf, "an integer");
+        case "--duration" ->
+            duration =
+                value(flag, words, Options::parseDuration, "a duration such as 90s, 10m or 2h");
+        case "--profile" ->
+            profile = value(flag, words, Options::parseProfile, "lan, wan, local or fast");
+        case "--set" ->
+            value(
+                flag,
+                words,
+                text -> override(settings, text),
+                "KEY=VALUE with one of " + settings.keySet());
+        case "--serf-pacing" -> {} // It takes no value.
+        default -> throw new IllegalArgumentException("unknown flag " + flag);
+      }
+    }
+    return new Options(
+        nodes, seed, runs, duration, profile, flags.contains("--serf-pacing"), settings);
+  }
+
+  private static <T> T value(
+      String flag, Iterator<String> words, Function<String, T> parser, String expected) {
+    if (!words.hasNext()) {
+      throw new IllegalArgumentException(flag + " needs a value");
+    }
+    String text = words.next();
+    try {
+      return parser.apply(text);
+    } catch (IllegalArgumentException | DateTimeParseException e) {
+      throw new IllegalArgumentException("%s %s is not %s".formatted(flag, text, expected), e);
+    }
+  }
+
+  private static Duration parseDuration(String text) {
+    return Duration.parse("PT" + text);
+  }
+
+  private static Profile parseProfile(String text) {
+    return Profile.valueOf(text.toUpperCase(Locale.ROOT));
+  }
+
+  /** Applies {@code KEY=VALUE} to an existing setting, and returns the previous value. */
+  private static String override(Map<String, String> settings, String assignment) {
+    String[] parts = assignment.split("=", 2);
+    String previous = parts.length == 2 ? settings.replace(parts[0], parts[1]) : null;
+    if (previous == null) {
+      throw new IllegalArgumentException(assignment);
+    }
+    return previous;
   }
 }

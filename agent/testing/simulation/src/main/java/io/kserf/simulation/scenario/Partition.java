@@ -1,8 +1,12 @@
 package io.kserf.simulation.scenario;
 
-import io.kserf.simulation.SerfProcess;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.Percentiles;
+import io.kserf.simulation.measurement.Report;
+import io.kserf.simulation.measurement.VirtualStopwatch;
 import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,36 +16,28 @@ import java.util.List;
  * A cluster is split into two parts, or stops as a whole, or has all its seeds replaced by new
  * machines. How long does it then take to become one cluster again, without help?
  */
-final class Partition implements Scenario {
+final class Partition {
   private static final Duration TIMEOUT = Duration.ofHours(1);
   private static final int SEEDS = 3;
 
-  @Override
-  public String name() {
-    return "partition";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "partition",
+          "partitions, a total outage, new seeds: time until the views converge",
+          Options.of(100, 3, TIMEOUT).with("apart-minutes", 10),
+          Partition::run);
 
-  @Override
-  public String summary() {
-    return "a cluster in two parts, a total outage, new seeds: time from the heal to one view";
-  }
+  private Partition() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(100, 3, TIMEOUT).with("apart-minutes", 10);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
+  private static void run(Options options, Report report) {
     // Besides the seeds, which are replaced, one member is cut off.
     options.requireNodes(SEEDS + 1);
-    var report =
-        reportOutput.report("fault", "nodes", "runs", "median", "longest", "two push/pull periods");
+    report.setColumns("fault", "nodes", "runs", "median", "longest", "two push/pull periods");
     for (Fault fault : Fault.values()) {
       var times = new Percentiles();
       var row = report.newRow();
       for (int run = 0; run < options.runs(); run++) {
-        reportOutput.progress("%s, run %d of %d".formatted(fault.text, run + 1, options.runs()));
+        report.progress("%s, run %d of %d".formatted(fault.text, run + 1, options.runs()));
         var repetition = new Run(options, options.seed() + run);
         times.add(repetition.run(fault));
         row.write(
@@ -56,11 +52,11 @@ final class Partition implements Scenario {
   }
 
   private enum Fault {
-    HALVES("parted 50/50"),
-    TENTH("parted 90/10"),
-    ONE("one member parted"),
+    HALVES("split 50/50"),
+    TENTH("split 90/10"),
+    ONE("one member cut off"),
     OUTAGE("total outage"),
-    NEW_SEEDS("all seeds replaced, while a tenth is parted");
+    NEW_SEEDS("all seeds replaced, while a tenth is cut off");
 
     private final String text;
 
@@ -133,7 +129,7 @@ final class Partition implements Scenario {
     private long awaitOneView() {
       var clock = VirtualStopwatch.start(cluster);
       if (!cluster.runUntilViewsAgree(TIMEOUT)) {
-        throw new IllegalStateException("no common view within " + TIMEOUT);
+        throw new IllegalStateException("the views did not converge within " + TIMEOUT);
       }
       return clock.millis();
     }

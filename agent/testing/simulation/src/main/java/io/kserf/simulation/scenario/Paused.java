@@ -1,7 +1,10 @@
 package io.kserf.simulation.scenario;
 
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.IncidentCounter;
+import io.kserf.simulation.measurement.Report;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Timing;
 import java.time.Duration;
@@ -14,46 +17,37 @@ import java.util.stream.Collectors;
  * received nothing for long, and suspect others; Lifeguard prevents false failures from that. How
  * often is a member declared failed that never paused, with Lifeguard and without?
  */
-final class Paused implements Scenario {
-  private static final Duration STEP = Duration.ofMillis(100);
+final class Paused {
 
-  @Override
-  public String name() {
-    return "paused";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "paused",
+          "some members pause repeatedly: false failures with and without Lifeguard",
+          Options.of(128, 3, Duration.ofMinutes(5))
+              .with("paused", 16)
+              .with("pause-seconds", 16)
+              .with("awake-seconds", 1),
+          Paused::run);
 
-  @Override
-  public String summary() {
-    return "some members stand still again and again: healthy ones failed, with Lifeguard and without";
-  }
+  private Paused() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(128, 3, Duration.ofMinutes(5))
-        .with("paused", 16)
-        .with("pause-seconds", 16)
-        .with("awake-seconds", 1);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
+  private static void run(Options options, Report report) {
     options.requireNodes((int) options.number("paused") + 1);
-    var report =
-        reportOutput.report(
-            "what stands still",
-            "engine",
-            "nodes",
-            "paused",
-            "pause",
-            "time",
-            "healthy members failed",
-            "views of it");
+    report.setColumns(
+        "what is paused",
+        "engine",
+        "nodes",
+        "paused",
+        "pause",
+        "time",
+        "healthy members failed",
+        "failure reports");
     for (boolean blocked : new boolean[] {true, false}) {
       var setup = options.with("blocked", blocked);
       var serfs = setup.withSerfPacing(true);
-      measure(setup, reportOutput, report, "Kserf", config -> config);
-      measure(serfs, reportOutput, report, "Lifeguard, Serf's pacing", config -> config);
-      measure(serfs, reportOutput, report, "neither", Paused::withoutLifeguard);
+      measure(setup, report, "Kserf", config -> config);
+      measure(serfs, report, "Lifeguard, Serf's pacing", config -> config);
+      measure(serfs, report, "neither", Paused::withoutLifeguard);
     }
   }
 
@@ -66,16 +60,12 @@ final class Paused implements Scenario {
   }
 
   private static void measure(
-      Options options,
-      ReportOutput reportOutput,
-      Report report,
-      String engine,
-      UnaryOperator<SwimConfig> changes) {
+      Options options, Report report, String engine, UnaryOperator<SwimConfig> changes) {
     var row = report.newRow();
     int incidents = 0;
     int views = 0;
     for (int run = 0; run < options.runs(); run++) {
-      reportOutput.progress("%s, run %d of %d".formatted(engine, run + 1, options.runs()));
+      report.progress("%s, run %d of %d".formatted(engine, run + 1, options.runs()));
       var cluster = ClusterSetup.formed(options, options.seed() + run, changes);
       int paused = (int) options.number("paused");
       Set<String> names =
@@ -107,25 +97,14 @@ final class Paused implements Scenario {
       var host = cluster.host(i);
       Runnable fault = options.isOn("blocked") ? () -> host.block(pause) : () -> host.pause(pause);
       // Each member pauses at other times, as machines are overloaded independently.
-      long first = cluster.network().random().nextLong(pause.toNanos());
-      scheduleNext(cluster, first, pause.plus(awake).toNanos(), fault);
+      long first = cluster.random().nextLong(pause.toNanos());
+      cluster.time().after(first, () -> repeat(cluster, pause.plus(awake).toNanos(), fault));
     }
-    var clock = VirtualStopwatch.start(cluster);
-    while (clock.millis() < options.duration().toMillis()) {
-      cluster.run(STEP);
-    }
+    cluster.run(options.duration());
   }
 
-  private static void scheduleNext(
-      VirtualCluster cluster, long delayNanos, long periodNanos, Runnable fault) {
-    cluster
-        .network()
-        .time()
-        .after(
-            delayNanos,
-            () -> {
-              fault.run();
-              scheduleNext(cluster, periodNanos, periodNanos, fault);
-            });
+  private static void repeat(VirtualCluster cluster, long periodNanos, Runnable fault) {
+    fault.run();
+    cluster.time().after(periodNanos, () -> repeat(cluster, periodNanos, fault));
   }
 }

@@ -1,7 +1,11 @@
 package io.kserf.simulation.scenario;
 
 import io.kserf.serf.ClusterEvent.Members.Kind;
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.MemberEventTimes;
+import io.kserf.simulation.measurement.Percentiles;
+import io.kserf.simulation.measurement.Report;
+import io.kserf.simulation.measurement.VirtualStopwatch;
 import java.time.Duration;
 import java.util.List;
 
@@ -9,45 +13,30 @@ import java.util.List;
  * Machines lose power, one after the other. How long does it take until all other members report
  * the member as unreachable, and as failed?
  */
-final class PowerCut implements Scenario {
+final class PowerCut {
   private static final Duration STEP = Duration.ofMillis(100);
 
-  @Override
-  public String name() {
-    return "power-cut";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "power-cut",
+          "a machine loses power: time until all report it unreachable and failed",
+          Options.of(50, 100, Duration.ofMinutes(10)),
+          PowerCut::run);
 
-  @Override
-  public String summary() {
-    return "a machine loses power: time until it is unreachable, and failed, for all";
-  }
+  private PowerCut() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(50, 100, Duration.ofMinutes(10));
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
+  private static void run(Options options, Report report) {
     options.requireNodes(2);
-    var report =
-        reportOutput.report(
-            "profile",
-            "nodes",
-            "cuts",
-            "reported as",
-            "by all in",
-            "shortest",
-            "median",
-            "longest");
+    report.setColumns(
+        "profile", "nodes", "cuts", "reported as", "by all in", "shortest", "median", "longest");
     var signals =
         List.of(
             new Signal(Kind.UNREACHABLE, "unreachable", new Percentiles(), report.newRow()),
             new Signal(Kind.FAILED, "failed", new Percentiles(), report.newRow()));
     var cluster = ClusterSetup.formed(options, options.seed());
     for (int run = 1; run <= options.runs(); run++) {
-      reportOutput.progress("cut %d of %d".formatted(run, options.runs()));
-      int victim = cluster.network().random().nextInt(options.nodes());
+      report.progress("cut %d of %d".formatted(run, options.runs()));
+      int victim = cluster.random().nextInt(options.nodes());
       var events = cutPower(cluster, victim, options.duration());
       for (var signal : signals) {
         if (events.observers(signal.kind) == options.nodes() - 1) {
@@ -75,7 +64,7 @@ final class PowerCut implements Scenario {
 
   private static MemberEventTimes cutPower(VirtualCluster cluster, int victim, Duration limit) {
     // At a random moment, or each cut would come right after a probe.
-    cluster.run(Duration.ofMillis(cluster.network().random().nextInt(5_000)));
+    cluster.run(Duration.ofMillis(cluster.random().nextInt(5_000)));
     var events = new MemberEventTimes(cluster, cluster.host(victim).name());
     cluster.host(victim).losePower();
     var clock = VirtualStopwatch.start(cluster);

@@ -3,7 +3,7 @@ package io.kserf.simulation.scenario;
 import java.io.PrintStream;
 
 /** A line in a terminal that shows the progress of runs that take longer than two seconds. */
-final class ProgressLine implements ReportOutput.Watcher {
+final class ProgressLine {
   private static final long SHOW_AFTER_NANOS = 2_000_000_000L;
   private static final long UPDATE_INTERVAL_NANOS = 200_000_000L;
 
@@ -16,8 +16,7 @@ final class ProgressLine implements ReportOutput.Watcher {
     this.out = out;
   }
 
-  @Override
-  public void onProgress(String what) {
+  void show(String what) {
     long now = System.nanoTime();
     if (now - startedNanos > SHOW_AFTER_NANOS && now - printedNanos > UPDATE_INTERVAL_NANOS) {
       printedNanos = now;

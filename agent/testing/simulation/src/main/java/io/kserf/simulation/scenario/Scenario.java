@@ -1,17 +1,13 @@
 package io.kserf.simulation.scenario;
 
-/** A simulation that measures something. */
-interface Scenario {
-  String name();
+import io.kserf.simulation.measurement.Report;
+import java.util.function.BiConsumer;
 
-  /** One line for the list of scenarios. */
-  String summary();
-
-  /** The default options. */
-  Options defaults();
-
-  /**
-   * @throws IllegalStateException if the run did not complete
-   */
-  void run(Options options, ReportOutput reportOutput);
-}
+/**
+ * A simulation that measures something.
+ *
+ * @param summary one line for the list of scenarios
+ * @param body runs the scenario, and throws {@link IllegalStateException} if the run does not
+ *     complete
+ */
+record Scenario(String name, String summary, Options defaults, BiConsumer<Options, Report> body) {}

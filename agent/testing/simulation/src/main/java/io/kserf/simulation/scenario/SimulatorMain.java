@@ -1,38 +1,35 @@
 package io.kserf.simulation.scenario;
 
-import io.kserf.simulation.oracle.OracleViolatedException;
-import java.io.IOException;
+import io.kserf.simulation.cluster.OracleViolatedException;
+import io.kserf.simulation.measurement.Report;
+import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** {@code kserf-sim SCENARIO [FLAGS]}: runs a scenario and prints its figures. */
 public final class SimulatorMain {
   private static final List<Scenario> SCENARIOS =
       List.of(
-          new Events(),
-          new Convergence(),
-          new Crash(),
-          new PowerCut(),
-          LinkFault.slowLink(),
-          LinkFault.outage(),
-          new Paused(),
-          new Bootstrap(),
-          new FlipFlop(),
-          new Partition(),
-          new MassRestart(),
-          new Steady(),
-          new Zones(),
-          new LargeClusterWorkload(),
-          new Matrix(),
-          new Chaos(),
-          new ReplaySchedule(),
-          new FalseFailures(),
-          new Burst());
+          Events.SCENARIO,
+          Convergence.SCENARIO,
+          Crash.SCENARIO,
+          PowerCut.SCENARIO,
+          LinkFault.SLOW_LINK,
+          LinkFault.OUTAGE,
+          Paused.SCENARIO,
+          Bootstrap.SCENARIO,
+          FlipFlop.SCENARIO,
+          Partition.SCENARIO,
+          MassRestart.SCENARIO,
+          Steady.SCENARIO,
+          Zones.SCENARIO,
+          LargeClusterWorkload.SCENARIO,
+          Matrix.SCENARIO,
+          Matrix.CHAOS,
+          Matrix.REPLAY,
+          FalseFailures.SCENARIO,
+          Burst.SCENARIO);
 
   private SimulatorMain() {}
 
@@ -54,11 +51,19 @@ public final class SimulatorMain {
     }
     try {
       Scenario scenario = find(args.getFirst());
-      var arguments =
-          ScenarioArguments.parse(
-              scenario.name(), args.subList(1, args.size()), scenario.defaults());
-      HeapCheck.requireRoomFor(arguments.options().nodes(), Runtime.getRuntime().maxMemory());
-      runScenario(scenario, arguments, out, err, isTerminal);
+      Options options = scenario.defaults().withFlags(args.subList(1, args.size()));
+      HeapCheck.requireRoomFor(options.nodes(), Runtime.getRuntime().maxMemory());
+      String seed = args.contains("--seed") ? "" : " --seed " + options.seed();
+      String replay = "agent/bin/kserf-sim " + String.join(" ", args) + seed;
+      var progress =
+          new ProgressLine(isTerminal ? err : new PrintStream(OutputStream.nullOutputStream()));
+      long started = System.nanoTime();
+      out.println(measure(scenario, options, replay, out, progress) + "\n\n" + replay);
+      long seconds = Duration.ofNanos(System.nanoTime() - started).toSeconds();
+      if (seconds > 2) {
+        // This goes to stderr, so that stdout is identical for the same seed.
+        err.println("kserf-sim: finished in " + seconds + " s");
+      }
       return 0;
     } catch (IllegalArgumentException | IllegalStateException e) {
       err.println("kserf-sim: " + e.getMessage());
@@ -69,79 +74,22 @@ public final class SimulatorMain {
     }
   }
 
-  private static void runScenario(
-      Scenario scenario,
-      ScenarioArguments arguments,
-      PrintStream out,
-      PrintStream err,
-      boolean isTerminal) {
-    var progress = new ProgressLine(err);
-    var reportOutput = new ReportOutput(isTerminal ? progress : what -> {});
-    var onInterrupt = new Thread(() -> printInterrupted(reportOutput, out));
+  /** Runs the scenario. If the user interrupts it, prints the results so far to {@code out}. */
+  private static Report measure(
+      Scenario scenario, Options options, String replay, PrintStream out, ProgressLine progress) {
+
+    var report = new Report(progress::show);
+    var onInterrupt = new Thread(() -> out.println(report.resultsSoFar()));
     Runtime.getRuntime().addShutdownHook(onInterrupt);
-    long started = System.nanoTime();
     try {
-      scenario.run(arguments.options(), reportOutput);
+      scenario.body().accept(options, report);
+      return report;
     } catch (OracleViolatedException e) {
       throw new IllegalStateException(
-          "%s%nIt shows again with: %s".formatted(e.getMessage(), arguments.replay()), e);
+          "%s%nTo reproduce this, run: %s".formatted(e.getMessage(), replay), e);
     } finally {
       progress.clear();
       Runtime.getRuntime().removeShutdownHook(onInterrupt);
-    }
-    out.println(
-        arguments.json()
-            ? json(scenario, arguments, reportOutput)
-            : text(reportOutput.reports()) + "\n\n" + arguments.replay());
-    long seconds = Duration.ofNanos(System.nanoTime() - started).toSeconds();
-    if (seconds > 2) {
-      // Not part of the result, which is the same each time.
-      err.println("kserf-sim: that took " + seconds + " s");
-    }
-    arguments.page().ifPresent(file -> writePage(file, scenario, arguments, reportOutput));
-  }
-
-  /** After an interrupt: prints the figures so far. */
-  private static void printInterrupted(ReportOutput reportOutput, PrintStream out) {
-    out.println(resultsSoFar(reportOutput));
-    out.flush();
-  }
-
-  static String resultsSoFar(ReportOutput reportOutput) {
-    List<Report> begun =
-        reportOutput.reports().stream().filter(report -> !report.rows().isEmpty()).toList();
-    String where =
-        reportOutput.lastProgress().isEmpty() ? "" : " (%s)".formatted(reportOutput.lastProgress());
-    return begun.isEmpty()
-        ? "\nNothing is measured yet%s.".formatted(where)
-        : "\nSo far%s:\n%s".formatted(where, text(begun));
-  }
-
-  private static String text(List<Report> reports) {
-    return reports.stream().map(Report::toString).collect(Collectors.joining("\n\n"));
-  }
-
-  private static String json(
-      Scenario scenario, ScenarioArguments arguments, ReportOutput reportOutput) {
-    var result = new LinkedHashMap<String, Object>();
-    result.put("scenario", scenario.name());
-    result.put("nodes", arguments.options().nodes());
-    result.put("seed", arguments.options().seed());
-    result.put("settings", arguments.options().settings());
-    result.put("tables", ReportJson.of(reportOutput.reports()));
-    result.put("replay", arguments.replay());
-    return ReportJson.write(result);
-  }
-
-  private static void writePage(
-      Path file, Scenario scenario, ScenarioArguments arguments, ReportOutput reportOutput) {
-    try {
-      Files.writeString(
-          file,
-          ReportPage.of(
-              scenario.name() + ": " + scenario.summary(), arguments.replay(), reportOutput));
-    } catch (IOException e) {
-      throw new IllegalStateException("cannot write " + file + ": " + e.getMessage(), e);
     }
   }
 
@@ -152,7 +100,7 @@ public final class SimulatorMain {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "no scenario '%s' (there are %s)"
+                    "unknown scenario '%s' (choose from %s)"
                         .formatted(name, SCENARIOS.stream().map(Scenario::name).toList())));
   }
 
@@ -161,9 +109,9 @@ public final class SimulatorMain {
     text.append(
         """
         Usage: kserf-sim SCENARIO [flags]
-               kserf-sim figures       all tables of docs/performance.md; takes long
+               kserf-sim figures       prints all tables of docs/performance.md (about an hour)
 
-        Runs a cluster in virtual time and prints what was measured of it.
+        Runs a cluster in virtual time and prints the measurements.
 
         Scenarios, with their settings for --set:
         """);
@@ -178,15 +126,13 @@ public final class SimulatorMain {
         """
 
         Flags:
-          --nodes N          members of the cluster
-          --seed S           of everything that is random: the same seed prints the same figures
-          --runs R           how often, each time with the next seed
-          --duration D       of each run in virtual time, such as 90s, 10m or 2h
+          --nodes N          number of members
+          --seed S           random seed; the same seed gives the same results
+          --runs R           number of runs, each with the next seed
+          --duration D       virtual time per run, such as 90s, 10m or 2h
           --profile P        lan, wan, local or fast
-          --serf-pacing      gossip at Serf's pace instead of ahead of it
-          --set KEY=VALUE    a setting of this scenario
-          --json             for programs
-          --html FILE        writes a page with tables and curves, too
+          --serf-pacing      use Serf's gossip pacing instead of Kserf's faster one
+          --set KEY=VALUE    overrides a setting of the scenario
         """);
     return text.toString();
   }

@@ -1,38 +1,31 @@
 package io.kserf.simulation.scenario;
 
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.Report;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** An idle cluster. What does each member send and receive in a second, headers included? */
-final class Steady implements Scenario {
+final class Steady {
   /** Seconds between two updates of the figures, as sorting them takes time. */
   private static final int UPDATE_SECONDS = 10;
 
-  @Override
-  public String name() {
-    return "steady";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "steady",
+          "an idle cluster: bytes per second that a member sends and receives",
+          Options.of(1_000, 1, Duration.ofMinutes(5)).with("settle-minutes", 2),
+          Steady::run);
 
-  @Override
-  public String summary() {
-    return "a cluster at rest: bytes that a member sends and receives in a second";
-  }
+  private Steady() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(1_000, 1, Duration.ofMinutes(5)).with("settle-minutes", 2);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
-    var report =
-        reportOutput.report(
-            "nodes", "direction", "time", "mean", "99 % of seconds", "most in a second");
+  private static void run(Options options, Report report) {
+    report.setColumns("nodes", "direction", "time", "mean", "99 % of seconds", "peak");
     for (int run = 0; run < options.runs(); run++) {
-      reportOutput.progress("forming a cluster");
+      report.progress("forming a cluster");
       var cluster =
           ClusterSetup.formed(
               options,
@@ -45,7 +38,7 @@ final class Steady implements Scenario {
       var receivedRow = report.newRow();
       long seconds = options.duration().toSeconds();
       for (long second = 1; second <= seconds; second++) {
-        reportOutput.progress("%d of %d s".formatted(second, seconds));
+        report.progress("%d of %d s".formatted(second, seconds));
         cluster.run(Duration.ofSeconds(1));
         sent.read();
         received.read();

@@ -1,7 +1,9 @@
 package io.kserf.simulation.scenario;
 
 import io.kserf.simulation.TrafficWatch;
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
+import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.Report;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.MalformedMessageException;
@@ -20,47 +22,39 @@ import java.util.stream.Stream;
  * A cluster over several zones, between which traffic costs money. How many bytes cross in a
  * second, and what for?
  */
-final class Zones implements Scenario {
+final class Zones {
   private static final int[] EVENTS_PER_MINUTE = {0, 1, 60};
 
-  @Override
-  public String name() {
-    return "zones";
-  }
+  static final Scenario SCENARIO =
+      new Scenario(
+          "zones",
+          "a cluster in several zones: bytes per second between zones",
+          Options.of(60, 1, Duration.ofMinutes(5)).with("zones", 2),
+          Zones::run);
 
-  @Override
-  public String summary() {
-    return "a cluster over several zones: bytes that cross between them in a second";
-  }
+  private Zones() {}
 
-  @Override
-  public Options defaults() {
-    return Options.of(60, 1, Duration.ofMinutes(5)).with("zones", 2);
-  }
-
-  @Override
-  public void run(Options options, ReportOutput reportOutput) {
+  private static void run(Options options, Report report) {
     int zones = (int) options.number("zones");
     options.requireNodes(zones);
-    var report =
-        reportOutput.report(
-            "nodes",
-            "zones",
-            "events a minute",
-            "pings",
-            "coordinates",
-            "gossip",
-            "push/pull",
-            "all");
+    report.setColumns(
+        "nodes",
+        "zones",
+        "events per minute",
+        "pings",
+        "coordinates",
+        "gossip",
+        "push/pull",
+        "all");
     for (int run = 0; run < options.runs(); run++) {
-      reportOutput.progress("forming a cluster");
+      report.progress("forming a cluster");
       var cluster =
           ClusterSetup.formed(
               options,
               options.seed() + run,
               config -> config.withWireOptions(config.wireOptions().withCompression(true)));
       for (int events : EVENTS_PER_MINUTE) {
-        reportOutput.progress("%d events a minute".formatted(events));
+        report.progress("%d events per minute".formatted(events));
         var meter = new Meter(cluster, zones);
         cluster.network().watch(meter);
         sendEvents(cluster, events, options.duration());
@@ -82,7 +76,7 @@ final class Zones implements Scenario {
   private static void sendEvents(VirtualCluster cluster, int perMinute, Duration duration) {
     long count = perMinute * duration.toSeconds() / 60;
     for (int i = 0; i < count; i++) {
-      int sender = cluster.network().random().nextInt(cluster.hosts().size());
+      int sender = cluster.random().nextInt(cluster.hosts().size());
       cluster.process(sender).serf().userEvent("event-" + i, new byte[64], false);
       cluster.run(duration.dividedBy(count));
     }

@@ -3,10 +3,10 @@ package io.kserf.simulation.schedule;
 import com.sun.management.ThreadMXBean;
 import io.kserf.simulation.HostProcess;
 import io.kserf.simulation.HostServices;
-import io.kserf.simulation.SerfProcess;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
-import io.kserf.simulation.oracle.OracleViolatedException;
+import io.kserf.simulation.cluster.OracleViolatedException;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.Address;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.MessageCodec;
@@ -55,16 +55,19 @@ final class Attacker implements HostProcess {
 
   /** Sends these members alive messages of some hundred members that do not exist. */
   static void invent(VirtualCluster cluster, List<VirtualHost<SerfProcess>> victims, int hundreds) {
+    if (victims.isEmpty()) {
+      return;
+    }
     Address address = anyAddress(cluster);
-    var timers = cluster.network().time();
-    var forgery = new Forgery(address, cluster, timers::epochMicros, cluster.network().random());
+    var timers = cluster.time();
+    var forgery = new Forgery(address, cluster, timers::epochMicros, cluster.random());
     for (int i = 0; i < hundreds; i++) {
       victims.get(i % victims.size()).process().onDatagram(address, forgery.inventedMembers());
     }
   }
 
   private static Address anyAddress(VirtualCluster cluster) {
-    RandomGenerator random = cluster.network().random();
+    RandomGenerator random = cluster.random();
     return Address.ipv4(
         10, 128 + random.nextInt(128), random.nextInt(256), random.nextInt(1, 255), 7946);
   }

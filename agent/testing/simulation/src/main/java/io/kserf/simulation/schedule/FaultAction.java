@@ -1,9 +1,9 @@
 package io.kserf.simulation.schedule;
 
 import io.kserf.simulation.NetworkConditions;
-import io.kserf.simulation.SerfProcess;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -15,152 +15,41 @@ import java.util.Locale;
  */
 enum FaultAction {
   /** {@code partition HOSTS}: cuts them off from all others. */
-  PARTITION(1) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      cluster.network().partition(hosts(cluster, arguments.getFirst()));
-    }
-  },
+  PARTITION(1),
   /** {@code heal}: ends all partitions, losses and delays. */
-  HEAL(0) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      cluster.network().heal();
-      cluster.network().setConditions(NetworkConditions.lan());
-    }
-  },
+  HEAL(0),
   /** {@code loss SHARE}: of all datagrams. */
-  LOSS(1) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      double share = Double.parseDouble(arguments.getFirst());
-      cluster
-          .network()
-          .setConditions(NetworkConditions.lan().withLoss(share).withDelayed(share / 4));
-    }
-  },
+  LOSS(1),
   /** {@code sever HOST HOST}: the first no longer reaches the second. */
-  SEVER(2) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      cluster
-          .network()
-          .sever(
-              hosts(cluster, arguments.get(0)).getFirst(),
-              hosts(cluster, arguments.get(1)).getFirst());
-    }
-  },
+  SEVER(2),
   /** {@code deaf HOSTS}: they receive nothing. */
-  DEAF(1) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      hosts(cluster, arguments.getFirst()).forEach(host -> cluster.network().setDeaf(host, true));
-    }
-  },
+  DEAF(1),
   /** {@code mute HOSTS}: nothing that they send arrives. */
-  MUTE(1) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      hosts(cluster, arguments.getFirst()).forEach(host -> cluster.network().setMute(host, true));
-    }
-  },
+  MUTE(1),
   /** {@code delay HOSTS MILLIS}: their links delay packets and connections, in each direction. */
-  DELAY(2) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      var delay = millis(arguments.get(1));
-      hosts(cluster, arguments.getFirst()).forEach(host -> cluster.network().setDelay(host, delay));
-    }
-  },
+  DELAY(2),
   /** {@code outage HOSTS MILLIS}: their links are down for so long. */
-  OUTAGE(2) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      var outage = millis(arguments.get(1));
-      hosts(cluster, arguments.getFirst())
-          .forEach(host -> cluster.network().interrupt(host, outage));
-    }
-  },
+  OUTAGE(2),
   /** {@code lag HOSTS MILLIS}: they handle packets with this delay. */
-  LAG(2) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      var lag = millis(arguments.get(1));
-      hosts(cluster, arguments.getFirst()).forEach(host -> host.setLag(lag));
-    }
-  },
+  LAG(2),
   /** {@code freeze HOSTS MILLIS}: pauses their processes. */
-  FREEZE(2) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      running(cluster, arguments.getFirst()).forEach(host -> host.pause(millis(arguments.get(1))));
-    }
-  },
+  FREEZE(2),
   /** {@code crash HOSTS}: kills their processes. */
-  CRASH(1) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      running(cluster, arguments.getFirst()).forEach(VirtualHost::crash);
-    }
-  },
+  CRASH(1),
   /** {@code wipe HOSTS}: empties their disks. */
-  WIPE(1) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      hosts(cluster, arguments.getFirst())
-          .forEach(host -> cluster.wipe(cluster.views().numberOf(host.name())));
-    }
-  },
+  WIPE(1),
   /** {@code start HOSTS}: starts new processes, with the first three hosts as seeds. */
-  START(1) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      hosts(cluster, arguments.getFirst()).stream()
-          .filter(host -> !host.isRunning())
-          .forEach(host -> ScheduleRunner.start(cluster, host));
-    }
-  },
+  START(1),
   /** {@code jump HOSTS MILLIS}: sets their clocks forward, or back. */
-  JUMP(2) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      running(cluster, arguments.getFirst())
-          .forEach(host -> host.jumpClock(millis(arguments.get(1))));
-    }
-  },
+  JUMP(2),
   /** {@code event HOST NAME}: it sends a user event. */
-  EVENT(2) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      running(cluster, arguments.getFirst())
-          .forEach(host -> host.process().serf().userEvent(arguments.get(1), new byte[16], false));
-    }
-  },
+  EVENT(2),
   /** {@code attack HOSTS MILLIS}: an attacker sends them forged messages for so long. */
-  ATTACK(2) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      Attacker.attack(cluster, hosts(cluster, arguments.getFirst()), millis(arguments.get(1)));
-    }
-  },
+  ATTACK(2),
   /** {@code invent HOSTS HUNDREDS}: they get so many hundred members that do not exist. */
-  INVENT(2) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      var victims = running(cluster, arguments.getFirst());
-      if (!victims.isEmpty()) {
-        Attacker.invent(cluster, victims, Integer.parseInt(arguments.get(1)));
-      }
-    }
-  },
+  INVENT(2),
   /** {@code key HOST install|use|remove NUMBER}: it changes the cluster's keys. */
-  KEY(3) {
-    @Override
-    void apply(VirtualCluster cluster, List<String> arguments) {
-      running(cluster, arguments.getFirst())
-          .forEach(host -> ScheduleKeys.change(cluster, host, arguments.get(1), arguments.get(2)));
-    }
-  };
+  KEY(3);
 
   private final int argumentCount;
 
@@ -168,7 +57,42 @@ enum FaultAction {
     this.argumentCount = argumentCount;
   }
 
-  abstract void apply(VirtualCluster cluster, List<String> arguments);
+  void apply(VirtualCluster cluster, List<String> arguments) {
+    var network = cluster.network();
+    List<VirtualHost<SerfProcess>> hosts =
+        this == HEAL || this == LOSS ? List.of() : hosts(cluster, arguments.getFirst());
+    var running = hosts.stream().filter(VirtualHost::isRunning).toList();
+    switch (this) {
+      case PARTITION -> network.partition(hosts);
+      case HEAL -> {
+        network.heal();
+        network.setConditions(NetworkConditions.lan());
+      }
+      case LOSS -> {
+        double share = Double.parseDouble(arguments.getFirst());
+        network.setConditions(NetworkConditions.lan().withLoss(share).withDelayed(share / 4));
+      }
+      case SEVER -> network.sever(hosts.getFirst(), hosts(cluster, arguments.get(1)).getFirst());
+      case DEAF -> hosts.forEach(host -> network.setDeaf(host, true));
+      case MUTE -> hosts.forEach(host -> network.setMute(host, true));
+      case DELAY -> hosts.forEach(host -> network.setDelay(host, millis(arguments)));
+      case OUTAGE -> hosts.forEach(host -> network.interrupt(host, millis(arguments)));
+      case LAG -> hosts.forEach(host -> host.setLag(millis(arguments)));
+      case FREEZE -> running.forEach(host -> host.pause(millis(arguments)));
+      case CRASH -> running.forEach(VirtualHost::crash);
+      case WIPE -> hosts.forEach(host -> cluster.wipe(cluster.views().numberOf(host.name())));
+      case START -> hosts.forEach(host -> ScheduleRunner.startIfStopped(cluster, host));
+      case JUMP -> running.forEach(host -> host.jumpClock(millis(arguments)));
+      case EVENT ->
+          running.forEach(
+              host -> host.process().serf().userEvent(arguments.get(1), new byte[16], false));
+      case ATTACK -> Attacker.attack(cluster, hosts, millis(arguments));
+      case INVENT -> Attacker.invent(cluster, running, Integer.parseInt(arguments.get(1)));
+      case KEY ->
+          running.forEach(
+              host -> ScheduleKeys.change(cluster, host, arguments.get(1), arguments.get(2)));
+    }
+  }
 
   /** The number of arguments after the action. */
   int argumentCount() {
@@ -179,12 +103,8 @@ enum FaultAction {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  private static Duration millis(String word) {
-    return Duration.ofMillis(Long.parseLong(word));
-  }
-
-  private static List<VirtualHost<SerfProcess>> running(VirtualCluster cluster, String range) {
-    return hosts(cluster, range).stream().filter(VirtualHost::isRunning).toList();
+  private static Duration millis(List<String> arguments) {
+    return Duration.ofMillis(Long.parseLong(arguments.get(1)));
   }
 
   private static List<VirtualHost<SerfProcess>> hosts(VirtualCluster cluster, String range) {

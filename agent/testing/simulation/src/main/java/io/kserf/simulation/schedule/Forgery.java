@@ -12,7 +12,7 @@ import io.kserf.serf.wire.RelayMessage;
 import io.kserf.serf.wire.SerfMessage;
 import io.kserf.serf.wire.Tags;
 import io.kserf.serf.wire.UserEventMessage;
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.wire.Compound;

@@ -2,18 +2,15 @@ package io.kserf.simulation.schedule;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.MemberStatus;
-import io.kserf.simulation.SerfProcess;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
-import io.kserf.simulation.oracle.OracleViolatedException;
-import io.kserf.swim.SwimException;
-import io.kserf.swim.runtime.CompletionHandler;
+import io.kserf.simulation.cluster.OracleViolatedException;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
 /**
  * Checks that a cluster works after an attack: some members change their tags, send equal events
@@ -58,7 +55,10 @@ final class RecoveryCheck {
           }
         });
     for (var sender : senders) {
-      sender.process().serf().setTags(Map.of(TAG, sender.name()), new Ignored());
+      sender
+          .process()
+          .serf()
+          .setTags(Map.of(TAG, sender.name()), cluster.traced(sender, "set tags"));
       // The first events synchronise Lamport clocks that differ, as after a partition.
       sender.process().serf().userEvent("first", new byte[0], false);
     }
@@ -74,32 +74,28 @@ final class RecoveryCheck {
         senders,
         (observer, sender) -> received[number(observer)][number(sender)] == EQUAL_EVENTS);
     var leaving = senders.getLast();
-    leaving.process().serf().leave(new Ignored());
+    leaving.process().serf().leave(cluster.traced(leaving, "leave"));
     requireArrival(
         "the leave of",
         List.of(leaving),
-        (observer, left) -> statusOf(left, observer) == MemberStatus.LEFT);
+        (observer, left) -> observer.process().statusOf(left.name()) == MemberStatus.LEFT);
   }
 
   private void requireArrival(
       String what,
       List<VirtualHost<SerfProcess>> whose,
       BiPredicate<VirtualHost<SerfProcess>, VirtualHost<SerfProcess>> hasArrived) {
-    Supplier<Optional<String>> missing =
-        () ->
-            whose.stream()
-                .flatMap(
-                    sender ->
-                        cluster.hosts().stream()
-                            .filter(observer -> !hasArrived.test(observer, sender))
-                            .map(
-                                o ->
-                                    "%s has not received %s %s"
-                                        .formatted(o.name(), what, sender.name())))
-                .findFirst();
-    if (!cluster.runUntil(
-        () -> missing.get().isEmpty(), cluster.longestPushPullPeriod().multipliedBy(2))) {
-      throw new OracleViolatedException(RULE, missing.get().orElseThrow());
+    Predicate<VirtualHost<SerfProcess>> isComplete =
+        observer -> whose.stream().allMatch(sender -> hasArrived.test(observer, sender));
+    Duration limit = cluster.longestPushPullPeriod().multipliedBy(2);
+    cluster.runUntil(() -> cluster.hosts().stream().allMatch(isComplete), limit);
+    for (var sender : whose) {
+      for (var observer : cluster.hosts()) {
+        if (!hasArrived.test(observer, sender)) {
+          throw new OracleViolatedException(
+              RULE, "%s has not received %s %s".formatted(observer.name(), what, sender.name()));
+        }
+      }
     }
   }
 
@@ -107,20 +103,5 @@ final class RecoveryCheck {
       VirtualHost<SerfProcess> observer, VirtualHost<SerfProcess> sender) {
     var member = observer.process().serf().member(sender.name());
     return member != null && member.tag(TAG).equals(sender.name());
-  }
-
-  private static MemberStatus statusOf(
-      VirtualHost<SerfProcess> host, VirtualHost<SerfProcess> observer) {
-    var member = observer.process().serf().member(host.name());
-    return member == null ? MemberStatus.NONE : member.status();
-  }
-
-  /** The results do not matter, only what the other members see. */
-  private static final class Ignored implements CompletionHandler<Void> {
-    @Override
-    public void succeeded(Void nothing) {}
-
-    @Override
-    public void failed(SwimException cause) {}
   }
 }

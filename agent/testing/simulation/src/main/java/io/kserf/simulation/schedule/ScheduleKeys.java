@@ -1,10 +1,9 @@
 package io.kserf.simulation.schedule;
 
 import io.kserf.serf.KeyResult;
-import io.kserf.simulation.SerfProcess;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
-import io.kserf.swim.SwimException;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.runtime.CompletionHandler;
 import java.util.Arrays;
 import java.util.Base64;
@@ -27,26 +26,12 @@ final class ScheduleKeys {
       VirtualCluster cluster, VirtualHost<SerfProcess> host, String change, String number) {
     String key = Base64.getEncoder().encodeToString(key(Integer.parseInt(number)));
     var serf = host.process().serf();
-    var done =
-        new CompletionHandler<KeyResult>() {
-          @Override
-          public void succeeded(KeyResult result) {
-            cluster.network().trace().line(host.name(), change + " of a key succeeded");
-          }
-
-          @Override
-          public void failed(SwimException cause) {
-            cluster
-                .network()
-                .trace()
-                .line(host.name(), change + " of a key: " + cause.getMessage());
-          }
-        };
+    CompletionHandler<KeyResult> done = cluster.traced(host, change + " key");
     switch (change) {
       case "install" -> serf.installKey(key, done);
       case "use" -> serf.useKey(key, done);
       case "remove" -> serf.removeKey(key, done);
-      default -> throw new IllegalArgumentException("'" + change + "' is nothing to do to a key");
+      default -> throw new IllegalArgumentException("unknown key operation '" + change + "'");
     }
   }
 }

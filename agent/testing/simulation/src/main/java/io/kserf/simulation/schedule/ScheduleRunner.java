@@ -1,11 +1,11 @@
 package io.kserf.simulation.schedule;
 
 import io.kserf.simulation.NetworkConditions;
-import io.kserf.simulation.ObservedStatuses;
-import io.kserf.simulation.SerfProcess;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
-import io.kserf.simulation.oracle.OracleViolatedException;
+import io.kserf.simulation.cluster.ObservedStatuses;
+import io.kserf.simulation.cluster.OracleViolatedException;
+import io.kserf.simulation.cluster.SerfProcess;
+import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.List;
@@ -57,21 +57,21 @@ public final class ScheduleRunner {
       return;
     }
     for (var host : cluster.hosts()) {
-      start(cluster, host);
+      startIfStopped(cluster, host);
       cluster.run(Duration.ofMillis(5));
     }
     if (!cluster.runUntilViewsAgree(FORMING_TIMEOUT)) {
       throw new OracleViolatedException(
-          "clusters form", "this one has not within " + FORMING_TIMEOUT);
+          "clusters form", "the views did not converge within " + FORMING_TIMEOUT);
     }
   }
 
   private Duration run() {
     form();
-    long begin = cluster.network().time().nowNanos();
+    long begin = cluster.time().nowNanos();
     for (Step step : schedule.steps()) {
       long due = begin + Duration.ofMillis(step.atMillis()).toNanos();
-      cluster.run(Duration.ofNanos(due - cluster.network().time().nowNanos()));
+      cluster.run(Duration.ofNanos(due - cluster.time().nowNanos()));
       step.action().apply(cluster, step.arguments());
     }
     return healAndCheck();
@@ -82,16 +82,14 @@ public final class ScheduleRunner {
     cluster.network().setConditions(NetworkConditions.lan());
     for (var host : cluster.hosts()) {
       host.setLag(Duration.ZERO);
-      if (!host.isRunning()) {
-        start(cluster, host);
-      }
+      startIfStopped(cluster, host);
     }
-    long healedAt = cluster.network().time().nowNanos();
+    long healedAt = cluster.time().nowNanos();
     Duration limit = cluster.longestPushPullPeriod().multipliedBy(2);
     if (!cluster.runUntilViewsAgree(limit)) {
       throw new OracleViolatedException(CONVERGENCE_RULE, disagreement());
     }
-    var converged = Duration.ofNanos(cluster.network().time().nowNanos() - healedAt);
+    var converged = Duration.ofNanos(cluster.time().nowNanos() - healedAt);
     if (schedule.steps().stream().anyMatch(step -> step.action() == FaultAction.ATTACK)) {
       new RecoveryCheck(cluster).check();
     }
@@ -106,10 +104,13 @@ public final class ScheduleRunner {
         }
       }
     }
-    return "a member sees one as alive that does not run";
+    return "a member sees a stopped member as alive";
   }
 
-  static void start(VirtualCluster cluster, VirtualHost<SerfProcess> host) {
+  static void startIfStopped(VirtualCluster cluster, VirtualHost<SerfProcess> host) {
+    if (host.isRunning()) {
+      return;
+    }
     List<JoinTarget> seeds =
         cluster.hosts().subList(0, Math.min(SEEDS, cluster.hosts().size())).stream()
             .map(seed -> new JoinTarget("", seed.address()))

@@ -1,6 +1,6 @@
 package io.kserf.simulation.schedule;
 
-import io.kserf.simulation.oracle.OracleViolatedException;
+import io.kserf.simulation.cluster.OracleViolatedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -25,14 +25,14 @@ record Step(long atMillis, FaultAction action, List<String> arguments) {
     List<String> words = List.of(line.strip().split("\\s+"));
     String when = words.getFirst();
     if (words.size() < 2 || !when.endsWith("s")) {
-      throw new IllegalArgumentException("'" + line + "' is no line such as '12.5s crash 3'");
+      throw new IllegalArgumentException("'" + line + "' is not a step such as '12.5s crash 3'");
     }
     FaultAction action =
         Arrays.stream(FaultAction.values())
             .filter(candidate -> candidate.text().equals(words.get(1)))
             .findFirst()
             .orElseThrow(
-                () -> new IllegalArgumentException("nothing is called '" + words.get(1) + "'"));
+                () -> new IllegalArgumentException("unknown action '" + words.get(1) + "'"));
     if (words.size() - 2 != action.argumentCount()) {
       throw new IllegalArgumentException(
           "'%s' has %d words after '%s'".formatted(line, words.size() - 2, action.text()));

@@ -2,7 +2,8 @@ package io.kserf.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import io.kserf.simulation.measurement.Report;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FlipFlopTest {
@@ -13,13 +14,11 @@ class FlipFlopTest {
    */
   @Test
   void membersWithBadLinksDeclareNoHealthyMemberFailed() {
-    var scenario = new FlipFlop();
-    var reportOutput = new ReportOutput(what -> {});
-    var options = scenario.defaults().withNodes(40).withDuration(Duration.ofMinutes(2));
+    var report = new Report(_ -> {});
+    var flags = List.of("--nodes", "40", "--duration", "2m", "--set", "bad=2");
+    FlipFlop.SCENARIO.body().accept(FlipFlop.SCENARIO.defaults().withFlags(flags), report);
 
-    scenario.run(options.set("bad", "2"), reportOutput);
-
-    assertThat(reportOutput.reports().getFirst().rows())
+    assertThat(report.rows())
         .hasSize(2)
         .allSatisfy(row -> assertThat(row.subList(4, 6)).containsExactly(0, "yes"));
   }

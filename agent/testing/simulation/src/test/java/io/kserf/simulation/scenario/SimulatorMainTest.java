@@ -3,6 +3,7 @@ package io.kserf.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kserf.simulation.measurement.Report;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -80,7 +81,7 @@ class SimulatorMainTest {
   void aBurstReachesAllMembers() {
     assertThat(run("burst --nodes 4 --runs 1")).as(errors()).isZero();
 
-    assertThat(printed()).contains("ahead");
+    assertThat(printed()).contains("Kserf's");
   }
 
   /** Runs each scenario in a small cluster. The same seed prints the same bytes. */
@@ -120,22 +121,6 @@ class SimulatorMainTest {
   }
 
   @Test
-  void programsGetNumbersAndTheCommand() {
-    assertThat(run("burst --nodes 4 --runs 1 --json")).isZero();
-    assertThat(printed())
-        .startsWith("{\"scenario\":\"burst\",\"nodes\":4,\"seed\":1,")
-        .contains("\"99 % delivered\":")
-        .endsWith("\"replay\":\"agent/bin/kserf-sim burst --nodes 4 --runs 1 --seed 1\"}\n");
-  }
-
-  @Test
-  void aPageHasTheTableAndTheCurves(@TempDir Path directory) throws IOException {
-    Path page = directory.resolve("crash.html");
-    assertThat(run("crash --nodes 5 --runs 1 --html " + page)).isZero();
-    assertThat(page).content().contains("<th>noticed by</th>", "<svg ", "<path d=\"M");
-  }
-
-  @Test
   void aScheduleIsReadFromAFile(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("a.schedule");
     Files.writeString(file, "nodes 5\n1s crash 3\n20s start 3\n");
@@ -161,47 +146,46 @@ class SimulatorMainTest {
 
   @Test
   void anInterruptedRunPrintsItsResultsSoFar() {
-    var reportOutput = new ReportOutput(what -> {});
-    Report first = reportOutput.report("loss", "all");
-    reportOutput.report("paused", "failed");
-    assertThat(SimulatorMain.resultsSoFar(reportOutput))
-        .contains("Nothing is measured yet")
-        .doesNotContain("|");
-    reportOutput.progress("event 2 of 9");
-    var row = first.newRow();
+    var report = new Report(_ -> {});
+    report.setColumns("loss", "all");
+    assertThat(report.resultsSoFar()).contains("No results yet").doesNotContain("|");
+
+    report.progress("event 2 of 9");
+    var row = report.newRow();
     row.write("5 %", "0.3 s");
     row.write("5 %", "0.28 s");
-    assertThat(SimulatorMain.resultsSoFar(reportOutput))
-        .contains("So far (event 2 of 9):", "| 5 %  | 0.28 s |")
-        .doesNotContain("paused", "0.3 s");
+
+    assertThat(report.resultsSoFar())
+        .contains("Results so far (event 2 of 9):", "| 5 %  | 0.28 s |")
+        .doesNotContain("0.3 s");
   }
 
   @Test
   void aClusterThatDoesNotFitTheHeapIsRefused() {
     assertThatThrownBy(() -> HeapCheck.requireRoomFor(10_000, 4L << 30))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("10,000 members need some")
+        .hasMessageContaining("10,000 members need about")
         .hasMessageContaining("KSERF_JAVA_OPTS=-Xmx");
     HeapCheck.requireRoomFor(1_000, 1L << 30);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "nonsense,              no scenario 'nonsense'",
+    "nonsense,              unknown scenario 'nonsense'",
     "crash --what,          unknown flag --what",
-    "crash --set a,         --set a is not key=value",
-    "steady --set a=1,      there is no 'a' to set (there are [settle-minutes])",
-    "schedule,              --set file=FILE says which schedule",
+    "crash --set a,         --set a is not KEY=VALUE",
+    "steady --set a=1,      --set a=1 is not KEY=VALUE with one of [settle-minutes]",
+    "schedule,              specify the schedule with --set file=FILE",
     "crash --nodes,         --nodes needs a value",
-    "crash --nodes x,       --nodes x is no whole number",
+    "crash --nodes x,       --nodes x is not an integer",
     "crash --nodes 1,       --nodes 1 is not in 2..65536",
-    "partition --nodes 2,   --nodes 2 is too few: with these settings the scenario needs 4",
-    "restart --nodes 2,     --nodes 2 is too few: with these settings the scenario needs 3",
-    "paused --nodes 8,      --nodes 8 is too few: with these settings the scenario needs 17",
-    "flipflop --nodes 5,    --nodes 5 is too few: with these settings the scenario needs 11",
-    "crash --runs 0,        --runs 0 is not 1 or more",
-    "crash --duration 5,    --duration 5 is no duration such as 90s",
-    "crash --profile slow,  '--profile slow is none of [lan, wan, local, fast]'"
+    "partition --nodes 2,   --nodes 2 is too small: with these settings the scenario needs 4",
+    "restart --nodes 2,     --nodes 2 is too small: with these settings the scenario needs 3",
+    "paused --nodes 8,      --nodes 8 is too small: with these settings the scenario needs 17",
+    "flipflop --nodes 5,    --nodes 5 is too small: with these settings the scenario needs 11",
+    "crash --runs 0,        --runs 0 must be at least 1",
+    "crash --duration 5,    --duration 5 is not a duration such as 90s",
+    "crash --profile slow,  '--profile slow is not lan, wan, local or fast'"
   })
   void whatCannotBeRunGetsOneLineThatSaysWhy(String line, String why) {
     assertThat(run(line)).isEqualTo(1);

@@ -3,7 +3,7 @@ package io.kserf.simulation.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kserf.simulation.oracle.OracleViolatedException;
+import io.kserf.simulation.cluster.OracleViolatedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +23,8 @@ class FaultScheduleTest {
 
   @ParameterizedTest
   @CsvSource({
-    "crash 3,          is no line such as",
-    "1s vanish 3,      nothing is called",
+    "crash 3,          is not a step such as",
+    "1s vanish 3,      unknown action",
     "1s freeze 3,      has 1 words after",
     "1s event 0 a b,   has 3 words after"
   })

@@ -1,9 +1,9 @@
-package io.kserf.simulation.oracle;
+package io.kserf.simulation.cluster;
 
 import io.kserf.serf.ClusterEvent;
 
 /** An invariant of every run. Members are identified by their number in the cluster. */
-public interface Oracle {
+interface Oracle {
   /** A new process starts on this host. */
   default void onBoot(int host) {}
 

@@ -1,7 +1,6 @@
-package io.kserf.simulation.oracle;
+package io.kserf.simulation.cluster;
 
 import io.kserf.serf.ClusterEvent;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.swim.wire.Message.NodeState;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,12 @@
-package io.kserf.simulation;
+package io.kserf.simulation.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.serf.ClusterEvent.Members.Kind;
 import io.kserf.serf.MemberStatus;
+import io.kserf.simulation.Bounds;
+import io.kserf.simulation.NetworkConditions;
+import io.kserf.simulation.SimulatedOutcome;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

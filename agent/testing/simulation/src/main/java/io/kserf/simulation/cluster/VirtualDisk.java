@@ -1,4 +1,4 @@
-package io.kserf.simulation;
+package io.kserf.simulation.cluster;
 
 import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.serf.snapshot.SnapshotParser;

@@ -1,10 +1,9 @@
-package io.kserf.simulation.oracle;
+package io.kserf.simulation.cluster;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.ClusterEvent.Members.Kind;
 import io.kserf.serf.SerfMember;
-import io.kserf.simulation.ObservedStatuses;
-import io.kserf.simulation.ObservedStatuses.Status;
+import io.kserf.simulation.cluster.ObservedStatuses.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

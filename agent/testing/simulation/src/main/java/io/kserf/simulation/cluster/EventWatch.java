@@ -1,6 +1,7 @@
-package io.kserf.simulation;
+package io.kserf.simulation.cluster;
 
 import io.kserf.serf.ClusterEvent;
+import io.kserf.simulation.VirtualHost;
 
 /** Receives each event of the cluster's members as soon as it is reported. */
 @FunctionalInterface

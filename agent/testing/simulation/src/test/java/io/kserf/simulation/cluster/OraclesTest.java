@@ -1,4 +1,4 @@
-package io.kserf.simulation.oracle;
+package io.kserf.simulation.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,7 +7,6 @@ import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.ClusterEvent.Members.Kind;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.QueueDepths;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.swim.wire.Message.NodeState;
 import java.time.Duration;
 import java.util.List;

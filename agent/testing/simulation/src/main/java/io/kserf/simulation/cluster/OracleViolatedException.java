@@ -1,4 +1,4 @@
-package io.kserf.simulation.oracle;
+package io.kserf.simulation.cluster;
 
 /** A run has broken an invariant. */
 public final class OracleViolatedException extends AssertionError {

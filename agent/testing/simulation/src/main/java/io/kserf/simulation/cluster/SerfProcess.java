@@ -1,4 +1,4 @@
-package io.kserf.simulation;
+package io.kserf.simulation.cluster;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.MemberStatus;
@@ -7,6 +7,8 @@ import io.kserf.serf.instance.SerfInstance;
 import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.serf.runtime.SerfListener;
 import io.kserf.serf.snapshot.Snapshot;
+import io.kserf.simulation.HostProcess;
+import io.kserf.simulation.HostServices;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.SwimConfig;
@@ -94,6 +96,12 @@ public final class SerfProcess implements HostProcess {
         .flatMap(event -> event.members().stream())
         .filter(member -> member.name().equals(name))
         .count();
+  }
+
+  /** The status of the named member in this member's view; {@code NONE} if it is unknown. */
+  public MemberStatus statusOf(String name) {
+    var member = serf.member(name);
+    return member == null ? MemberStatus.NONE : member.status();
   }
 
   /** The status of each member, by name. */

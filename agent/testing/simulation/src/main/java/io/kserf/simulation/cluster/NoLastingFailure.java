@@ -1,9 +1,7 @@
-package io.kserf.simulation.oracle;
+package io.kserf.simulation.cluster;
 
-import io.kserf.simulation.ObservedStatuses;
-import io.kserf.simulation.ObservedStatuses.Status;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.simulation.VirtualHost;
+import io.kserf.simulation.cluster.ObservedStatuses.Status;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -56,7 +54,7 @@ final class NoLastingFailure implements Oracle {
   }
 
   private void checkObserver(int observer, boolean[] healthy) {
-    long now = cluster.network().time().nowNanos();
+    long now = cluster.time().nowNanos();
     for (int subject = 0; subject < healthy.length; subject++) {
       if (!healthy[subject] || views.of(observer, subject) != Status.FAILED) {
         continue;

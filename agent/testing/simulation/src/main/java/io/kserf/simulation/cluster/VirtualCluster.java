@@ -1,15 +1,18 @@
-package io.kserf.simulation;
+package io.kserf.simulation.cluster;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfMember;
 import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.serf.snapshot.Snapshot;
+import io.kserf.simulation.VirtualHost;
+import io.kserf.simulation.VirtualNetwork;
+import io.kserf.simulation.VirtualTime;
 import io.kserf.simulation.oracle.Oracles;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimConfig.Profile;
+import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.membership.JoinTarget;
 import io.kserf.swim.runtime.CompletionHandler;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 /** Hosts {@code n0}, {@code n1}, … in one network, each with a Serf of LAN timing. */
 public final class VirtualCluster {
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+  private static final long INSPECTION_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** The push/pull interval grows with each doubling of the cluster beyond this size. */
+  private static final int PUSH_PULL_SCALE_THRESHOLD = 32;
 
   /** Within this time members do the push/pull that follows many joins. */
   private static final Duration JOIN_PUSH_PULL_TIME = Duration.ofSeconds(4);
@@ -42,7 +50,7 @@ public final class VirtualCluster {
   private final List<VirtualDisk> disks = new ArrayList<>();
   private final List<EventWatch> watches = new ArrayList<>();
   private final ObservedStatuses views = new ObservedStatuses();
-  private final Oracles oracles;
+  private final List<Oracle> oracles;
 
   /**
    * @param size hosts, at most 65,536; nothing runs on them yet
@@ -62,19 +70,27 @@ public final class VirtualCluster {
     for (int i = 0; i < size; i++) {
       add("n" + i, keys);
     }
-    this.oracles = new Oracles(this);
-    inspectEachSecond();
+    this.oracles =
+        List.of(
+            new EventHistory(views),
+            new Incarnations(this),
+            new Budgets(this),
+            new NoLastingFailure(this));
+    time().after(INSPECTION_INTERVAL_NANOS, this::inspectEachSecond);
   }
 
   private void inspectEachSecond() {
-    network
-        .time()
-        .after(
-            Duration.ofSeconds(1).toNanos(),
-            () -> {
-              oracles.inspect();
-              inspectEachSecond();
-            });
+    oracles.forEach(Oracle::inspect);
+    time().after(INSPECTION_INTERVAL_NANOS, this::inspectEachSecond);
+  }
+
+  public VirtualTime time() {
+    return network.time();
+  }
+
+  /** The source of a scenario's random choices, which derives from the seed. */
+  public RandomGenerator random() {
+    return network.random();
   }
 
   /** Whether its members have a key. */
@@ -115,7 +131,7 @@ public final class VirtualCluster {
    * off, the time that the default interval would give.
    */
   public Duration pushPullPeriod() {
-    return PushPullPeriod.pushPull(pushPullInterval, hosts.size());
+    return pushPullPeriod(hosts.size());
   }
 
   /**
@@ -123,7 +139,15 @@ public final class VirtualCluster {
    */
   public Duration longestPushPullPeriod() {
     int known = running().mapToInt(host -> host.process().serf().members().size()).max().orElse(0);
-    return PushPullPeriod.pushPull(pushPullInterval, Math.max(known, hosts.size()));
+    return pushPullPeriod(Math.max(known, hosts.size()));
+  }
+
+  private Duration pushPullPeriod(int members) {
+    int doublings = 0;
+    while ((long) PUSH_PULL_SCALE_THRESHOLD << doublings < members) {
+      doublings++;
+    }
+    return pushPullInterval.multipliedBy(doublings + 1L);
   }
 
   /** Replaces the disk of a host by an empty one. */
@@ -154,7 +178,7 @@ public final class VirtualCluster {
         address,
         host -> {
           views.forget(number);
-          oracles.onBoot(number);
+          oracles.forEach(oracle -> oracle.onBoot(number));
           return new SerfProcess(
               host,
               serfSettings.apply(SerfEngineConfig.library(Map.of("host", name))),
@@ -179,7 +203,7 @@ public final class VirtualCluster {
   }
 
   private void onRealEvent(int observer, ClusterEvent event) {
-    oracles.onEvent(observer, event);
+    oracles.forEach(oracle -> oracle.onEvent(observer, event));
     if (event instanceof ClusterEvent.Members members) {
       views.onEvent(observer, members);
     }
@@ -243,20 +267,23 @@ public final class VirtualCluster {
 
   /** Lets one member join by any seed that it reaches. */
   public void join(VirtualHost<SerfProcess> joiner, List<VirtualHost<SerfProcess>> seeds) {
-    var done =
-        new CompletionHandler<Integer>() {
-          @Override
-          public void succeeded(Integer contacts) {
-            network.trace().line(joiner.name(), "joined through " + contacts);
-          }
-
-          @Override
-          public void failed(SwimException cause) {
-            network.trace().line(joiner.name(), String.valueOf(cause.getMessage()));
-          }
-        };
     var targets = seeds.stream().map(seed -> new JoinTarget("", seed.address())).toList();
-    joiner.process().serf().join(targets, false, done);
+    joiner.process().serf().join(targets, false, traced(joiner, "join"));
+  }
+
+  /** Returns a handler that only writes the outcome of an operation to the trace. */
+  public <T> CompletionHandler<T> traced(VirtualHost<?> host, String operation) {
+    return new CompletionHandler<>() {
+      @Override
+      public void succeeded(T result) {
+        network.trace().line(host.name(), operation + " succeeded");
+      }
+
+      @Override
+      public void failed(SwimException cause) {
+        network.trace().line(host.name(), operation + " failed: " + cause.getMessage());
+      }
+    };
   }
 
   /** Lets this much time pass. */
@@ -267,16 +294,8 @@ public final class VirtualCluster {
   /** Lets time pass until all running members see the member in this status. */
   public boolean runUntilAllSee(int member, MemberStatus status, Duration limit) {
     String name = hosts.get(member).name();
-    return runUntil(() -> running().allMatch(host -> statusOf(name, host) == status), limit);
-  }
-
-  private static @Nullable MemberStatus statusOf(String name, VirtualHost<SerfProcess> observer) {
-    for (SerfMember member : observer.process().serf().members()) {
-      if (member.name().equals(name)) {
-        return member.status();
-      }
-    }
-    return null;
+    return runUntil(
+        () -> running().allMatch(host -> host.process().statusOf(name) == status), limit);
   }
 
   /** Lets time pass until {@link #viewsAgree()}. */

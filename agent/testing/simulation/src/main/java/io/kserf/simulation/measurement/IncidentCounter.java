@@ -1,15 +1,15 @@
-package io.kserf.simulation.scenario;
+package io.kserf.simulation.measurement;
 
 import io.kserf.serf.ClusterEvent;
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiPredicate;
 
 /** Counts how often members are declared failed. */
-final class IncidentCounter {
+public final class IncidentCounter {
   /** Reports about one member within this time count as one incident. */
-  static final long INCIDENT_NANOS = 10_000_000_000L;
+  public static final long INCIDENT_NANOS = 10_000_000_000L;
 
   private final Map<String, Long> lastFailedAt = new HashMap<>();
   private int incidents;
@@ -18,12 +18,12 @@ final class IncidentCounter {
   /**
    * @param counts whether a report counts, by the names of the observer and of the failed member
    */
-  IncidentCounter(VirtualCluster cluster, BiPredicate<String, String> counts) {
+  public IncidentCounter(VirtualCluster cluster, BiPredicate<String, String> counts) {
     cluster.watch(
         (observer, event) -> {
           if (event instanceof ClusterEvent.Members(var kind, var members)
               && kind == ClusterEvent.Members.Kind.FAILED) {
-            long now = cluster.network().time().nowNanos();
+            long now = cluster.time().nowNanos();
             members.stream()
                 .filter(member -> counts.test(observer.name(), member.name()))
                 .forEach(member -> count(member.name(), now));
@@ -40,12 +40,12 @@ final class IncidentCounter {
   }
 
   /** How often a member was declared failed; reports by several observers count once. */
-  int incidents() {
+  public int incidents() {
     return incidents;
   }
 
   /** The number of reports by all observers. */
-  int reports() {
+  public int reports() {
     return reports;
   }
 }

@@ -1,22 +1,22 @@
-package io.kserf.simulation.scenario;
+package io.kserf.simulation.measurement;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** Times in milliseconds that were measured, and their percentiles. */
-final class Percentiles {
+public final class Percentiles {
   private final List<Long> millis = new ArrayList<>();
 
-  void add(long value) {
+  public void add(long value) {
     millis.add(value);
   }
 
-  int size() {
+  public int size() {
     return millis.size();
   }
 
   /** The smallest time that {@code percent} of all do not exceed; no number if there are none. */
-  Figure at(double percent) {
+  public Figure at(double percent) {
     if (millis.isEmpty()) {
       return Figure.seconds(Double.NaN);
     }

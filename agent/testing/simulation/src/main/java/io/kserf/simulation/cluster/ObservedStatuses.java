@@ -1,4 +1,4 @@
-package io.kserf.simulation;
+package io.kserf.simulation.cluster;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfMember;

@@ -1,4 +1,4 @@
-package io.kserf.simulation.scenario;
+package io.kserf.simulation.measurement;
 
 import java.time.Duration;
 import java.util.Locale;
@@ -10,14 +10,14 @@ import java.util.stream.LongStream;
  * @param unit empty for a plain number
  * @param decimals that people read
  */
-record Figure(double value, String unit, int decimals) {
+public record Figure(double value, String unit, int decimals) {
   /** Below a tenth of a second people read milliseconds. */
-  static Figure seconds(double seconds) {
+  public static Figure seconds(double seconds) {
     return new Figure(seconds, "s", seconds < 0.1 ? 3 : 2);
   }
 
   /** The duration of a measurement, as text: it is a condition of the run and not a result. */
-  static String minutes(Duration time) {
+  public static String minutes(Duration time) {
     int decimals = time.toSecondsPart() == 0 ? 0 : 1;
     return new Figure(time.toMillis() / 60_000.0, "min", decimals).toString();
   }
@@ -37,7 +37,7 @@ record Figure(double value, String unit, int decimals) {
   }
 
   /** The smallest value that {@code percent} of all do not exceed. */
-  static long percentileValue(double percent, LongStream values) {
+  public static long percentileValue(double percent, LongStream values) {
     long[] sorted = values.sorted().toArray();
     int rank = (int) Math.ceil(percent / 100.0 * sorted.length);
     return sorted[Math.max(rank, 1) - 1];

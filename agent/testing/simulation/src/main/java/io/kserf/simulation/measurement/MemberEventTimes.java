@@ -1,19 +1,19 @@
-package io.kserf.simulation.scenario;
+package io.kserf.simulation.measurement;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.ClusterEvent.Members.Kind;
-import io.kserf.simulation.VirtualCluster;
+import io.kserf.simulation.cluster.VirtualCluster;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Records when the members of a cluster report events about one member. */
-final class MemberEventTimes {
+public final class MemberEventTimes {
   /** For each kind of event, when each observer last reported it. */
   private final Map<Kind, Map<String, Long>> millis = new EnumMap<>(Kind.class);
 
   /** Times count from now. */
-  MemberEventTimes(VirtualCluster cluster, String subject) {
+  public MemberEventTimes(VirtualCluster cluster, String subject) {
     var clock = VirtualStopwatch.start(cluster);
     cluster.watch(
         (observer, event) -> {
@@ -29,12 +29,12 @@ final class MemberEventTimes {
   }
 
   /** How many members have reported such an event. */
-  int observers(Kind kind) {
+  public int observers(Kind kind) {
     return of(kind).size();
   }
 
   /** When such an event was last reported; 0 if never. */
-  long lastMillis(Kind kind) {
+  public long lastMillis(Kind kind) {
     return of(kind).values().stream().max(Long::compare).orElse(0L);
   }
 }

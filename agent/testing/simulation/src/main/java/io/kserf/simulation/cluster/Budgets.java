@@ -1,7 +1,6 @@
-package io.kserf.simulation.oracle;
+package io.kserf.simulation.cluster;
 
 import io.kserf.serf.QueueDepths;
-import io.kserf.simulation.VirtualCluster;
 import io.kserf.swim.Pacing;
 import java.util.Arrays;
 

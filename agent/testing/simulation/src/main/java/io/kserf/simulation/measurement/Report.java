@@ -1,26 +1,29 @@
-package io.kserf.simulation.scenario;
+package io.kserf.simulation.measurement;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A table of figures, printed as Markdown so that it can go into a page as it is. */
-final class Report {
-  private final List<String> columns;
+public final class Report {
+  private final Consumer<String> onProgress;
+  private volatile List<String> columns = List.of();
+  private volatile String lastProgress = "starting";
   // After an interrupt another thread reads them.
   private final List<Row> rows = new CopyOnWriteArrayList<>();
 
   /** Figures that may be replaced by later ones. */
-  final class Row {
+  public final class Row {
     private volatile List<Object> cells = List.of();
 
     /** Replaces the earlier figures. */
-    void write(Object... figures) {
+    public void write(Object... figures) {
       if (figures.length != columns.size()) {
         throw new IllegalArgumentException(
-            figures.length + " cells do not make a row of " + columns);
+            figures.length + " cells do not match the columns " + columns);
       }
       boolean isNew = cells.isEmpty();
       cells = List.of(figures);
@@ -30,24 +33,37 @@ final class Report {
     }
   }
 
-  Report(String... columns) {
-    this.columns = List.of(columns);
+  public Report(Consumer<String> onProgress) {
+    this.onProgress = onProgress;
+  }
+
+  public void setColumns(String... names) {
+    columns = List.of(names);
+  }
+
+  /** Reports what the run is doing now. */
+  public void progress(String what) {
+    lastProgress = what;
+    onProgress.accept(what);
+  }
+
+  /** The text to print when the run is interrupted. */
+  public String resultsSoFar() {
+    return rows.isEmpty()
+        ? "\nNo results yet (%s).".formatted(lastProgress)
+        : "\nResults so far (%s):\n%s".formatted(lastProgress, this);
   }
 
   /** Appears in the report from its first figures on. */
-  Row newRow() {
+  public Row newRow() {
     return new Row();
   }
 
-  void addRow(Object... cells) {
+  public void addRow(Object... cells) {
     newRow().write(cells);
   }
 
-  List<String> columns() {
-    return columns;
-  }
-
-  List<List<Object>> rows() {
+  public List<List<Object>> rows() {
     return rows.stream().map(row -> row.cells).toList();
   }
 
