@@ -1,79 +1,13 @@
-apiVersion: apps/v1
-kind: Deployment
+# Generated from charts/kserf by KustomizeFilesTest. Do not edit.
+---
+apiVersion: v1
+kind: ServiceAccount
 metadata:
   name: kserf-operator
   namespace: kserf-system
   labels:
-    app.kubernetes.io/name: kserf-operator
     app.kubernetes.io/part-of: kserf
-spec:
-  # One leads; the other stands by, connected to the agents. See docs/operating.md.
-  replicas: 2
-  selector:
-    matchLabels: {app.kubernetes.io/name: kserf-operator}
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/name: kserf-operator
-        app.kubernetes.io/part-of: kserf
-    spec:
-      serviceAccountName: kserf-operator
-      priorityClassName: system-cluster-critical
-      nodeSelector: {kubernetes.io/os: linux}
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels: {app.kubernetes.io/name: kserf-operator}
-            - weight: 50
-              podAffinityTerm:
-                topologyKey: topology.kubernetes.io/zone
-                labelSelector:
-                  matchLabels: {app.kubernetes.io/name: kserf-operator}
-      securityContext:
-        runAsNonRoot: true
-        seccompProfile: {type: RuntimeDefault}
-      containers:
-        - name: operator
-          image: ghcr.io/kserf/kserf-operator:0.1.0-SNAPSHOT
-          env:
-            - name: KSERF_LEADER_ELECTION
-              value: "true"
-            - name: KSERF_NAMESPACE
-              valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}
-            - name: KSERF_INSTANCE
-              valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.name}}
-            - name: KSERF_NODE_NAME
-              valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}
-            - name: KSERF_LOG_JSON
-              value: "true"
-          ports:
-            - {name: http, containerPort: 8080}
-          startupProbe:
-            httpGet: {path: /q/health/live, port: http}
-            periodSeconds: 2
-            failureThreshold: 30
-          livenessProbe:
-            httpGet: {path: /q/health/live, port: http}
-          readinessProbe:
-            httpGet: {path: /q/health/ready, port: http}
-          resources:
-            requests: {cpu: 50m, memory: 192Mi}
-            limits: {memory: 384Mi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          volumeMounts:
-            - {name: tmp, mountPath: /tmp}
-      volumes:
-        - name: tmp
-          emptyDir: {}
 ---
-# Keeps one of the two running while nodes are drained.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -85,4 +19,106 @@ metadata:
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: {app.kubernetes.io/name: kserf-operator}
+    matchLabels:
+      app.kubernetes.io/name: kserf-operator
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: kserf-operator
+  namespace: kserf-system
+  labels:
+    app.kubernetes.io/name: kserf-operator
+    app.kubernetes.io/part-of: kserf
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: kserf-operator
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: kserf-operator
+        app.kubernetes.io/part-of: kserf
+    spec:
+      serviceAccountName: kserf-operator
+      priorityClassName: system-cluster-critical
+      nodeSelector:
+        kubernetes.io/os: linux
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/name: kserf-operator
+          - weight: 50
+            podAffinityTerm:
+              topologyKey: topology.kubernetes.io/zone
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/name: kserf-operator
+      securityContext:
+        runAsNonRoot: true
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+      - name: operator
+        image: ghcr.io/kserf/kserf-operator:0.1.0-SNAPSHOT
+        env:
+        - name: KSERF_LEADER_ELECTION
+          value: "true"
+        - name: KSERF_NAMESPACE
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: metadata.namespace
+        - name: KSERF_INSTANCE
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: metadata.name
+        - name: KSERF_NODE_NAME
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: spec.nodeName
+        - name: KSERF_LOG_JSON
+          value: "true"
+        ports:
+        - name: http
+          containerPort: 8080
+        startupProbe:
+          httpGet:
+            path: /q/health/live
+            port: http
+          periodSeconds: 2
+          failureThreshold: 30
+        livenessProbe:
+          httpGet:
+            path: /q/health/live
+            port: http
+        readinessProbe:
+          httpGet:
+            path: /q/health/ready
+            port: http
+        resources:
+          limits:
+            memory: 384Mi
+          requests:
+            cpu: 50m
+            memory: 192Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+      volumes:
+      - name: tmp
+        emptyDir: {}

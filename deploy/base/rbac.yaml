@@ -1,11 +1,4 @@
 # Generated from the operator's RbacRules: RbacManifestsTest says how.
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: kserf-operator
-  namespace: kserf-system
-  labels: {app.kubernetes.io/part-of: kserf}
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

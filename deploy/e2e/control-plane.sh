@@ -11,7 +11,7 @@ start_etcd() {
 
 etcd_peer_of() { printf 'http://%s:2380\n' "$(host_of "$1")"; }
 
-# Uses only the etcd member on its own node.
+# The API server uses only the etcd member on its own node.
 start_api_server() {
   # WatchList needs progress notifications, which conda-forge's etcd does not provide.
   keep kube-apiserver kube-apiserver --feature-gates WatchList=false --etcd-servers "$ETCD" --secure-port "$API_PORT" --advertise-address "$(address_of "$name")" \

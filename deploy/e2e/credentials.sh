@@ -1,7 +1,7 @@
 # Part of cluster: certificates, users and their kubeconfigs.
 # shellcheck shell=bash
 
-# create_certificate NAME OPTION...: with a new key; the options are those of `openssl req`.
+# create_certificate NAME OPTION...: creates a certificate with a new key. The options are passed to `openssl req`.
 create_certificate() {
   local file=$RUN/certificates/$1 output
   output=$(openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 365 -subj "/CN=$1" \

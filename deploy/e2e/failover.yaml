@@ -1,5 +1,5 @@
-# Two programs that count, one of them on a disk that is on one node at a time, and the policy that brings them to another node
-# when theirs is lost. The Job of its fence stands in for a power switch.
+# Two programs that count, one of them on a disk that attaches to one node at a time, and the policy that moves them when their node is
+# lost. The policy's fencing Job simulates a power switch.
 apiVersion: v1
 kind: PersistentVolume
 metadata: {name: database}

@@ -1,4 +1,4 @@
-# A Service with one pod per node, on the host network and from the image that the cluster brings: it answers on port 8080 with the name of its node.
+# A Service with one host-network pod per node, which runs the test helper's image. Each pod answers on port 8080 with its node's name.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: hello}

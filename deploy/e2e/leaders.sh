@@ -1,9 +1,9 @@
-# Part of cluster: which node leads etcd, the controller-manager and the scheduler, and moving these leaders.
+# Part of cluster: finds and moves the leaders of etcd, the controller-manager and the scheduler.
 # shellcheck shell=bash
 
 readonly CONTROLLERS=(kube-controller-manager kube-scheduler)
 
-# etcd_request NODE PATH BODY: to the JSON API of the node's etcd member.
+# etcd_request NODE PATH BODY: sends a request to the JSON API of the node's etcd member.
 etcd_request() { on_network_of "$1" curl -fsS --noproxy '*' --max-time 10 --data "$3" "$ETCD/v3/$2"; }
 
 # etcd_status NODE FIELD: prints a number from the member's status.
@@ -63,7 +63,7 @@ release_all() {
   done
 }
 
-# Kubernetes cannot hand a Lease to a chosen candidate. So the other candidates are stopped, and the Lease is released for them.
+# Kubernetes cannot hand a Lease to a chosen candidate, so the other candidates are stopped and the Lease is released on their behalf.
 move_leaders() {
   local node=$1 program moved=()
   is_control_plane "$node" || die "$node is not a control plane node: these are ${CONTROL_PLANE[*]}"
@@ -76,10 +76,10 @@ move_leaders() {
     kubectl patch lease "$program" --namespace kube-system --type merge --patch '{"spec": {"holderIdentity": ""}}' >/dev/null
   done
   for program in "${moved[@]}"; do
-    await 60 "$program on $node" leads "$node" "$program" || die "$program on $node does not take the Lease: see $RUN/logs/$node"
+    await 60 "$program on $node" leads "$node" "$program" || die "$program on $node did not take the Lease: see $RUN/logs/$node"
   done
   release_all
-  await 30 "etcd on $node" move_etcd_leader "$node" || die "etcd on $node does not become the leader: see $RUN/logs/$node"
+  await 30 "etcd on $node" move_etcd_leader "$node" || die "etcd on $node did not become the leader: see $RUN/logs/$node"
   await_control_plane
 }
 

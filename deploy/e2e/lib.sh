@@ -74,8 +74,8 @@ await() {
   done
 }
 
-# install_disk_driver FOLDER: for disks that are on one node at a time, with their files under $RUN/data. Kubelet and the
-# controller-manager run a driver as soon as its file exists, so the file must be complete.
+# install_disk_driver DIRECTORY: installs the driver for disks that attach to one node at a time, with their files under $RUN/data. The
+# kubelet and the controller-manager run a driver as soon as its file exists, so the file must appear atomically.
 install_disk_driver() {
   local driver=$1/kserf.test~disk
   mkdir -p "$driver"
@@ -84,24 +84,24 @@ install_disk_driver() {
   mv "$driver/.disk" "$driver/disk"
 }
 
-# --- machines: what `machine` started, identified by process id and start time, as ids are reused ----------------------
+# --- machines: identified by pid and start time, because pids are reused ---
 
-# started PID: prints when the process started, in ticks since the boot; nothing if it has ended or is a zombie.
+# started PID: prints the process's start time in ticks since boot, or nothing if it has exited or is a zombie.
 started() {
   local fields
   read -ra fields 2>/dev/null <"/proc/$1/stat" || return 0
   [[ ${fields[2]} == Z ]] || printf '%s\n' "${fields[21]}"
 }
 
-# keeper_of NAME: prints the id of the process that ends the machine when it ends; nothing if the machine does not run.
+# keeper_of NAME: prints the pid of the process whose exit stops the machine, or nothing if the machine is not running.
 keeper_of() {
   local pid since
   read -r pid since 2>/dev/null <"$RUN/machines/$1" || return 0
   [[ $(started "$pid") != "$since" ]] || printf '%s\n' "$pid"
 }
 
-# first_process_of NAME: prints the id, on the host, of the machine's process 1. Until the keeper has become `unshare`,
-# its children are still in the host's namespaces, to which no cable may be connected.
+# first_process_of NAME: prints the host pid of the machine's PID 1. Until the keeper has executed `unshare`, its children are still in the
+# host's namespaces, to which no link may be attached.
 first_process_of() {
   local keeper program=
   keeper=$(keeper_of "$1")
@@ -116,18 +116,18 @@ runs() { [[ -n $(first_process_of "$1") ]]; }
 on_network_of() {
   local pid
   pid=$(first_process_of "$1")
-  [[ -n $pid ]] || die "$1 does not run"
+  [[ -n $pid ]] || die "$1 is not running"
   shift
   nsenter --net="/proc/$pid/ns/net" "$@"
 }
 
-# keep NAME COMMAND...: runs a machine's program and starts it again when it ends, as systemd would, but not while /run/NAME.hold exists.
+# keep NAME COMMAND...: runs a machine's program and restarts it when it exits, like systemd, except while /run/NAME.hold exists.
 keep() {
   local name=$1
   shift
   while :; do
     "$@" </dev/null >>"/var/log/$name.log" 2>&1 3<&- 4<&- || true
-    say "$(date +%T) $name ended, starts again in 1 s"
+    say "$(date +%T) $name exited, restarting in 1 s"
     sleep 1
     while [[ -e /run/$name.hold ]]; do sleep 0.2; done
   done &

@@ -13,16 +13,16 @@
   <name>Kserf: on a real cluster</name>
 
   <properties>
-    <!-- Where: namespaces makes a cluster on this machine, k3s one in Docker, kubeconfig takes that of e2e.kubeconfig or KUBECONFIG. -->
+    <!-- The cluster: namespaces creates one on this machine, k3s creates one in Docker, and kubeconfig uses e2e.kubeconfig or KUBECONFIG. -->
     <e2e>namespaces</e2e>
     <e2e.kubeconfig/>
-    <!-- Leaves the cluster of namespaces running, for the next run. -->
+    <!-- Leaves the namespace cluster running, for the next run. -->
     <e2e.keep>false</e2e.keep>
     <!-- Whether its kubelets report every second, and Kubernetes notices a dead node after 6 s. -->
     <e2e.fast>false</e2e.fast>
     <!-- Whether its nodes, pods and Services have only IPv6 addresses. -->
     <e2e.ipv6>false</e2e.ipv6>
-    <!-- What the images are called. -->
+    <!-- The registry and tag of the images. -->
     <e2e.registry>ghcr.io/kserf</e2e.registry>
     <e2e.tag>${project.version}</e2e.tag>
     <!-- The profile skips the tests of all other modules. -->
@@ -30,7 +30,7 @@
   </properties>
 
   <dependencies>
-    <!-- Says that the images come first. -->
+    <!-- The images must be built first. -->
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-images</artifactId>

@@ -1,5 +1,5 @@
-# The operator for SerfClusters of its own namespace only: kubectl apply -k deploy/namespaced
-# Its one right beyond that is to look at nodes, which belong to no namespace.
+# Generated from charts/kserf by KustomizeFilesTest. Do not edit.
+# An operator that manages only its own namespace: kubectl apply -k deploy/namespaced
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -16,15 +16,6 @@ patches:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRoleBinding
       metadata: {name: kserf-operator}
-  - patch: |-
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: kserf-operator, namespace: kserf-system}
-      spec:
-        template:
-          spec:
-            containers:
-              - name: operator
-                env:
-                  - name: KSERF_WATCH_NAMESPACES
-                    value: kserf-system
+  - target: {kind: Deployment, name: kserf-operator}
+    patch: |-
+      - {op: add, path: /spec/template/spec/containers/0/env/0, value: {"name":"KSERF_WATCH_NAMESPACES","value":"kserf-system"}}

@@ -10,7 +10,7 @@ import (
 	"unsafe"
 )
 
-// A line's router drops what does not fit into its queue.
+// The link's router drops packets that do not fit into its queue.
 const queueLength = 10_000
 
 type packet struct {
@@ -45,7 +45,7 @@ func openDevice(name string) (int, error) {
 	return device, nil
 }
 
-// line joins the device of makeDevice to a new one in this network. Each packet takes the delay, and a share of them is lost.
+// line connects the device from makeDevice to a new device in this network. Each packet is delayed, and a share of them is lost.
 func line(file int, name, delayText, lossText string) error {
 	delay, err := time.ParseDuration(delayText)
 	if err != nil {

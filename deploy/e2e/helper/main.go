@@ -95,7 +95,7 @@ func listen(file int, address string, command []string) error {
 	return runWith(int(socket.Fd()), file, command)
 }
 
-// runWith becomes the command, which has an open file under this number.
+// runWith executes the command, with the file open as this descriptor.
 func runWith(open, file int, command []string) error {
 	program, err := exec.LookPath(command[0])
 	if err != nil {

@@ -15,7 +15,9 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chart's alert rules, as Prometheus' own promtool evaluates them. */
+/**
+ * Evaluates the chart's alert rules with Prometheus's promtool.
+ */
 class AlertsTest {
   private static final Path CASES = Repository.path("charts/src/test/resources/alerts.yaml");
 
@@ -52,7 +54,9 @@ class AlertsTest {
     assertThat(Files.readString(Repository.path("docs/metrics.md"))).contains(alerts);
   }
 
-  /** That page is compared with what agents and operators serve. */
+  /**
+ * Other tests compare that page with the metrics that agents and operators serve.
+ */
   @Test
   void theirMetricsAreThoseOfTheGuide() throws IOException {
     var metrics =

@@ -17,15 +17,17 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** A real Kubernetes API server on loopback, as empty as a new cluster's, with its etcd. */
+/**
+ * A real, empty Kubernetes API server with its etcd, on loopback.
+ */
 final class ChartApiServer implements AutoCloseable {
   private final Path binaries = FetchedBinary.KUBERNETES.orSkip();
   private final Path folder;
   private final List<Process> processes = new ArrayList<>();
 
   /**
-   * @param folder an empty one, for what it keeps
-   */
+ * @param folder an empty directory for the server's state
+ */
   ChartApiServer(Path folder) {
     this.folder = folder;
     int port = FreePorts.free();
@@ -42,19 +44,25 @@ final class ChartApiServer implements AutoCloseable {
     }
   }
 
-  /** With every right. */
+  /**
+ * A kubeconfig with all permissions.
+ */
   Path kubeconfig() {
     return folder.resolve("kubeconfig");
   }
 
-  /** Output of a kubectl that succeeds. */
+  /**
+ * Runs kubectl, which must succeed, and returns its output.
+ */
   String kubectl(String... args) {
     var result = run("", args);
     assertThat(result.exit()).as(result.text()).isZero();
     return result.text();
   }
 
-  /** What kubectl says and how it ends. */
+  /**
+ * The exit code and output of kubectl.
+ */
   record Result(int exit, String text) {}
 
   Result run(String input, String... args) {

@@ -9,7 +9,9 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the chart makes of its values. */
+/**
+ * Checks the objects that the chart renders from its values.
+ */
 class ChartTest {
   private static final String OPERATOR = "Deployment kserf-system/kserf-operator";
 

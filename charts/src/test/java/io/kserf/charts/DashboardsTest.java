@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The dashboards for Grafana. PlaygroundIT checks that their queries find something. */
+/**
+ * Checks the Grafana dashboards. PlaygroundIT checks that their queries return data.
+ */
 class DashboardsTest {
   private static final Path FOLDER = Rendered.CHART.resolve("files/dashboards");
 

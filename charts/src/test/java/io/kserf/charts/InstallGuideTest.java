@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Commands of docs/install.md name values that the chart takes, and files that are there. */
+/**
+ * Checks that the commands in docs/install.md use valid chart values and existing files.
+ */
 class InstallGuideTest {
   private static final Pattern VALUE = Pattern.compile("--set '?([A-Za-z.]+)=([^ '`]+)");
   private static final Pattern FILE =

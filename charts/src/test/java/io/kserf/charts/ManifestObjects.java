@@ -9,9 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Kubernetes objects of a stream of YAML documents.
- *
- * @param byName sorted, by {@code Kind namespace/name}
+ * The Kubernetes objects in a stream of YAML documents.
+ * @param byName sorted by {@code Kind namespace/name}
  */
 record ManifestObjects(TreeMap<String, JsonNode> byName) {
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());

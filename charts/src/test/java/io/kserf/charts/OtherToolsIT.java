@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The samples of docs/works-with.md are valid by the definitions of the tools that they are for.
+ * Validates the samples in docs/works-with.md against the CRDs of the tools that they are for.
  */
 class OtherToolsIT {
   @TempDir private Path folder;

@@ -8,8 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Values that cannot work are refused before anything is installed, and the message says what
- * would.
+ * Checks that invalid values are rejected before anything is installed, with a message that explains the fix.
  */
 class RefusedValuesTest {
   @ParameterizedTest

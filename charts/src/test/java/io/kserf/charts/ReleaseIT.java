@@ -19,8 +19,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The life of a release on a real API server, a chapter a test. Namespace kserf-system enforces the
- * strictest Pod Security level, and clusters are in another.
+ * Follows the lifecycle of a release on a real API server, with one test per stage. The namespace kserf-system enforces the strictest Pod Security level, so SerfClusters use another namespace.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReleaseIT {
@@ -87,7 +86,7 @@ class ReleaseIT {
     var accepted = create(template);
     assertThat(accepted.exit()).as(accepted.text()).isZero();
 
-    // That the level is enforced at all.
+    // This verifies that the level is enforced at all.
     ((ObjectNode) template.path("spec"))
         .set("hostNetwork", JsonNodeFactory.instance.booleanNode(true));
     assertThat(create(template).text()).contains("violates PodSecurity");

@@ -5,7 +5,9 @@ import io.kserf.binaries.Repository;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The chart as {@code helm template} writes it, for a release that is called kserf. */
+/**
+ * Renders the chart like {@code helm template}, for a release named kserf.
+ */
 final class Rendered {
   static final Path CHART = Repository.path("charts/kserf");
 

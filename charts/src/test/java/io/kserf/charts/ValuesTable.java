@@ -9,13 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The comments of values.yaml as a table: what stands right above a value describes it. */
+/**
+ * Builds a table from the comments in values.yaml. The comment directly above a value describes that value.
+ */
 final class ValuesTable {
   private static final Pattern KEY = Pattern.compile("( *)([A-Za-z_]+):.*");
 
   /**
-   * @param path as {@code --set} takes it
-   */
+ * @param path the value's name for {@code --set}
+ */
   record Row(String path, String preset, String description) {}
 
   private ValuesTable() {}

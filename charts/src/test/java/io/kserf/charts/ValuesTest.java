@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.binaries.Repository;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The chart's README and values.schema.json know the values of values.yaml. To write the README's
- * table anew from its comments:
+ * Checks that the README and values.schema.json match values.yaml. To regenerate the README's
+ * table from the comments in values.yaml:
  *
  * <pre>
  * ./mvnw -q -pl charts -am test -Dtest=ValuesTest -Dsurefire.failIfNoSpecifiedTests=false
@@ -27,7 +25,7 @@ class ValuesTest {
     var text = Repository.read(readme);
     var introduction = text.substring(0, text.indexOf(TABLE) + TABLE.length());
 
-    assertWritten(readme, introduction + ValuesTable.markdown(values()));
+    GeneratedFile.assertCurrent(readme, introduction + ValuesTable.markdown(values()));
   }
 
   @Test
@@ -48,7 +46,7 @@ class ValuesTest {
   private static void assertHas(JsonNode values, JsonNode schema, String path) {
     for (var property : schema.path("properties").properties()) {
       var name = path + "/" + property.getKey();
-      // Helm hands every chart its parent's.
+      // Helm passes the parent's global values to every chart.
       if (!"/global".equals(name)) {
         assertThat(values.at(name).isMissingNode()).as(name + " is missing").isFalse();
         assertHas(values, property.getValue(), name);
@@ -71,12 +69,5 @@ class ValuesTest {
 
   private static String values() {
     return Repository.read(Rendered.CHART.resolve("values.yaml"));
-  }
-
-  private static void assertWritten(Path file, String content) throws IOException {
-    if (Boolean.getBoolean("kserf.charts.write")) {
-      Files.writeString(file, content);
-    }
-    assertThat(file).as("write it anew, see this test's class comment").hasContent(content);
   }
 }

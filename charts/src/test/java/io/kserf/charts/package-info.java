@@ -1,4 +1,6 @@
-/** Holds the Helm chart to what it promises, with Helm itself and a real API server. */
+/**
+ * Tests of the Helm chart, with Helm itself and a real API server.
+ */
 @NullMarked
 package io.kserf.charts;
 

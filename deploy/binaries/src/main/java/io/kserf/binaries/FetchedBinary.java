@@ -6,34 +6,51 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The programs that {@code deploy/binaries/fetch} provides, with their names there. */
+/**
+ * The programs that {@code deploy/binaries/fetch} provides.
+ */
 public enum FetchedBinary {
-  /** The folder with etcd, kube-apiserver, kubectl and other programs of Kubernetes. */
+  /**
+ * The directory with etcd, kube-apiserver, kubectl and other Kubernetes programs.
+ */
   KUBERNETES("kubernetes"),
-  /** HashiCorp's serf, of the version that this project is measured against. */
+  /**
+ * HashiCorp's serf, in the version that Kserf is compared with.
+ */
   SERF("serf"),
-  /** The oldest serf that is still found on machines. Only Debian packages it. */
+  /**
+ * The oldest serf version that is still in use. Only Debian packages it.
+ */
   SERF_0_9("serf-0.9"),
-  /** The folder with packages for Python that connect to agents, as {@code PYTHONPATH} takes it. */
+  /**
+ * A directory for {@code PYTHONPATH} that holds third-party RPC clients.
+ */
   PYTHON_CLIENT("python-client"),
-  /** The folder whose {@code node_modules} holds a package for Node.js that connects to agents. */
+  /**
+ * The directory whose {@code node_modules} holds a third-party RPC client for Node.js.
+ */
   NODE_CLIENT("node-client"),
   /** A terminal for programs under test. */
   TMUX("tmux"),
   ZSH("zsh"),
   FISH("fish"),
-  /** Its tester of rules, {@code promtool}, is in the same folder. */
+  /**
+ * Prometheus. Its rule tester, {@code promtool}, is in the same directory.
+ */
   PROMETHEUS("prometheus"),
-  /** Drives the browser {@code chromium}, which is in the same folder. */
+  /**
+ * The driver for {@code chromium}, which is in the same directory.
+ */
   CHROMEDRIVER("chromedriver"),
   /** Helm 4. */
   HELM("helm"),
-  /** Sets the firewall of a network namespace. */
+  /**
+ * Configures the firewall of a network namespace.
+ */
   NFT("nft"),
   /**
-   * The folder with the files of a newly installed Debian with curl and systemd. The packages of
-   * nginx are in {@code var/cache/apt/archives}.
-   */
+ * The root file system of a fresh Debian installation with curl and systemd. The nginx packages are in {@code var/cache/apt/archives}.
+ */
   NEW_DEBIAN("new-debian");
 
   private final String word;
@@ -43,16 +60,13 @@ public enum FetchedBinary {
   }
 
   /**
-   * Returns its path; the first call may take minutes. If it is unavailable, the calling test is
-   * skipped, or with {@code CI=true} fails, except for those that only Debian provides: {@link
-   * #SERF_0_9}, {@link #ZSH}, {@link #FISH}.
-   */
+ * Returns the program's path. The first call may take minutes. If the program is unavailable, the calling test is skipped. With {@code CI=true} the test fails instead, except for programs that only Debian provides: {@link #SERF_0_9}, {@link #ZSH} and {@link #FISH}.
+ */
   public Path orSkip() {
     return find()
         .orElseThrow(
             () -> {
-              String what =
-                  word + " cannot be had: a line of deploy/binaries/fetch above says what it needs";
+              String what = word + " is unavailable: see the output of deploy/binaries/fetch above";
               return switch (this) {
                 case SERF_0_9, ZSH, FISH -> MissingPrerequisite.skip(what);
                 default -> MissingPrerequisite.skipOrFail(what);
@@ -60,11 +74,13 @@ public enum FetchedBinary {
             });
   }
 
-  /** Returns its path, or nothing if it is unavailable. The first call may take minutes. */
+  /**
+ * Returns the program's path, or nothing if it is unavailable. The first call may take minutes.
+ */
   public Optional<Path> find() {
     var fetch = Repository.path("deploy/binaries/fetch").toString();
     try {
-      // Its progress and errors go to the test's own output.
+      // The script's progress and errors go to the test's output.
       Process process =
           new ProcessBuilder(fetch, word).redirectError(ProcessBuilder.Redirect.INHERIT).start();
       process.getOutputStream().close();

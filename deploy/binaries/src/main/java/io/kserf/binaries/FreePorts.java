@@ -12,9 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Ports of loopback for servers. They lie below those that the kernel gives to outgoing connections
- * (from 32768 on Linux): an outgoing connection could take the port of a server that has not
- * started yet or is restarting.
+ * Allocates loopback ports for servers. The ports are below the kernel's ephemeral range (from 32768 on Linux), so that an outgoing connection cannot take the port of a server that is starting or restarting.
  */
 public final class FreePorts {
   private static final int FIRST = 20_000;
@@ -22,7 +20,9 @@ public final class FreePorts {
 
   private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
-  /** Has a byte for each port, which is locked until the process ends that was given the port. */
+  /**
+ * A file with one byte per port. A process locks the byte of each port that it allocates, until it exits.
+ */
   private static final FileChannel LOCKS = openLocks();
 
   private FreePorts() {}
@@ -39,7 +39,9 @@ public final class FreePorts {
     }
   }
 
-  /** One that is free now, and that no other caller gets, also in other processes. */
+  /**
+ * Returns a port that is free now and that no other caller gets, even in another process.
+ */
   public static int free() {
     while (true) {
       int port = ThreadLocalRandom.current().nextInt(FIRST, END);
@@ -49,7 +51,9 @@ public final class FreePorts {
     }
   }
 
-  /** Whether no other process has been given the port. */
+  /**
+ * Reserves the port, and returns false if another process has reserved it.
+ */
   private static boolean lock(int port) {
     try {
       return LOCKS.tryLock(port, 1, false) != null;

@@ -3,68 +3,52 @@ package io.kserf.binaries;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Map;
 
-/** Programs and files that exist only as modules of Go, for tests. */
+/**
+ * Provides tests with programs and files that are distributed only as Go modules.
+ */
 public final class GoProgram {
-  private static final Map<String, String> ENVIRONMENT =
-      Map.of(
-          "GO111MODULE",
-          "on",
-          "GOWORK",
-          "off",
-          "GOTOOLCHAIN",
-          "local",
-          "CGO_ENABLED",
-          "0",
-          "GOFLAGS",
-          "-mod=readonly -buildvcs=false");
 
   private GoProgram() {}
 
   /**
-   * Builds it. Go keeps what it has built before: this takes a second, except for the first time.
-   * Skips the calling test where Go is missing, or fails it where {@code CI=true}.
-   *
-   * @param module the folder of the Maven module that has it in src/test/go, from the root of this
-   *     repository
-   * @return the program
-   */
+ * Builds the program in a Maven module's src/test/go. Go caches its builds, so only the first call is slow. If Go is missing, the calling test is skipped, or fails with {@code CI=true}.
+ * @param module the Maven module's directory, relative to the repository root
+ * @return the path of the executable
+ */
   public static Path buildOrSkip(String module) {
     return buildOrSkip(module, "src/test/go", ".", "test-program");
   }
 
   /**
-   * Builds the program in a folder of src/test/go that has a go.mod of its own, in the same way.
-   */
-  public static Path buildOrSkip(String module, String folder) {
-    return buildOrSkip(module, "src/test/go/" + folder, ".", folder);
+ * Builds the program in a subdirectory of src/test/go that has its own go.mod.
+ */
+  public static Path buildOrSkip(String module, String directory) {
+    return buildOrSkip(module, "src/test/go/" + directory, ".", directory);
   }
 
   /**
-   * Builds a program of others in the same way. The version is that in src/test/go/go.mod.
-   *
-   * @param main its package, such as {@code sigs.k8s.io/krew/cmd/krew}
-   */
+ * Builds a third-party program in the version that src/test/go/go.mod pins.
+ * @param main the program's package, such as {@code sigs.k8s.io/krew/cmd/krew}
+ */
   public static Path buildToolOrSkip(String module, String main) {
     return buildOrSkip(module, "src/test/go", main, main.substring(main.lastIndexOf('/') + 1));
   }
 
   /**
-   * Downloads the sources of others, for the files in them; skips or fails the test as above.
-   *
-   * @param module with its version, such as {@code sigs.k8s.io/cluster-api@v1.14.2}
-   * @return their folder
-   */
+ * Downloads the sources of a third-party Go module. Skips or fails the test if Go is missing.
+ * @param module the module and its version, such as {@code sigs.k8s.io/cluster-api@v1.14.2}
+ * @return the directory that holds the sources
+ */
   public static Path sourcesOrSkip(String module) {
     var answer = run("go", "mod", "download", "-json", module);
     return Path.of(answer.replaceFirst("(?s).*\"Dir\": \"([^\"]*)\".*", "$1"));
   }
 
   private static Path buildOrSkip(String module, String sources, String main, String name) {
-    var folder = Repository.path(module);
-    var source = folder.resolve(sources);
-    var program = folder.resolve("target").resolve(name);
+    var directory = Repository.path(module);
+    var source = directory.resolve(sources);
+    var program = directory.resolve("target").resolve(name);
     // Tests need no symbols, so the linker need not write them.
     run("go", "-C", source.toString(), "build", "-ldflags=-s -w", "-o", program.toString(), main);
     return program;
@@ -72,7 +56,11 @@ public final class GoProgram {
 
   private static String run(String... words) {
     var command = new ProcessBuilder(words).redirectErrorStream(true);
-    command.environment().putAll(ENVIRONMENT);
+    command.environment().put("GO111MODULE", "on");
+    command.environment().put("GOWORK", "off");
+    command.environment().put("GOTOOLCHAIN", "local");
+    command.environment().put("CGO_ENABLED", "0");
+    command.environment().put("GOFLAGS", "-mod=readonly -buildvcs=false");
     var text = String.join(" ", words);
     try {
       var process = command.start();
@@ -87,7 +75,7 @@ public final class GoProgram {
       throw MissingPrerequisite.skipOrFail("Go is needed for " + text + ": " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted at " + text, e);
+      throw new IllegalStateException("interrupted while running " + text, e);
     }
   }
 }

@@ -7,12 +7,10 @@ public final class MissingPrerequisite {
   private MissingPrerequisite() {}
 
   /**
-   * Skips the calling test with a line that says what is missing. Where {@code CI=true} it fails
-   * instead: there everything must be run.
-   *
-   * @param what what is missing, and what to do about it
-   * @return never
-   */
+ * Skips the calling test and prints what is missing. With {@code CI=true} the test fails instead, because CI must run every test.
+ * @param what what is missing, and how to get it
+ * @return never returns normally
+ */
   public static AssertionError skipOrFail(String what) {
     if ("true".equals(System.getenv("CI"))) {
       throw new AssertionError(what);
@@ -21,11 +19,9 @@ public final class MissingPrerequisite {
   }
 
   /**
-   * Skips the calling test with a line that says what is missing, for things that some machines
-   * cannot have.
-   *
-   * @return never
-   */
+ * Skips the calling test, even in CI, and prints what is missing. Use this for prerequisites that some machines cannot have.
+ * @return never returns normally
+ */
   public static AssertionError skip(String what) {
     System.err.println("==> SKIPPED: " + what);
     return Assumptions.abort(what);

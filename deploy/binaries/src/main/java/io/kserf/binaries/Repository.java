@@ -6,19 +6,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** The files of this repository. Maven names its folder in the property {@code kserf.root}. */
+/**
+ * The files of this repository. Maven passes its root directory in the property {@code kserf.root}.
+ */
 public final class Repository {
   private Repository() {}
 
-  /** The top folder, as an absolute path. */
+  /**
+ * The absolute path of the root directory.
+ */
   public static Path root() {
-    String folder = System.getProperty("kserf.root");
+    String directory = System.getProperty("kserf.root");
     Objects.requireNonNull(
-        folder, "run the test with ./mvnw, or set -Dkserf.root to the repository's folder");
-    return Path.of(folder).toAbsolutePath();
+        directory, "run the test with ./mvnw, or set -Dkserf.root to the repository's root directory");
+    return Path.of(directory).toAbsolutePath();
   }
 
-  /** The absolute path of a file or folder, such as {@code docs/metrics.md}. */
+  /**
+ * The absolute path of a file or directory, such as {@code docs/metrics.md}.
+ */
   public static Path path(String file) {
     return root().resolve(file);
   }

@@ -1,6 +1,5 @@
 /**
- * For tests only: the third-party programs that they run, ports for them, the files of the
- * repository, and how tests are skipped if a program is missing.
+ * Test support: third-party programs, free ports, the repository's files, and skipping tests whose prerequisites are missing.
  */
 @NullMarked
 package io.kserf.binaries;

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where Kserf is installed: {@code -De2e=namespaces}, {@code k3s} or {@code kubeconfig}. A test
- * that needs what a cluster cannot do is skipped there.
+ * The cluster on which Kserf is installed: {@code -De2e=namespaces}, {@code k3s} or {@code kubeconfig}. A test is skipped if the cluster lacks a capability that it needs.
  */
 interface Cluster extends AutoCloseable {
   /** Starts the cluster that {@code -De2e} names. Skips the calling test if that is impossible. */
@@ -32,13 +31,14 @@ interface Cluster extends AutoCloseable {
   }
 
   /**
-   * Makes Kserf available to the nodes.
-   *
-   * @return what follows {@code helm install kserf} to install it from there
-   */
+ * Makes Kserf's images and chart available to the nodes.
+ * @return the arguments that follow {@code helm install kserf}
+ */
   List<String> publish();
 
-  /** containerd's client on a node. */
+  /**
+ * Runs containerd's client on a node.
+ */
   default void ctr(String node, String... words) {
     throw cannot("its nodes' containerd is out of reach");
   }
@@ -52,9 +52,8 @@ interface Cluster extends AutoCloseable {
   }
 
   /**
-   * The node that leads etcd, kube-controller-manager and kube-scheduler, by these names. Empty if
-   * the control plane runs on none of the nodes.
-   */
+ * The leader nodes of etcd, kube-controller-manager and kube-scheduler, keyed by component. Empty if the control plane does not run on the nodes.
+ */
   default Map<String, String> leaders() {
     throw cannot("its control plane is out of reach");
   }
@@ -83,10 +82,9 @@ interface Cluster extends AutoCloseable {
   }
 
   /**
-   * Makes the firewall of a node's host drop these incoming packets, and no others.
-   *
-   * @param packets in the syntax of {@code nft}; none for a firewall that accepts everything
-   */
+ * Makes a node's firewall drop exactly these incoming packets.
+ * @param packets matches in {@code nft} syntax; with none, the firewall accepts everything
+ */
   default void drop(String node, String... packets) {
     throw cannot("its nodes' firewalls are out of reach");
   }
@@ -101,7 +99,9 @@ interface Cluster extends AutoCloseable {
     throw cannot("its pod network is out of reach");
   }
 
-  /** Skips the test if pods can have no disks of driver {@code kserf.test/disk}. */
+  /**
+ * Skips the test if pods cannot use disks from the {@code kserf.test/disk} driver.
+ */
   default void requireDisks() {
     throw cannot("it has no disks for tests");
   }
@@ -112,10 +112,9 @@ interface Cluster extends AutoCloseable {
   }
 
   /**
-   * Starts a program in the nodes' network, but on none of them.
-   *
-   * @param log gets what it prints
-   */
+ * Starts a program on the nodes' network, but outside every node.
+ * @param log receives the program's output
+ */
   default Process startOutside(Path log, List<String> command) {
     throw cannot("its network is out of reach");
   }
@@ -125,7 +124,9 @@ interface Cluster extends AutoCloseable {
     throw cannot("its network is out of reach");
   }
 
-  /** {@code deploy/e2e/helper}, for {@link #startOn}. */
+  /**
+ * The path of {@code deploy/e2e/helper}, for use with {@link #startOn}.
+ */
   default Path helper() {
     throw cannot("its network is out of reach");
   }
@@ -135,17 +136,23 @@ interface Cluster extends AutoCloseable {
     throw cannot("its network is out of reach");
   }
 
-  /** Adds a site of two machines, whose line to the nodes is slow and loses packets. */
+  /**
+ * Adds a site with two machines, whose link to the nodes is slow and lossy.
+ */
   default void addSite() {
     throw cannot("its network is out of reach");
   }
 
-  /** Starts a program there, as {@link #startOutside} does. */
+  /**
+ * Starts a program at that site, like {@link #startOutside}.
+ */
   default Process startInSite(Path log, List<String> command) {
     throw cannot("its network is out of reach");
   }
 
-  /** Cuts the site's line, or repairs it. */
+  /**
+ * Cuts or restores the site's link.
+ */
   default void cutSite(boolean isCut) {
     throw cannot("its network is out of reach");
   }

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A host's firewall keeps gossip out: the SerfCluster names the node and what to open. */
+/**
+ * When a host's firewall blocks gossip, the SerfCluster names the node and the port to open.
+ */
 @ExtendWith(OnCluster.class)
 @Order(10)
 final class FirewallIT {
@@ -50,7 +52,7 @@ final class FirewallIT {
     fleet.cluster.drop(node, "udp dport 7946", "tcp dport 7946");
 
     fleet.times.until("UDP and TCP dropped: GossipBlocked", () -> says("GossipBlocked"));
-    // What it sends still gets out, so it refutes its failure now and then.
+    // The agent can still send, so it occasionally refutes its failure.
     fleet.times.until(
         "the member is back for a moment: still GossipBlocked",
         () -> !fleet.isUnhealthy(node) && says("GossipBlocked"));
@@ -61,7 +63,9 @@ final class FirewallIT {
     return degraded().filter(condition -> condition.reason().equals(reason)).isPresent();
   }
 
-  /** What is wrong with the cluster; empty if nothing is. */
+  /**
+ * The message of the Degraded condition, or an empty string if the cluster is healthy.
+ */
   private String degradedMessage() {
     return degraded().map(Condition::message).orElse("");
   }

@@ -108,7 +108,9 @@ final class Fleet implements AutoCloseable {
     return members().alive() >= nodes.size() && nodes.stream().noneMatch(this::isUnhealthy);
   }
 
-  /** Whether the cluster is whole, and no agent starts or gets keys any more. */
+  /**
+ * Whether all agents are alive, and none is still starting or receiving keys.
+ */
   boolean isSettled() {
     var status = status();
     return isWhole()
@@ -142,7 +144,9 @@ final class Fleet implements AutoCloseable {
     return Boolean.TRUE.equals(api.nodes().withName(node).get().getSpec().getUnschedulable());
   }
 
-  /** The nodes that get connections to a Service. */
+  /**
+ * The nodes that receive connections to a Service.
+ */
   List<String> endpoints(String service) {
     return endpointSlices(service).list().getItems().stream().flatMap(Fleet::readyNodes).toList();
   }
@@ -197,7 +201,9 @@ final class Fleet implements AutoCloseable {
         .getItems();
   }
 
-  /** The IDs of the operators' running containers. An operator that exits loses its ID. */
+  /**
+ * The IDs of the operators' running containers. An operator that restarts gets a new ID.
+ */
   List<String> operatorContainersExceptOn(String node) {
     return operators().stream()
         .filter(pod -> !node.equals(pod.getSpec().getNodeName()))
@@ -207,7 +213,9 @@ final class Fleet implements AutoCloseable {
         .toList();
   }
 
-  /** The node that leads each component: etcd, and those of {@link #leaseHolders}. */
+  /**
+ * The leader node of etcd and of each component in {@link #leaseHolders}.
+ */
   Map<String, String> leaders() {
     var leaders = new TreeMap<>(cluster.leaders());
     leaders.putAll(leaseHolders());
@@ -301,7 +309,9 @@ final class Fleet implements AutoCloseable {
     kubectl("patch", object, "--type=merge", "--patch", change);
   }
 
-  /** kubectl's output; in Kserf's namespace unless the command names all. */
+  /**
+ * Runs kubectl and returns its output. It uses Kserf's namespace, unless the command selects all namespaces.
+ */
   String kubectl(String... words) {
     var command = new ArrayList<>(List.of(words));
     if (!command.contains("--all-namespaces")) {

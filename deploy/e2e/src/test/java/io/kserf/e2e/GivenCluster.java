@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cluster of the user's: that of {@code -De2e.kubeconfig}, else of {@code KUBECONFIG}. Its nodes
- * find the images themselves, by {@code -De2e.registry} and {@code -De2e.tag}.
+ * An existing cluster, selected by {@code -De2e.kubeconfig} or else {@code KUBECONFIG}. Its nodes pull the images that {@code -De2e.registry} and {@code -De2e.tag} specify.
  */
 final class GivenCluster implements Cluster {
   private final Path kubeconfig;

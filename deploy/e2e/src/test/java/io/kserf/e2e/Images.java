@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The images that the build has made, or those that {@code -De2e.registry} and the like name. */
+/**
+ * The images from this build, or the images that {@code -De2e.registry} and {@code -De2e.tag} specify.
+ */
 final class Images {
   static final String TAG = System.getProperty("e2e.tag");
   static final String REGISTRY = System.getProperty("e2e.registry");
@@ -18,9 +20,8 @@ final class Images {
   private Images() {}
 
   /**
-   * For {@code helm install kserf}: this checkout's chart, with the images of {@code
-   * -De2e.registry}.
-   */
+ * The arguments for {@code helm install kserf} that select this checkout's chart and the images in {@code -De2e.registry}.
+ */
   static List<String> chart() {
     return List.of(
         Repository.path("charts/kserf").toString(),

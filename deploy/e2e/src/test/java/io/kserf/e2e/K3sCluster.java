@@ -25,8 +25,7 @@ import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
 /**
- * k3s in containers of a Docker engine: a server without a kubelet, and one container for each
- * node. So nodes can lose their power and their link, but the control plane cannot.
+ * k3s in Docker containers: a server without a kubelet, and one container per node. Nodes can lose power or their link, but the control plane cannot.
  */
 final class K3sCluster implements Cluster {
   private static final DockerImageName IMAGE = DockerImageName.parse("rancher/k3s:v1.35.4-k3s1");
@@ -87,7 +86,9 @@ final class K3sCluster implements Cluster {
     }
   }
 
-  /** A running container says nothing about its kubelet and its containerd. */
+  /**
+ * A running container does not mean that its kubelet and containerd are ready.
+ */
   private void awaitReady(String node) {
     await(node + " is Ready")
         .atMost(NODE_START)
@@ -155,8 +156,8 @@ final class K3sCluster implements Cluster {
   }
 
   /**
-   * The link goes first: otherwise the kernel would close the connections of the killed processes.
-   */
+ * The link is cut first, because otherwise the kernel would close the connections of the killed processes.
+ */
   @Override
   public void cutPower(String node) {
     disconnect(node);
@@ -176,10 +177,12 @@ final class K3sCluster implements Cluster {
 
   @Override
   public void awaitControlPlane() {
-    // The loss of a node does not affect it.
+    // Losing a node does not affect the control plane.
   }
 
-  /** The interface stays: without it, the kernel would delete the node's pod network for good. */
+  /**
+ * The interface is kept, because without it the kernel would permanently delete the node's pod network.
+ */
   @Override
   public void unplug(String node) {
     dropPackets(node, "--insert");

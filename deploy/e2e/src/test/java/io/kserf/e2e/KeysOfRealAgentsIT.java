@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The cluster gets another key while it works, and so does a member outside if there can be one.
+ * Rotates the key of a running cluster, including an external member if the cluster supports one.
  */
 @ExtendWith(OnCluster.class)
 @Order(3)

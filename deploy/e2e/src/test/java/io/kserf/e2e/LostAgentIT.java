@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * An agent stops and its node keeps running: Kubernetes starts another one, which joins the cluster
- * again.
+ * An agent stops while its node keeps running. Kubernetes starts a new agent, which rejoins the cluster.
  */
 @ExtendWith(OnCluster.class)
 @Order(4)
@@ -54,7 +53,9 @@ final class LostAgentIT {
     assertThat(uid(successor())).isEqualTo(uid(lost));
   }
 
-  /** The pod that the node has now; the lost one while there is no other. */
+  /**
+ * The node's current pod, which is the lost pod until a replacement exists.
+ */
   private Pod successor() {
     return fleet.agents().stream()
         .filter(pod -> node().equals(pod.getSpec().getNodeName()))

@@ -28,7 +28,9 @@ final class LostNodeIT {
     this.fleet = fleet;
   }
 
-  /** From the samples, whose own times would make this test wait for minutes. */
+  /**
+ * The samples are applied with shorter times, so that this test does not wait for minutes.
+ */
   @BeforeEach
   void anApplicationAndAPolicy() {
     fleet.apply("serfhealingpolicy.yaml");
@@ -63,7 +65,9 @@ final class LostNodeIT {
                 && fleet.nodes().stream().allMatch(node -> isReachable(node, "True")));
   }
 
-  /** The worst case: etcd, the controller-manager, the scheduler and the operators all elect. */
+  /**
+ * The worst case: etcd, the controller-manager, the scheduler and the operators all need a new leader.
+ */
   @Test
   @Order(1)
   void theNodeThatLeadsEverythingLosesItsPower() {

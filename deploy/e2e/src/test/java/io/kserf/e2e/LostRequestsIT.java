@@ -21,8 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * How many requests a Service's client loses when a node fails, with Kserf and without. The client
- * is on a living node, and kube-proxy routes its requests.
+ * Counts the requests that a Service's client loses when a node fails, with and without Kserf. The client runs on a healthy node, and kube-proxy routes its requests.
  */
 @ExtendWith(OnCluster.class)
 @Order(7)
@@ -32,7 +31,9 @@ final class LostRequestsIT {
 
   private final Fleet fleet;
 
-  /** The node that fails. It leads nothing, so that the cuts with and without Kserf are alike. */
+  /**
+ * The node that fails. It leads no component, so that the runs with and without Kserf are comparable.
+ */
   private String node;
 
   private String clientNode;
@@ -46,7 +47,7 @@ final class LostRequestsIT {
 
   @BeforeEach
   void aServiceWithAPodOnEachNode() {
-    fleet.cluster.helper(); // Skips the test where its client cannot run.
+    fleet.cluster.helper(); // Skips the test if its client cannot run.
     fleet.kubectl("apply", "-f", HELLO);
     // An older policy remembers earlier failures, and keeps the pods of a flapping node not ready.
     fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
@@ -128,7 +129,9 @@ final class LostRequestsIT {
     return lost;
   }
 
-  /** Until kube-proxy sends the node no requests any more. */
+  /**
+ * Applies the fault, and waits until kube-proxy stops sending requests to the node.
+ */
   private void lose(Consumer<String> cut, Consumer<String> restore) {
     cut.accept(node);
     try {

@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What {@code deploy/e2e/cluster} runs: a stacked control plane and kubelets in namespaces of this
- * machine.
+ * The cluster that {@code deploy/e2e/cluster} runs: a stacked control plane and kubelets in Linux namespaces on this machine.
  */
 final class NamespaceCluster implements Cluster {
   private static final Path FOLDER = Repository.path("deploy/e2e");
@@ -65,13 +64,17 @@ final class NamespaceCluster implements Cluster {
     return STATE.resolve("kubeconfig");
   }
 
-  /** Its kubelets bring changed Secrets sooner than others: see deploy/e2e/node. */
+  /**
+ * These kubelets update mounted Secrets sooner than by default. See deploy/e2e/node.
+ */
   @Override
   public Map<String, Object> values() {
     return Map.of("operator.env.KSERF_MOUNT_DELAY", "20s");
   }
 
-  /** As a release does, but into the cluster's own registry, from which nodes pull all images. */
+  /**
+ * Publishes like a release, but to the cluster's own registry, from which nodes pull all images.
+ */
   @Override
   public List<String> publish() {
     var publish = Repository.path("deploy/publish").toString();
@@ -166,7 +169,9 @@ final class NamespaceCluster implements Cluster {
     return STATE.resolve("helper");
   }
 
-  /** In the network of the switch that connects the nodes. */
+  /**
+ * The program runs in the network namespace of the switch that connects the nodes.
+ */
   @Override
   public Process startOutside(Path log, List<String> command) {
     return startIn("switch", log, command);
@@ -217,7 +222,9 @@ final class NamespaceCluster implements Cluster {
     return run(process(List.of(words)));
   }
 
-  /** Returns what it prints. Progress and errors go to the test's own output. */
+  /**
+ * Returns the program's stdout. Progress and errors go to the test's output.
+ */
   private static String run(ProcessBuilder command) {
     try {
       var running = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();

@@ -8,13 +8,12 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Installs Kserf before the first test and hands the {@link Fleet} to all: one cluster serves them,
- * in the order in which a person would try things. Each leaves every agent alive.
+ * Installs Kserf before the first test, and passes the same {@link Fleet} to all tests. They run in the order in which a user would try things, and each test must leave every agent alive.
  */
 final class OnCluster implements BeforeAllCallback, ParameterResolver {
   @Override
   public void beforeAll(ExtensionContext context) {
-    // Here and not when a test asks for it: there, a skip would count as a failure.
+    // Install here rather than during parameter resolution, where a skip would count as a failure.
     store(context).computeIfAbsent(Fleet.class, _ -> Fleet.install(), Fleet.class);
   }
 
@@ -28,7 +27,9 @@ final class OnCluster implements BeforeAllCallback, ParameterResolver {
     return store(context).get(Fleet.class, Fleet.class);
   }
 
-  /** JUnit closes its content after the last test. */
+  /**
+ * JUnit closes the store's content after the last test.
+ */
   private static Store store(ExtensionContext context) {
     return context.getRoot().getStore(Namespace.create(OnCluster.class));
   }

@@ -43,7 +43,8 @@ final class OutsiderIT {
 
       assertThat(serf.run("reachability")).contains("Successfully contacted all live nodes");
     } finally {
-      // Each is sent once, so a later run on the same cluster needs new objects.
+      // Events and queries are sent only once, so a later run on the same cluster needs new
+      // objects.
       fleet.kubectl("delete", "serfevent/deploy-v42", "serfquery/load", "--ignore-not-found");
     }
   }

@@ -48,7 +48,7 @@ final class PodHandlersIT {
 
   @BeforeEach
   void startTheApplication() {
-    // A ConfigMap must take as long as on a user's cluster, so this is the kubelet's default.
+    // Use the kubelet's default, so that a ConfigMap propagates as slowly as on a user's cluster.
     fleet.nodes().forEach(node -> fleet.cluster.setSyncFrequency(node, "1m"));
     fleet.patch("serfcluster/fleet", "spec: {allowedNamespaces: {from: All}}");
     shop("apply", "-f", Repository.path("deploy/e2e/shop.yaml").toString());
@@ -138,7 +138,9 @@ final class PodHandlersIT {
         secondsUntilAllLog(receivers, "io.kserf.user " + payload, sent));
   }
 
-  /** Replaces the pod by one that has the same address and port, but that no handler selects. */
+  /**
+ * Replaces the pod with a pod that has the same address and port, but that no handler selects.
+ */
   private Pod takeOverTheAddressOf(Pod pod) {
     var address = pod.getStatus().getPodIP();
     shop("delete", "pod", name(pod));
@@ -234,7 +236,9 @@ final class PodHandlersIT {
     return fleet.api.resource(pod).waitUntilReady(2, TimeUnit.MINUTES);
   }
 
-  /** Returns the name of a file with this object. */
+  /**
+ * Writes this object to a file, and returns the file's name.
+ */
   private String manifest(String kind, String name, String spec) throws IOException {
     var text =
         """

@@ -10,7 +10,9 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 
-/** How long things took, as a table that is printed when all tests are over. */
+/**
+ * Collects durations in a table that is printed after the last test.
+ */
 final class Times {
   /** With kubelets that update Secrets slowly, a key rotation takes five minutes. */
   private static final Duration DEADLINE = Duration.ofMinutes(8);
@@ -35,15 +37,16 @@ final class Times {
   }
 
   /**
-   * Starts to measure now.
-   *
-   * @param what the event that happens now
-   */
+ * Starts measuring.
+ * @param what the event that has just happened
+ */
   Race after(String what) {
     return new Race(what);
   }
 
-  /** Several conditions that are expected, in any order. */
+  /**
+ * Several conditions that are expected to become true, in any order.
+ */
   final class Race {
     private final String after;
     private final long began = System.nanoTime();
@@ -65,7 +68,7 @@ final class Times {
         Awaitility.await(after)
             .atMost(DEADLINE)
             .pollInterval(Duration.ofMillis(100))
-            // If the API server is overloaded, it is asked again.
+            // Retry if the API server is overloaded.
             .ignoreExceptionsInstanceOf(KubernetesClientException.class)
             .until(this::isOver);
       } finally {

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/two-data-centres.md, with all its commands, and expects what it shows. */
+/**
+ * Runs all commands in docs/two-data-centres.md, and checks their output against the page.
+ */
 @ExtendWith(OnCluster.class)
 @Order(11)
 final class TwoSitesIT {

@@ -32,8 +32,8 @@ final class UninstallIT {
   }
 
   /**
-   * The remaining objects with a name of Kserf's or the cluster's. Events about them do not count.
-   */
+ * The remaining objects that are named after Kserf or the cluster, excluding Events.
+ */
   private Stream<String> objects() {
     var kinds =
         fleet

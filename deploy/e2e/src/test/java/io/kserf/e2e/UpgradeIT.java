@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Agents get another image one after the other, and no member declares one failed. */
+/**
+ * Agents are upgraded to another image one at a time, and no agent is declared failed.
+ */
 @ExtendWith(OnCluster.class)
 @Order(8)
 final class UpgradeIT {

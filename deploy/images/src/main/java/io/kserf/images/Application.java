@@ -3,11 +3,8 @@ package io.kserf.images;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.LocalDateTime;
 import java.util.Collections;
 import java.util.jar.Attributes;
@@ -20,19 +17,17 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * An application as an image holds it: its jars are not compressed, because the layers are. A layer
- * is compressed as a whole, and a jar class by class, so the layer becomes a third smaller, and the
- * JVM has nothing to inflate when it starts. Times in jars are all the same, so that the same
- * classes make the same bytes.
+ * Prepares an application for an image by storing its jars uncompressed. An image layer is compressed as a whole, whereas a jar is compressed class by class. The layer therefore becomes a third smaller, and the JVM has nothing to inflate at startup. All entries get the same timestamp, so that builds are reproducible.
  */
 final class Application {
-  /** The earliest time that zip files can store; without a zone, as they have none. */
+  /**
+ * The earliest time that a zip file can store. Zip files have no time zone.
+ */
   private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
   /**
-   * Files for builds, unused tables of a cipher, an unused compression library, and signatures: the
-   * JVM would check them in every start, and record no class of a signed jar.
-   */
+ * Build metadata, unused cipher tables, an unused compression library, and signatures. The JVM would verify the signatures at every start, and would leave signed classes out of the AOT cache.
+ */
   private static final Pattern EXCLUDED =
       Pattern.compile(
           "^META-INF/(jandex\\.idx|maven/.*/pom\\.xml|[^/]+\\.(SF|RSA|DSA|EC))$"
@@ -42,30 +37,22 @@ final class Application {
 
   private Application() {}
 
-  /** Copies what Quarkus built, without recordings of starts that happened elsewhere. */
+  /**
+ * Copies the Quarkus build output, except for AOT caches, which are not valid in the image.
+ */
   static void copy(Path built, Path copy) throws IOException {
-    Files.walkFileTree(
-        built,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
-              throws IOException {
-            Files.createDirectories(copy.resolve(built.relativize(folder)));
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Path target = copy.resolve(built.relativize(file));
-            if (file.toString().endsWith(".jar")) {
-              copyUncompressed(file, target);
-            } else if (!file.toString().endsWith(".aot")) {
-              Files.copy(file, target);
-            }
-            return FileVisitResult.CONTINUE;
-          }
-        });
+    try (var files = Files.walk(built)) {
+      for (Path file : files.toList()) {
+        Path target = copy.resolve(built.relativize(file));
+        if (Files.isDirectory(file)) {
+          Files.createDirectories(target);
+        } else if (file.toString().endsWith(".jar")) {
+          copyUncompressed(file, target);
+        } else if (!file.toString().endsWith(".aot")) {
+          Files.copy(file, target);
+        }
+      }
+    }
   }
 
   private static void copyUncompressed(Path jar, Path copy) throws IOException {
@@ -90,7 +77,9 @@ final class Application {
     }
   }
 
-  /** An entry's content. A manifest loses its checksums: they belong to the excluded signatures. */
+  /**
+ * Reads an entry. Digests are removed from the manifest, because they belong to the excluded signatures.
+ */
   private static byte[] content(ZipFile jar, ZipEntry entry) throws IOException {
     try (var content = jar.getInputStream(entry)) {
       if (!entry.getName().equals(JarFile.MANIFEST_NAME)) {

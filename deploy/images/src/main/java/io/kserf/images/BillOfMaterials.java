@@ -1,18 +1,11 @@
 package io.kserf.images;
 
-import static java.util.stream.Collectors.toMap;
-
 import com.github.packageurl.MalformedPackageURLException;
 import com.github.packageurl.PackageURL;
 import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Properties;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.cyclonedx.Version;
 import org.cyclonedx.exception.GeneratorException;
@@ -23,9 +16,7 @@ import org.cyclonedx.model.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of an image in CycloneDX's format: the distribution's packages, Java, and the libraries
- * that lie in it. It has neither a timestamp nor a serial number, so the same parts give the same
- * text.
+ * An image's software bill of materials in CycloneDX format: the distribution's packages, Java and the libraries. It has no timestamp or serial number, so it is reproducible.
  */
 final class BillOfMaterials {
   private final Bom bom = new Bom();
@@ -33,9 +24,8 @@ final class BillOfMaterials {
   private BillOfMaterials() {}
 
   /**
-   * Reads the image's files, as deploy/images/build-rootfs has put them, and the list that Quarkus
-   * made.
-   */
+ * Reads the root file system that deploy/images/build-rootfs created, and Quarkus's list of dependencies.
+ */
   static String of(ImageProgram program, String version, Path root, Path application)
       throws IOException, GeneratorException {
     var made = new BillOfMaterials();
@@ -45,46 +35,39 @@ final class BillOfMaterials {
     metadata.setComponent(subject);
     made.bom.setMetadata(metadata);
     made.addPackages(
-        root.resolve("var/lib/dpkg/status.d"), property(root.resolve("etc/os-release"), "ID"));
+        root.resolve("var/lib/dpkg/status.d"), field(root.resolve("etc/os-release"), "ID="));
     made.addJava(root.resolve("opt/kserf/lib/runtime/release"));
     made.addLibraries(application);
     return BomGeneratorFactory.createJson(Version.VERSION_16, made.bom).toJsonString(true);
   }
 
   private void addPackages(Path packages, String distribution) throws IOException {
-    for (Path file : sorted(packages)) {
-      Map<String, String> fields = fields(file);
-      String name = fields.getOrDefault("Package", file.getFileName().toString());
-      bom.addComponent(
-          component(
-              Component.Type.LIBRARY,
-              "deb",
-              distribution,
-              name,
-              fields.getOrDefault("Version", "")));
+    try (var files = Files.list(packages)) {
+      for (Path file : files.sorted().toList()) {
+        String name = field(file, "Package: ");
+        String version = field(file, "Version: ");
+        bom.addComponent(component(Component.Type.LIBRARY, "deb", distribution, name, version));
+      }
     }
   }
 
-  /** The first line of each field of a Debian package's description. */
-  private static Map<String, String> fields(Path file) throws IOException {
+  /** The rest of the first line that starts with the prefix, without quotes. */
+  private static String field(Path file, String prefix) throws IOException {
     return Files.readAllLines(file).stream()
-        .filter(line -> !line.startsWith(" ") && line.contains(": "))
-        .map(line -> line.split(": ", 2))
-        .collect(toMap(field -> field[0], field -> field[1], (first, _) -> first, TreeMap::new));
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> line.substring(prefix.length()).replace("\"", ""))
+        .findFirst()
+        .orElse("");
   }
 
   private void addJava(Path release) throws IOException {
-    String version = property(release, "JAVA_VERSION");
+    String version = field(release, "JAVA_VERSION=");
     bom.addComponent(component(Component.Type.PLATFORM, "generic", null, "openjdk", version));
   }
 
-  private static String property(Path file, String name) throws IOException {
-    var properties = new Properties();
-    properties.load(new StringReader(Files.readString(file)));
-    return properties.getProperty(name, "").replace("\"", "");
-  }
-
-  /** Quarkus lists {@code group:artifact:classifier:type:version}, also what it left out later. */
+  /**
+ * Quarkus lists {@code group:artifact:classifier:type:version}, including libraries that it later omits.
+ */
   private void addLibraries(Path application) throws IOException {
     List<String> files;
     try (Stream<Path> jars = Files.walk(application.resolve("lib"))) {
@@ -95,14 +78,6 @@ final class BillOfMaterials {
       if (part.length == 5 && files.contains(part[0] + "." + part[1] + "-" + part[4] + ".jar")) {
         bom.addComponent(component(Component.Type.LIBRARY, "maven", part[0], part[1], part[4]));
       }
-    }
-  }
-
-  private static List<Path> sorted(Path folder) {
-    try (var files = Files.list(folder)) {
-      return files.sorted().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + folder, e);
     }
   }
 
@@ -118,7 +93,8 @@ final class BillOfMaterials {
       component.setPurl(url);
       component.setBomRef(url.canonicalize());
     } catch (MalformedPackageURLException e) {
-      throw new IllegalArgumentException("no package URL can name " + name + " " + version, e);
+      throw new IllegalArgumentException(
+          "cannot build a package URL for " + name + " " + version, e);
     }
     return component;
   }

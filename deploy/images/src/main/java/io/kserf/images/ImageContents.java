@@ -19,7 +19,9 @@ public final class ImageContents {
   private final String registry = System.getProperty("images.registry");
   private final String version = System.getProperty("kserf.version");
 
-  /** The agent as a native executable; empty if Java is to run it. */
+  /**
+ * The path of the agent's native executable, or empty for a JVM image.
+ */
   private final String executable = System.getProperty("images.executable", "");
 
   private ImageContents() {}
@@ -51,7 +53,7 @@ public final class ImageContents {
   private Path write(ImageProgram program, Path application) throws Exception {
     Path root = out.resolve(program.rootfsName());
     buildRootfs(program.rootfsName(), application, root);
-    // A native executable is made of the same libraries, which cannot be seen in it.
+    // A native executable hides its libraries, so they are listed from the JVM build.
     Files.writeString(
         root.resolve("opt/kserf/" + program.title + ".cdx.json"),
         BillOfMaterials.of(program, version, root, repository.resolve(program.application())));
@@ -66,7 +68,7 @@ public final class ImageContents {
             .inheritIO();
     process.environment().put("JAVA_HOME", System.getProperty("java.home"));
     if (process.start().waitFor() != 0) {
-      throw new IllegalStateException("deploy/images/build-rootfs failed: a line above says why");
+      throw new IllegalStateException("deploy/images/build-rootfs failed: see its output above");
     }
   }
 

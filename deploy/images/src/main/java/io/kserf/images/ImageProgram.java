@@ -1,11 +1,15 @@
 package io.kserf.images;
 
-/** What an image is made for. */
+/**
+ * The programs that have an image.
+ */
 enum ImageProgram {
   AGENT("kserf", "agent/app"),
   OPERATOR("kserf-operator", "operator");
 
-  /** Its launcher's name, and its image's in a registry. */
+  /**
+ * The name of the program's launcher and of its image.
+ */
   final String title;
 
   private final String module;
@@ -15,12 +19,16 @@ enum ImageProgram {
     this.module = module;
   }
 
-  /** As deploy/images/build-rootfs calls it. */
+  /**
+ * The name that deploy/images/build-rootfs expects.
+ */
   String rootfsName() {
     return this == AGENT ? "agent" : "operator";
   }
 
-  /** Where Quarkus builds it, from the repository's root. */
+  /**
+ * The Quarkus build output, relative to the repository root.
+ */
   String application() {
     return module + "/target/quarkus-app";
   }

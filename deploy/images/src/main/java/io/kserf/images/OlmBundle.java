@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The operator as Operator Lifecycle Manager (OLM) installs it: a bundle of format registry+v1. Its
- * ClusterServiceVersion (CSV) has the Deployment and the rights of the Helm chart, from which OLM
- * makes the account, roles and bindings.
+ * Writes the registry+v1 bundle from which Operator Lifecycle Manager (OLM) installs the operator. The bundle's ClusterServiceVersion (CSV) holds the chart's Deployment and permissions, from which OLM creates the ServiceAccount, roles and bindings.
  */
 final class OlmBundle {
-  /** Its image's name in a registry. */
+  /**
+ * The name of the bundle's image.
+ */
   static final String TITLE = "kserf-operator-bundle";
 
   private static final String NAMESPACE = "kserf-system";
@@ -33,7 +33,9 @@ final class OlmBundle {
   private static final List<String> HELM_LABELS =
       List.of("app.kubernetes.io/instance", "app.kubernetes.io/managed-by", "helm.sh/chart");
 
-  /** In the folder metadata, and as labels of the image. */
+  /**
+ * These annotations go into the metadata directory. The Dockerfile repeats them as image labels.
+ */
   private static final Map<String, String> ANNOTATIONS =
       new TreeMap<>(
           Map.of(
@@ -50,13 +52,15 @@ final class OlmBundle {
   private final ObjectNode csv;
   private final ObjectNode spec;
 
-  /** What the chart renders, by kind and name, without what is in the CSV by now. */
+  /**
+ * The chart's objects by kind and name, except those already moved into the CSV.
+ */
   private final Map<String, ObjectNode> objects = new TreeMap<>();
 
   /**
-   * @param registry where the images are
-   * @param version their tag and the bundle's version
-   */
+ * @param registry the registry that holds the images
+ * @param version the images' tag and the bundle's version
+ */
   OlmBundle(Path repository, String registry, String version) throws IOException {
     this.repository = repository;
     this.registry = registry;
@@ -66,38 +70,37 @@ final class OlmBundle {
     this.spec = csv.withObject("/spec");
   }
 
-  void write(Path folder) throws IOException {
+  void write(Path directory) throws IOException {
     render();
     describe();
     addDeployment(take("Deployment", "kserf-operator"));
     take("ServiceAccount", "kserf-operator");
     for (ObjectNode object : List.copyOf(objects.values())) {
       switch (object.path("kind").asText()) {
-        case "ClusterRoleBinding" -> addRights("/install/spec/clusterPermissions", object);
-        case "RoleBinding" -> addRights("/install/spec/permissions", object);
+        case "ClusterRoleBinding" -> addPermissions("/install/spec/clusterPermissions", object);
+        case "RoleBinding" -> addPermissions("/install/spec/permissions", object);
         case "CustomResourceDefinition" -> addCustomResource(object);
-        // OLM refuses a bundle with these.
+        // OLM rejects a bundle that contains these kinds.
         case "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding" ->
             take(object.path("kind").asText(), object.at("/metadata/name").asText());
-        default -> {} // OLM creates it as it is.
+        default -> {} // OLM creates other objects unchanged.
       }
     }
     objects.put("ClusterServiceVersion kserf", csv);
 
-    Path manifests = Files.createDirectories(folder.resolve("manifests"));
+    Path manifests = Files.createDirectories(directory.resolve("manifests"));
     for (var object : objects.entrySet()) {
       var name = object.getKey().toLowerCase(Locale.ROOT).replace(' ', '-');
       YAML.writeValue(manifests.resolve(name + ".yaml").toFile(), object.getValue());
     }
-    Path metadata = Files.createDirectories(folder.resolve("metadata"));
+    Path metadata = Files.createDirectories(directory.resolve("metadata"));
     YAML.writeValue(
         metadata.resolve("annotations.yaml").toFile(), Map.of("annotations", ANNOTATIONS));
   }
 
   /**
-   * Renders the chart for an operator of one namespace. Its rights there are then in Roles, and OLM
-   * grants what is in Roles in each namespace that the user wants the operator to watch.
-   */
+ * Renders the chart for an operator that watches one namespace. Its namespaced permissions are then in Roles, which OLM grants in each namespace that the user selects.
+ */
   private void render() throws IOException {
     var text =
         new Helm(repository.resolve("charts/kserf"))
@@ -113,7 +116,7 @@ final class OlmBundle {
       while (documents.hasNextValue()) {
         ObjectNode object = documents.nextValue();
         ObjectNode metadata = object.withObject("/metadata");
-        metadata.remove(List.of("namespace", "annotations")); // Annotations are for Helm.
+        metadata.remove(List.of("namespace", "annotations")); // Only Helm reads the annotations.
         metadata.withObject("/labels").remove(HELM_LABELS);
         objects.put(key(object.path("kind").asText(), metadata.path("name").asText()), object);
       }
@@ -144,7 +147,7 @@ final class OlmBundle {
         .addObject()
         .put("base64data", Base64.getEncoder().encodeToString(icon))
         .put("mediatype", "image/svg+xml");
-    // Tools that mirror images for clusters without internet read this list.
+    // Tools that mirror images for air-gapped clusters read this list.
     for (ImageProgram program : ImageProgram.values()) {
       spec.withArray("/relatedImages")
           .addObject()
@@ -170,7 +173,7 @@ final class OlmBundle {
         .set("spec", deployment.path("spec"));
   }
 
-  private void addRights(String list, ObjectNode binding) {
+  private void addPermissions(String list, ObjectNode binding) {
     take(binding.path("kind").asText(), binding.at("/metadata/name").asText());
     JsonNode reference = binding.path("roleRef");
     var role = take(reference.path("kind").asText(), reference.path("name").asText());

@@ -1,4 +1,6 @@
-/** Container images of the agent and of the operator, made without a container engine. */
+/**
+ * Writes the files that the Dockerfile copies into the agent, operator and OLM bundle images.
+ */
 @NullMarked
 package io.kserf.images;
 

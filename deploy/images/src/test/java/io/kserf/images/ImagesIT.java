@@ -73,13 +73,15 @@ class ImagesIT {
     }
   }
 
-  /** As a registry stores it. */
+  /**
+ * The size of the image as a registry stores it.
+ */
   private static long compressedSize(Path archive) throws IOException, InterruptedException {
     return Long.parseLong(ShellCommand.run("sh", "-c", "gzip <\"$0\" | wc -c", archive).strip());
   }
 
   @Test
-  void theAgentAnswersCommandsAndStartsFromItsRecordingIfItHasOne() throws Exception {
+  void theAgentAnswersCommandsAndStartsFromItsAotCacheIfItHasOne() throws Exception {
     var image = UnpackedImage.of(ImageProgram.AGENT.title, folder);
     String rpc = "127.0.0.1:" + FreePorts.free();
     String http = "127.0.0.1:" + FreePorts.free();
@@ -100,7 +102,7 @@ class ImagesIT {
         .as("the JVM's warnings about unsuitable options")
         .doesNotContain("warning");
     if (!Boolean.getBoolean("images.native")) {
-      assertThatClassesComeFromTheRecording();
+      assertThatClassesComeFromTheAotCache();
     }
 
     agent.destroy();
@@ -108,7 +110,7 @@ class ImagesIT {
   }
 
   @Test
-  void theOperatorStartsFromItsRecordingAndSaysThatItWaitsForAnApiServer() throws Exception {
+  void theOperatorStartsFromItsAotCacheAndSaysThatItWaitsForAnApiServer() throws Exception {
     var image = UnpackedImage.of(ImageProgram.OPERATOR.title, folder);
     int port = FreePorts.free();
     String options = "-Dquarkus.http.port=" + port + " -Dkubernetes.master=http://127.0.0.1:1 ";
@@ -120,11 +122,13 @@ class ImagesIT {
                 assertThat(Files.readString(output, UTF_8))
                     .contains("waiting: the API server at http://127.0.0.1:1"));
     await().atMost(DEADLINE).until(() -> health("127.0.0.1:" + port + "/q/health/live") == 200);
-    assertThatClassesComeFromTheRecording();
+    assertThatClassesComeFromTheAotCache();
   }
 
-  /** Nearly all: lambdas of libraries and some proxies are made anew in each start. */
-  private void assertThatClassesComeFromTheRecording() throws IOException {
+  /**
+ * A few classes, such as library lambdas and proxies, are generated at every start.
+ */
+  private void assertThatClassesComeFromTheAotCache() throws IOException {
     List<String> classes = Files.readAllLines(tmp.resolve("classes.log"));
     long recorded =
         classes.stream().filter(line -> line.contains("source: shared objects file")).count();

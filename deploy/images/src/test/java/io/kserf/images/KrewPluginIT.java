@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** krew itself checks and installs what deploy/release/krew-manifest makes. */
+/**
+ * Uses krew to validate and install the output of deploy/release/krew-manifest.
+ */
 class KrewPluginIT {
   private static final Path SCRIPT = Repository.path("deploy/release/krew-manifest");
 
@@ -20,7 +22,7 @@ class KrewPluginIT {
     var krew = GoProgram.buildToolOrSkip("deploy/images", "sigs.k8s.io/krew/cmd/krew");
     var validator =
         GoProgram.buildToolOrSkip("deploy/images", "sigs.k8s.io/krew/cmd/validate-krew-manifest");
-    // In place of the agent's, which GraalVM builds in ten minutes.
+    // This replaces the agent's native executable, which takes GraalVM ten minutes to build.
     var executable =
         Files.writeString(folder.resolve("executable"), "#!/bin/sh\nprintf '%s|' \"$@\"\n");
     var manifest = folder.resolve("kserf.yaml");

@@ -27,7 +27,9 @@ class OlmBundleIT {
             NO_EXAMPLE.formatted("SerfHealing"), NO_EXAMPLE.formatted("SerfMemberSlice"));
   }
 
-  /** OLM refuses a bundle with kinds that are not in a list of its own. */
+  /**
+ * OLM rejects a bundle that contains kinds outside its allowlist.
+ */
   @Test
   void itHoldsOnlyKindsThatOlmInstalls() throws Exception {
     var image = UnpackedImage.of(OlmBundle.TITLE, folder);
@@ -42,7 +44,9 @@ class OlmBundleIT {
     }
   }
 
-  /** OLM writes them into an annotation of the pod. */
+  /**
+ * OLM writes the namespaces into a pod annotation.
+ */
   @Test
   void theOperatorWatchesTheNamespacesThatOlmNames() throws Exception {
     var image = UnpackedImage.of(OlmBundle.TITLE, folder);

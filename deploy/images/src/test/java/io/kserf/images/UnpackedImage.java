@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** An image's archive taken apart, to be run without a container engine. */
+/**
+ * An unpacked image archive that can run without a container engine.
+ */
 final class UnpackedImage {
 
   final Path archive;
@@ -64,11 +66,10 @@ final class UnpackedImage {
   }
 
   /**
-   * Starts what a container of this image starts, as the image's user and with a read-only root.
-   *
-   * @param tmp the container's {@code /tmp}
-   * @param javaOptions for the JVM, beside the image's own
-   */
+ * Starts the image's entrypoint as the image's user, with a read-only root file system.
+ * @param tmp the container's {@code /tmp}
+ * @param javaOptions JVM options in addition to the image's own
+ */
   Process start(Path tmp, Path output, String javaOptions, String... words) throws IOException {
     var probe =
         new ProcessBuilder(
@@ -93,7 +94,9 @@ final class UnpackedImage {
     return process.start();
   }
 
-  /** Starts it, waits for its end, and returns what it printed. */
+  /**
+ * Runs the entrypoint until it exits, and returns its output.
+ */
   String run(Path tmp, String... words) throws IOException, InterruptedException {
     Path output = Files.createTempFile("kserf-image", ".log");
     Process process = start(tmp, output, "", words);

@@ -7,7 +7,9 @@ import io.kserf.binaries.Repository;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/** Images and packages can be built without root. Builds by root would not notice otherwise. */
+/**
+ * Checks that images and packages can be built without root, which a build as root would not reveal.
+ */
 class WithoutRootIT {
   private static final String AS_NOBODY =
       "setpriv --reuid=65534 --regid=65534 --clear-groups env PATH=/usr/bin:/bin ";
@@ -16,7 +18,7 @@ class WithoutRootIT {
   void aUserCanRunAProgramInAnotherRootFileSystem() throws Exception {
     var probe = new ProcessBuilder("sh", "-c", AS_NOBODY + "unshare -rm true").start();
     assumeTrue(probe.waitFor() == 0, "needs root, and user namespaces for other users");
-    // As a text, since that user may not be allowed to read the repository.
+    // The script is passed as text, because that user may not be allowed to read the repository.
     var script = Files.readString(Repository.path("deploy/images/run-in-rootfs"));
 
     var output =

@@ -17,14 +17,12 @@ import java.util.Optional;
 import org.awaitility.Awaitility;
 
 /**
- * A newly installed Debian that runs, with Kserf's package in the root folder: systemd is the first
- * process of its namespaces. Its network reaches only its neighbours.
+ * A running, freshly installed Debian with Kserf's package file in its root directory. systemd is PID 1 of its namespaces, and its network reaches only its neighbours.
  */
 final class DebianMachine implements AutoCloseable {
   /**
-   * Starts systemd in the root folder $1, as host $2 with the address $3. The network namespace
-   * that this is called in has the switch that joins neighbours.
-   */
+ * Starts systemd in the root directory $1, as host $2 with the address $3. The caller's network namespace holds the bridge that connects the machines.
+ */
   private static final String BOOT =
       """
       if ! ip link show switch >/dev/null 2>&1; then
@@ -68,8 +66,8 @@ final class DebianMachine implements AutoCloseable {
       """;
 
   /**
-   * Installs packages without the internet. Dependencies are there, but dpkg does not know them.
-   */
+ * Installs packages offline. Their dependencies are present, but not registered with dpkg.
+ */
   private static final String APT =
       """
       #!/bin/sh
@@ -106,7 +104,9 @@ final class DebianMachine implements AutoCloseable {
     return machine;
   }
 
-  /** Starts another machine on the network of this one. It ends with this one. */
+  /**
+ * Starts another machine on this machine's network. It stops when this machine stops.
+ */
   DebianMachine startNeighbour(String name, String address)
       throws IOException, InterruptedException {
     List<String> network = List.of("nsenter", "--net", "--target", "" + boot.pid());
@@ -121,7 +121,7 @@ final class DebianMachine implements AutoCloseable {
     Path root = TARGET.resolve(name);
     run("rm", "-rf", root.toString());
     run("cp", "-a", FetchedBinary.NEW_DEBIAN.orSkip().toString(), root.toString());
-    // What Debian's installer would have left there.
+    // Create the files that Debian's installer would have written.
     Path users = root.resolve("usr/share/base-passwd");
     Files.copy(users.resolve("passwd.master"), root.resolve("etc/passwd"));
     Files.copy(users.resolve("group.master"), root.resolve("etc/group"));
@@ -166,7 +166,9 @@ final class DebianMachine implements AutoCloseable {
         .until(() -> exec("systemctl is-active multi-user.target").exitCode() == 0);
   }
 
-  /** Ends it at once, without a packet to others. */
+  /**
+ * Stops the machine immediately, without sending any packet.
+ */
   void cutPower() throws IOException, InterruptedException {
     String port = root.getFileName().toString();
     execute(List.of("nsenter", "--net", "--target", "" + boot.pid(), "ip", "link", "del", port));
@@ -174,7 +176,9 @@ final class DebianMachine implements AutoCloseable {
     boot.waitFor();
   }
 
-  /** Starts it again, with the files that it had. */
+  /**
+ * Starts the machine again with its existing files.
+ */
   void turnOn() throws IOException {
     boot = boot();
     awaitStart();
@@ -184,7 +188,9 @@ final class DebianMachine implements AutoCloseable {
     return root;
   }
 
-  /** Runs a shell script that has to succeed, and returns what it printed, errors included. */
+  /**
+ * Runs a shell script that must succeed, and returns its stdout and stderr.
+ */
   String run(String script) throws IOException, InterruptedException {
     Result result = exec(script);
     if (result.exitCode() != 0) {
@@ -194,7 +200,9 @@ final class DebianMachine implements AutoCloseable {
     return result.output();
   }
 
-  /** Runs a shell script in the root folder. */
+  /**
+ * Runs a shell script in the root directory.
+ */
   Result exec(String script) throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of("nsenter", "--all", "--target"));
     command.add(Long.toString(systemd().map(ProcessHandle::pid).orElse(0L)));
@@ -203,7 +211,9 @@ final class DebianMachine implements AutoCloseable {
     return execute(command);
   }
 
-  /** The child of {@code unshare}, which is the shell's. */
+  /**
+ * systemd is the child of {@code unshare}, which is the child of the shell.
+ */
   private Optional<ProcessHandle> systemd() {
     return boot.children().flatMap(ProcessHandle::children).findFirst();
   }
@@ -220,7 +230,9 @@ final class DebianMachine implements AutoCloseable {
     return new Result(process.waitFor(), output);
   }
 
-  /** The end of a script, and all that it printed. */
+  /**
+ * A script's exit code and output.
+ */
   record Result(int exitCode, String output) {}
 
   @Override

@@ -11,9 +11,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The package for Debian, on machines that have just been installed. */
+/**
+ * Tests the Debian package on freshly installed machines.
+ */
 class DebianPackageIT {
-  /** Like the unit of Debian's package serf. */
+  /**
+ * Resembles the unit of Debian's serf package.
+ */
   static final String SERF_UNIT =
       """
       [Service]
@@ -75,7 +79,7 @@ class DebianPackageIT {
     machine.run(INSTALL);
 
     assertThat(machine.run("systemd-analyze verify --man=no kserf.service")).isEmpty();
-    // In tenths, from 0, the safest, to 100.
+    // The exposure score ranges from 0 (safest) to 100.
     machine.run("systemd-analyze security --no-pager --threshold=11 kserf.service");
   }
 
@@ -89,7 +93,9 @@ class DebianPackageIT {
     assertThat(minorVersion(needed)).isLessThanOrEqualTo(minorVersion(asked));
   }
 
-  /** 34 of a text with the version 2.34. */
+  /**
+ * Extracts the minor version: 34 from a text that contains 2.34.
+ */
   private static int minorVersion(String text) {
     return Integer.parseInt(text.replaceFirst("(?s).*?2\\.(\\d+).*", "$1"));
   }
@@ -156,7 +162,9 @@ class DebianPackageIT {
     Awaitility.await().until(() -> machine.exec("serf members").exitCode() == 0);
   }
 
-  /** The number of the process that a service runs. */
+  /**
+ * The pid of a service's main process.
+ */
   private String process(String service) throws IOException, InterruptedException {
     return machine.run("systemctl show --property=MainPID --value " + service).strip();
   }

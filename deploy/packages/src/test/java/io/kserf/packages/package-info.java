@@ -1,4 +1,6 @@
-/** Tests of the packages, installed as users do. */
+/**
+ * Tests that install the packages the way users do.
+ */
 @NullMarked
 package io.kserf.packages;
 

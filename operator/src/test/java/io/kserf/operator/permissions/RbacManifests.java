@@ -13,17 +13,6 @@ final class RbacManifests {
   private static final String GENERATED =
       "# Generated from the operator's RbacRules: RbacManifestsTest says how.\n";
 
-  /** The chart has its own. */
-  private static final String ACCOUNT =
-      """
-      apiVersion: v1
-      kind: ServiceAccount
-      metadata:
-        name: kserf-operator
-        namespace: kserf-system
-        labels: {app.kubernetes.io/part-of: kserf}
-      """;
-
   /**
    * Roles cannot tell the operator's objects from others, as users choose their names. If a field
    * that an expression reads is missing, the write is refused, too.
@@ -91,15 +80,11 @@ final class RbacManifests {
 
   private RbacManifests() {}
 
-  /** Files of the repository, and what each holds: the same for kustomize and for Helm. */
+  /**
+   * The chart's role files by path. KustomizeFilesTest copies them to the kustomize directories.
+   */
   static Map<String, String> generate() {
     return Map.of(
-        "deploy/base/rbac.yaml",
-        GENERATED + ACCOUNT + "---\n" + base(),
-        "deploy/namespaced/rbac.yaml",
-        namespaced(),
-        "deploy/healing/rbac.yaml",
-        healing(),
         "charts/kserf/files/roles/base.yaml",
         GENERATED + base(),
         "charts/kserf/files/roles/namespaced.yaml",

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
  * <pre>
  * ./mvnw -q -pl operator -am test -Dtest=RbacManifestsTest -Dsurefire.failIfNoSpecifiedTests=false
  *     -Dkserf.rbac.write=true</pre>
+ *
+ * <p>Then regenerate the copies under deploy, as KustomizeFilesTest in charts describes.
  */
 class RbacManifestsTest {
   private static final Path ROOT = Path.of(System.getProperty("kserf.root", ".."));

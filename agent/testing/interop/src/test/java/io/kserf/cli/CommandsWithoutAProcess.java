@@ -7,9 +7,13 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 
-/** Kserf's command line in the JVM of the test. */
+/**
+ * Runs Kserf's command line in the test's JVM.
+ */
 public final class CommandsWithoutAProcess {
-  /** Stands for output that goes into a file. */
+  /**
+ * Represents output that is redirected to a file.
+ */
   private static final Terminal NONE =
       new Terminal() {
         @Override

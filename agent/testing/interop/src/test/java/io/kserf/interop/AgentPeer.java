@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A process of {@code serf agent}, HashiCorp's or ours, driven by a command line, HashiCorp's or
- * ours.
+ * A {@code serf agent} or {@code kserf agent} process, controlled through either program's command line.
  */
 final class AgentPeer implements Peer {
-  /** On a busy machine a member may take longer than the usual 5 s to tell the others. */
+  /**
+ * On a busy machine, a broadcast may take longer than the default 5 s.
+ */
   static final Duration BROADCAST_TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -34,9 +35,9 @@ final class AgentPeer implements Peer {
   private BackgroundProcess program;
 
   /**
-   * @param folder of its own, for its log and what its handlers write
-   * @param flags for the agent, besides those that give it its identity; see {@link #underTest}
-   */
+ * @param folder a private directory for the agent's log and its handlers' output
+ * @param flags the agent's flags in addition to its identity; see {@link #underTest}
+ */
   AgentPeer(AgentIdentity identity, Binary agent, Binary cli, Path folder, List<String> flags) {
     this.identity = identity;
     this.agent = agent;
@@ -90,7 +91,9 @@ final class AgentPeer implements Peer {
     return log().stream().filter(line -> line.contains("Serf agent running!")).count();
   }
 
-  /** Runs a command of the command line against this agent; it must succeed. */
+  /**
+ * Runs a CLI command against this agent. The command must succeed.
+ */
   String run(String command, String... arguments) {
     CommandRun.Result result = tryRun(command, arguments);
     assertThat(result.exitCode())
@@ -99,7 +102,9 @@ final class AgentPeer implements Peer {
     return result.output();
   }
 
-  /** Runs a command of the command line against this agent, however it ends. */
+  /**
+ * Runs a CLI command against this agent. The command may fail.
+ */
   CommandRun.Result tryRun(String command, String... arguments) {
     return tryRun(cli, command, arguments);
   }
@@ -148,7 +153,9 @@ final class AgentPeer implements Peer {
     return identity.address();
   }
 
-  /** Uses the cheapest command, as tests call this all the time: ours needs no process. */
+  /**
+ * Tests call this constantly, so it uses Kserf's command, which needs no process.
+ */
   @Override
   public List<Seen> members() {
     Binary cheapest = identity.hostAddress().commandPrefix().isEmpty() ? Binary.KSERF : Binary.SERF;
@@ -213,7 +220,9 @@ final class AgentPeer implements Peer {
     return texts(json(tryRun("query", arguments.toArray(String[]::new))).path("Responses"));
   }
 
-  /** As commands take it. */
+  /**
+ * Formats a duration for the command line.
+ */
   static String timeout(Duration time) {
     return "-timeout=" + time.toSeconds() + "s";
   }
@@ -224,23 +233,31 @@ final class AgentPeer implements Peer {
     assertThat(program.awaitEnd()).as("exit code of %s", identity.name()).isZero();
   }
 
-  /** Ends it by a signal, such as {@code TERM}, and returns its exit code. */
+  /**
+ * Stops the agent with a signal, such as {@code TERM}, and returns its exit code.
+ */
   int signal(String name) {
     program.signal(name);
     return program.awaitEnd();
   }
 
-  /** Sends a signal that does not end it, such as {@code USR1}. */
+  /**
+ * Sends a signal that does not stop the agent, such as {@code USR1}.
+ */
   void sendSignal(String name) {
     program.signal(name);
   }
 
-  /** Waits until it has ended by itself, and returns its exit code. */
+  /**
+ * Waits until the agent exits by itself, and returns its exit code.
+ */
   int awaitEnd() {
     return program.awaitEnd();
   }
 
-  /** Makes it read its configuration again, and waits until its log says so. */
+  /**
+ * Makes the agent reload its configuration, and waits until it logs the reload.
+ */
   void hangUp() {
     program.signal("HUP");
     await("the reload of " + identity.name())

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A program that runs beside the test until it is ended. */
+/**
+ * A program that runs in the background until it is stopped.
+ */
 final class BackgroundProcess implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -44,7 +46,9 @@ final class BackgroundProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** The lines of a file that a program writes; none if it does not exist yet. */
+  /**
+ * The lines of a file that a program is writing, or no lines if the file does not exist yet.
+ */
   static List<String> lines(Path file) {
     try {
       // The last character may be incomplete.
@@ -65,7 +69,9 @@ final class BackgroundProcess implements AutoCloseable {
     CommandRun.run(DEADLINE, List.of("kill", "-" + name, String.valueOf(process.pid())));
   }
 
-  /** Waits until it has ended, and returns its exit code. */
+  /**
+ * Waits until the program exits, and returns its exit code.
+ */
   int awaitEnd() {
     try {
       assertThat(process.waitFor(DEADLINE.toMillis(), TimeUnit.MILLISECONDS))

@@ -17,13 +17,17 @@ import org.msgpack.core.MessageBufferPacker;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
 
-/** Bytes on the RPC port that no client should send: both kinds of agent answer alike. */
+/**
+ * Checks that both kinds of agent respond the same way to invalid bytes on the RPC port.
+ */
 class BadRequestIT {
   private static final int DEADLINE_MILLIS = 60_000;
 
   private static final String HANDSHAKE = request(0, "handshake", "Version", "1");
 
-  /** Sent after each case: an agent that has not closed the connection answers it. */
+  /**
+ * This request follows each case. The agent answers it unless it has closed the connection.
+ */
   private static final String LAST = request(77, "stop", "Stop", "98");
 
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
@@ -98,7 +102,9 @@ class BadRequestIT {
     }
   }
 
-  /** What the agent sends until it closes the connection, or has answered the last request. */
+  /**
+ * Reads the agent's responses until it closes the connection or answers the last request.
+ */
   private static List<String> answers(AgentPeer agent, Case bad) throws IOException {
     String[] place = agent.identity().hostAddress().rpcAddress().split(":");
     try (var socket = new Socket(place[0], Integer.parseInt(place[1]))) {
@@ -119,7 +125,7 @@ class BadRequestIT {
       }
       answers.add("closed");
     } catch (SocketException e) {
-      answers.add("closed"); // by a reset, as the agent did not read all
+      answers.add("closed"); // The connection was reset, because the agent did not read everything.
     }
     return answers;
   }

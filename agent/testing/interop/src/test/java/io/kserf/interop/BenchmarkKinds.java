@@ -7,7 +7,9 @@ import java.util.stream.IntStream;
 enum BenchmarkKinds {
   SERF,
   KSERF,
-  /** Alternately, HashiCorp's first. */
+  /**
+ * Both kinds alternate, starting with HashiCorp's.
+ */
   BOTH;
 
   List<Binary> binaries(int size) {

@@ -9,16 +9,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Arguments for a command line of either kind.
- *
- * @param words arguments after the program's name; {@code OTHER} stands for the other member's
- *     address
- * @param differences what ours may do in another way; at least one of them must occur
+ * Arguments for either command line.
+ * @param words the arguments after the program's name; {@code OTHER} is replaced with the other member's address
+ * @param differences the ways in which Kserf may differ; at least one must occur
  */
 record CommandCase(List<String> words, Set<Difference> differences) {
   /**
-   * @param line arguments with single blanks between them; {@code ''} is an empty one
-   */
+ * @param line arguments separated by single spaces; {@code ''} is an empty argument
+ */
   static CommandCase of(String line, Difference... differences) {
     List<String> words =
         line.isEmpty()
@@ -32,17 +30,18 @@ record CommandCase(List<String> words, Set<Difference> differences) {
   }
 
   /**
-   * Runs a program, and returns its output without values that vary from run to run.
-   *
-   * @param environment the only variables of Serf's that are set
-   * @param names of members by their IP addresses
-   */
+ * Runs a program, and returns its output without values that vary between runs.
+ * @param environment the only Serf variables that are set
+ * @param names member names by IP address
+ */
   CommandRun.Result run(
       Binary program, Map<String, String> environment, Map<String, String> names) {
     return Printed.normal(program.run(environment, words), names);
   }
 
-  /** The same with another time for answers, if it sets one. */
+  /**
+ * Returns this case with a different timeout, if it sets one.
+ */
   CommandCase within(Duration time) {
     return new CommandCase(
         words.stream()

@@ -32,7 +32,8 @@ class CommandLineIT {
   @BeforeEach
   void start() {
     cluster.encryptWith(MixedCluster.KEY);
-    // Key commands wait longer for answers than in "local", so all answer even on a busy machine.
+    // Key commands wait longer in this profile than in "local", so all members answer even on a
+    // busy machine.
     cluster.inProfile("lan");
     agent = cliAndAgent.agent(cluster);
     other = cluster.theirs("web2");
@@ -93,7 +94,7 @@ class CommandLineIT {
 
     awaitKeys(List.of("-install", fresh), "Successfully installed key!");
     awaitKeys(List.of("-use", fresh), "Successfully changed primary key!");
-    // On a busy machine a stream that was encrypted with the old key may still be under way.
+    // On a busy machine, a stream that was encrypted with the old key may still be in flight.
     cluster.expectComplaint("failed to receive: no installed keys could decrypt");
     awaitKeys(List.of("-remove", MixedCluster.KEY), "Successfully removed key!");
 
@@ -101,7 +102,9 @@ class CommandLineIT {
     awaitAllAlive(agent, other);
   }
 
-  /** Gives the command again if a busy member has answered too late: it then changes no more. */
+  /**
+ * Repeats the command if a busy member answered too late. The command is idempotent.
+ */
   private void awaitKeys(List<String> command, String answer) {
     awaitAnswers(
         time -> agent.tryRun("keys", command.toArray(String[]::new)).output(),

@@ -8,14 +8,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A program that runs to its end, within a deadline. */
+/**
+ * Runs a program to completion, with a deadline.
+ */
 final class CommandRun {
   /**
-   * @param out what it printed to its standard output
-   * @param err what it printed to its standard error
-   */
+ * @param out the program's stdout
+ * @param err the program's stderr
+ */
   record Result(int exitCode, String out, String err) {
-    /** All that it printed. */
+    /**
+ * The program's stdout and stderr.
+ */
     String output() {
       return out + err;
     }

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Test;
 class ComparisonBenchmark {
   private static final int MEMBERS = Integer.getInteger("compare.members", 1000);
 
-  /** As many bytes of tags as Consul's clients have. */
+  /**
+ * The size of the tags of a Consul client.
+ */
   private static final int TAG_BYTES = 200;
 
   private final Map<InetAddress, AtomicInteger> connections = new ConcurrentHashMap<>();
@@ -69,7 +71,7 @@ class ComparisonBenchmark {
         Thread.startVirtualThread(() -> answer(socket, answer));
       }
     } catch (IOException e) {
-      // Closed.
+      // The socket was closed.
     }
   }
 

@@ -7,9 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
-/** A way in which our commands may differ from HashiCorp's: a row of agent/DEVIATIONS.md. */
+/**
+ * A way in which Kserf's commands may differ from HashiCorp's. Each is a row in agent/DEVIATIONS.md.
+ */
 enum Difference {
-  /** Our own texts, from their first word on. */
+  /**
+ * Kserf's help texts differ entirely.
+ */
   HELP("help texts, and what `reachability` and `monitor` advise", "(?s)Usage: k?serf.*", "HELP"),
   /** A line in parentheses on standard error. */
   ADVICE("a connection that fails", "(?m)^\\(.*\\)\n", ""),
@@ -42,7 +46,9 @@ enum Difference {
     return forgiving.apply(result);
   }
 
-  /** Whether the list of differences contains it, with the reason. */
+  /**
+ * Whether agent/DEVIATIONS.md lists this difference.
+ */
   boolean isListed() {
     Path list = Repository.path("agent/DEVIATIONS.md");
     try {

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What {@code kserf doctor} reports about agents of both kinds, and about the network to them. */
+/**
+ * Checks what {@code kserf doctor} reports about agents of both kinds, and about the network path to them.
+ */
 @ParameterizedClass(name = "{0}")
 @EnumSource(Binary.class)
 class DoctorIT {
@@ -124,7 +126,7 @@ class DoctorIT {
             """
                 .formatted(keyring.toAbsolutePath()));
 
-    // Runs in a process of its own, as this one contains members of other tests.
+    // This runs in a separate process, because the test's JVM contains members of other tests.
     CommandRun.Result result =
         doctor(
             agent.identity().hostAddress(),

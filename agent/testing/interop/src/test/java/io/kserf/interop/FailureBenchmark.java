@@ -14,9 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * How long all others need to notice that a machine is off or that an agent was killed, and whether
- * they give up one that only stands still: HashiCorp's agents and ours. Each agent has a network
- * namespace of its own. Nothing is asserted: run it by {@code agent/bin/kserf-bench serf}.
+ * Measures, for HashiCorp's agents and Kserf's, how long all other members take to detect a powered-off machine or a killed agent, and whether they declare a paused agent failed. Each agent has its own network namespace. Nothing is asserted. Run it with {@code agent/bin/kserf-bench serf}.
  */
 @Isolated
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -4,12 +4,10 @@ import java.util.List;
 
 /**
  * Where a member runs.
- *
- * @param bind where it gossips, as {@code -bind} takes it; if empty, its agent is configured with
- *     neither this nor a name, and finds out both by itself
- * @param address where the others find it, {@code IP:PORT}
- * @param rpcAddress address of its RPC
- * @param commandPrefix put before a command to run it there; empty where the tests run
+ * @param bind the gossip address for {@code -bind}; if empty, the agent determines its address and name itself
+ * @param address the advertised {@code IP:PORT}
+ * @param rpcAddress the RPC address
+ * @param commandPrefix runs a command on the member's host; empty for the test's own host
  */
 record HostAddress(String bind, String address, String rpcAddress, List<String> commandPrefix) {
   /** A loopback address. */

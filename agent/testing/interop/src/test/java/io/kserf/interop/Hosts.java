@@ -6,9 +6,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Hosts of a test, each with an interface and with addresses of its own, on two switches that a
- * cable joins. They are network namespaces, so agents may bind to every address of theirs, and
- * cables may be cut.
+ * A test's hosts, each with its own interface and addresses, on two switches that are connected by a link. The hosts are network namespaces, so agents can bind to all addresses, and links can be cut.
  */
 final class Hosts implements BeforeEachCallback {
   /** The switch that a host is plugged into. */
@@ -19,7 +17,9 @@ final class Hosts implements BeforeEachCallback {
 
   private final List<Namespace> namespaces = new ArrayList<>();
 
-  /** The namespace with both switches, which is the first one. */
+  /**
+ * The first namespace, which holds both switches.
+ */
   private Namespace middle() {
     if (namespaces.isEmpty()) {
       Namespace middle = Namespace.create();
@@ -39,7 +39,9 @@ final class Hosts implements BeforeEachCallback {
     return namespaces.getFirst();
   }
 
-  /** Put before a command, this runs it where all hosts can be reached, also without the cable. */
+  /**
+ * A prefix that runs a command where all hosts are reachable, even while the link is cut.
+ */
   List<String> outside() {
     return middle().commandPrefix();
   }
@@ -60,13 +62,10 @@ final class Hosts implements BeforeEachCallback {
   }
 
   /**
-   * A host with any interfaces, whose agent is configured with neither name nor address. The host's
-   * name does not resolve.
-   *
-   * @param setup gives {@code eth0}, which is up, its addresses and routes; in it and in the
-   *     address {@code %1$d} stands for the number of the host
-   * @param address where the other members reach it
-   */
+ * A host with custom interfaces, whose agent has no configured name or address. The host's name does not resolve.
+ * @param setup a script that gives {@code eth0}, which is up, its addresses and routes; here and in the address, {@code %1$d} is the host's number
+ * @param address where the other members reach the agent
+ */
   HostAddress host(String name, String setup, String address) {
     Namespace host = plugIn(Side.LEFT, setup);
     var commandPrefix = new ArrayList<>(host.commandPrefix());
@@ -113,12 +112,16 @@ final class Hosts implements BeforeEachCallback {
     return host;
   }
 
-  /** The number of the host that was plugged in last, from 1 on. */
+  /**
+ * The number of the most recently added host, starting at 1.
+ */
   private int number() {
     return namespaces.size() - 1;
   }
 
-  /** Drops all packets between the two switches from now on, without any notice to the hosts. */
+  /**
+ * Silently drops all packets between the two switches.
+ */
   void cut() {
     middle().run("ip link set cable down");
   }
@@ -142,7 +145,9 @@ final class Hosts implements BeforeEachCallback {
             """);
   }
 
-  /** Drops longer packets between the two switches from now on, without any notice to the hosts. */
+  /**
+ * Silently drops packets larger than this MTU between the two switches.
+ */
   void narrow(int mtu) {
     middle().run("ip link set cable mtu %1$d; ip link set elbac mtu %1$d".formatted(mtu));
   }
@@ -152,9 +157,8 @@ final class Hosts implements BeforeEachCallback {
   }
 
   /**
-   * Removes the hosts only after all other extensions of the test have ended: an agent without its
-   * network would log errors.
-   */
+ * Removes the hosts only after the test's other extensions have finished, because an agent without its network would log errors.
+ */
   @Override
   public void beforeEach(ExtensionContext context) {
     context

@@ -48,7 +48,7 @@ class LargerClusterIT {
     ours3 = agent("ours-3", Binary.KSERF);
     all = List.of(theirs1, theirs2, theirs3, ours1, ours2, ours3);
 
-    // A chain, so that most learn of each other through the other kind.
+    // Members join in a chain, so that most learn of each other through the other kind.
     ours1.join(theirs1);
     theirs2.join(ours1);
     ours2.join(theirs2);
@@ -115,7 +115,9 @@ class LargerClusterIT {
         answers -> assertThat(answers).containsOnlyKeys(members));
   }
 
-  /** Each step through an agent of another kind than the one before. */
+  /**
+ * Consecutive steps go through different kinds of agent.
+ */
   private void keysAreExchanged() {
     untilGossipReachedAll(() -> theirs2.run("keys", "-install", FRESH_KEY));
     untilGossipReachedAll(
@@ -142,7 +144,7 @@ class LargerClusterIT {
 
   @Test
   void membersFailComeBackLeaveAndAreRemoved() {
-    // Members that come back log this about their former runs.
+    // Restarted members log this about their previous runs.
     cluster.expectComplaint("Refuting an alive message");
     killedAndStoppedMembersComeBack();
     nameConflictsAreResolved();
@@ -155,8 +157,8 @@ class LargerClusterIT {
     theirs3.signal("TERM");
     awaitStatusAtOthers("failed", ours3, theirs2, theirs3);
 
-    // HashiCorp's agent loses what it had not yet written to its snapshot when it was killed, which
-    // may be all.
+    // When HashiCorp's agent is killed, it loses any unwritten part of its snapshot, which may be
+    // all of it.
     cluster.expectComplaint("theirs-2: .*Failed to re-join any previously known node");
     ours3.restart();
     theirs2.restart();
@@ -169,8 +171,8 @@ class LargerClusterIT {
 
   private void nameConflictsAreResolved() {
     cluster.expectComplaint("(?i)conflict");
-    // Twins only of members that do not leave later: a twin's join may have a higher Lamport time
-    // than they have seen.
+    // Only members that do not leave later get a twin, because a twin's join may have a higher
+    // Lamport time than they have seen.
     AgentPeer ourTwin = cluster.agent("theirs-1", Binary.KSERF, Binary.SERF);
     AgentPeer theirTwin = cluster.agent("ours-1", Binary.SERF, Binary.SERF);
 

@@ -5,11 +5,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Describes the machine of a measurement: figures mean little without it. */
+/**
+ * Describes the machine on which a benchmark runs, without which the results mean little.
+ */
 final class MachineDescription {
   private MachineDescription() {}
 
-  /** Processors, operating system, version of Java, and load average. */
+  /**
+ * Returns the CPUs, the operating system, the Java version and the load average.
+ */
   static String describe() {
     try {
       String processor =

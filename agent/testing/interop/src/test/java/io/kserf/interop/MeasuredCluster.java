@@ -15,14 +15,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * A cluster for measuring: many agents in the profile "lan" that have joined each other, each with
- * an RPC client.
+ * A cluster for benchmarks: many joined agents with the "lan" profile, each with an RPC client.
  */
 final class MeasuredCluster implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofMinutes(2);
   private static final Duration LOOK = Duration.ofMillis(50);
 
-  /** An event that follows another message sooner is delayed a little, as part of a burst. */
+  /**
+ * An event that follows another message within this time is delayed slightly, as part of a burst.
+ */
   private static final Duration CALM = Duration.ofMillis(250);
 
   private final List<AgentPeer> members = new ArrayList<>();
@@ -55,8 +56,8 @@ final class MeasuredCluster implements AutoCloseable {
   }
 
   /**
-   * Polls all observers that have not seen something yet, and returns how long the last one took.
-   */
+ * Polls the observers until each has seen the change, and returns how long the last one took.
+ */
   private static double secondsUntil(
       List<RpcClient> observers, Predicate<RpcClient> seen, long began) {
     var waiting = new ArrayList<>(observers);
@@ -106,10 +107,8 @@ final class MeasuredCluster implements AutoCloseable {
   }
 
   /**
-   * Sends events through one member, by one client that does not wait for answers. Returns how long
-   * each takes from the first request to each observer's stream, in milliseconds, without those
-   * that do not arrive within two minutes.
-   */
+ * Sends events through one member, from one client that does not wait for responses. Returns the milliseconds from the first request until each event reaches each observer's stream. Events that do not arrive within two minutes are omitted.
+ */
   MeasuredValues timesOfEvents(int sender, List<Integer> observers, String name, int count)
       throws InterruptedException {
     var received = new ConcurrentLinkedQueue<Long>();

@@ -3,7 +3,9 @@ package io.kserf.interop;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
 
-/** Measured values, of which some are reported. */
+/**
+ * A series of measurements.
+ */
 record MeasuredValues(double[] sorted) {
   static MeasuredValues of(DoubleStream values) {
     double[] all = values.toArray();
@@ -11,7 +13,9 @@ record MeasuredValues(double[] sorted) {
     return new MeasuredValues(all);
   }
 
-  /** The value that this share of all, from 0 to 1, does not exceed. */
+  /**
+ * The quantile for this share, from 0 to 1.
+ */
   double at(double share) {
     return sorted[(int) Math.max(0, Math.ceil(share * sorted.length) - 1)];
   }

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** {@code kserf members -spectate -as} on clusters of HashiCorp's memberlist without Serf. */
+/**
+ * Tests {@code kserf members -spectate -as} on HashiCorp memberlist clusters without Serf.
+ */
 @Order(5)
 class MemberlistIT {
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
@@ -53,7 +55,9 @@ class MemberlistIT {
     return Binary.KSERF.run(Map.of(), words);
   }
 
-  /** Waits until this member lists these, as {@code NAME STATUS}. */
+  /**
+ * Waits until this member lists these members, given as {@code NAME STATUS}.
+ */
   private void awaitList(int seed, String... expected) {
 
     await("the members that %s lists".formatted(ip(seed)))

@@ -23,11 +23,15 @@ class MetricsIT {
   /** Queues are measured every 30 s. */
   private static final Duration TIMEOUT = Duration.ofSeconds(75);
 
-  /** Metrics of Go's runtime, and those that depend on an agent's current health. */
+  /**
+ * Go runtime metrics, and metrics that depend on an agent's current health.
+ */
   private static final Pattern BY_CHANCE =
       Pattern.compile(".*\\.(runtime\\..*|memberlist\\.(degraded\\..*|health\\.score))");
 
-  /** Numbers that only Kserf has, see docs/metrics.md. */
+  /**
+ * Metrics that only Kserf has. See docs/metrics.md.
+ */
   private static final Pattern KSERFS_OWN =
       Pattern.compile(".*\\.memberlist\\.(detection|dropped\\..*)");
 
@@ -127,8 +131,8 @@ class MetricsIT {
               return agent.log().stream().anyMatch(kind.asMatchPredicate());
             });
     String line = agent.log().stream().filter(kind.asMatchPredicate()).findFirst().orElseThrow();
-    // A time without milliseconds is printed without a fraction: with ours that happens once in a
-    // thousand times.
+    // A time with zero milliseconds is printed without a fraction, which happens for Kserf once in
+    // a thousand times.
     return NUMBER.matcher(line).replaceAll("0").replace(".0 +0 UTC", " +0 UTC");
   }
 }

@@ -25,30 +25,29 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The members of one test. After the test all are ended. The test fails if a member has logged a
- * warning or an error that the test does not expect, except that another member is away or answers
- * late. If the test fails, all logs are printed.
+ * The members of one test, which are all stopped afterwards. The test fails if a member logs an unexpected warning or error, other than that a member is unreachable or slow. If the test fails, all logs are printed.
  */
 final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
   static final String KEY = "JSLwTNLLnJJNo3ZF1kwGxqEj63v+Myd0lLS0X/u80lM=";
 
   /**
-   * What gossip misses arrives by push/pull, which the profile "local" does every 15 s after a
-   * first random delay.
-   */
+ * Updates that gossip misses arrive by push/pull, which the "local" profile runs every 15 s after a random initial delay.
+ */
   static final Duration SOON = Duration.ofSeconds(45);
 
   static final Duration SHORTEST_QUERY = Duration.ofSeconds(2);
   private static final Duration LONGEST_QUERY = Duration.ofSeconds(30);
 
-  /** Enough for several queries, the last of them the longest. */
+  /**
+ * Long enough for several queries with increasing timeouts.
+ */
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private static final Pattern COMPLAINT = Pattern.compile("\\[(WARN|ERR)]");
 
   private static final Pattern CONFLICT = Pattern.compile("(?i)conflict");
 
-  // What members log about one that is away, and about each other when the machine is busy.
+  // Messages that members log about an unreachable member, or about each other on a busy machine.
   private static final Pattern AWAY_OR_LATE =
       Pattern.compile(
           "refused|reset|broken pipe|EOF|[Tt]imeout|timed out|deadline"
@@ -56,8 +55,8 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
               + "|Refuting a (suspect|dead) message|reply for non-running query"
               + "|agent: (error joining|Script .* slow)");
 
-  // What an agent sometimes logs about itself: that it left or ended, as requested, that it has
-  // closed its own socket, and that a client has disconnected, perhaps before the end of a stream.
+  // Messages that an agent may log about itself: that it left or stopped as requested, that it
+  // closed its own socket, or that a client disconnected, possibly in the middle of a stream.
   private static final Pattern ABOUT_ITSELF =
       Pattern.compile(
           "agent: Serf shutdown detected, quitting|serf: Shutdown without a Leave"
@@ -66,7 +65,7 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
 
   private static final AtomicInteger CLUSTERS = new AtomicInteger();
 
-  // The first three numbers of the members' addresses: tests run side by side, and so may builds.
+  // The first three octets of the members' addresses, which keep parallel tests and builds apart.
   private final String network =
       "127.%d.%d".formatted(100 + ProcessHandle.current().pid() % 100, CLUSTERS.incrementAndGet());
   private final List<Peer> peers = new ArrayList<>();
@@ -79,7 +78,9 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     encryptKey = key;
   }
 
-  /** The timing of agents that are started from now on. */
+  /**
+ * Sets the timing profile for agents that start from now on.
+ */
   void inProfile(String name) {
     profile = name;
   }
@@ -89,7 +90,9 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     return add(new LibraryPeer(identity(name)));
   }
 
-  /** HashiCorp's agent under its own command line. */
+  /**
+ * HashiCorp's agent, controlled by its own command line.
+ */
   AgentPeer theirs(String name) {
     return agent(name, Binary.SERF, Binary.SERF);
   }
@@ -98,13 +101,17 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     return add(new AgentPeer(identity(name), agent, cli, folder, flags(folder, name, flags)));
   }
 
-  /** An agent that runs elsewhere, under HashiCorp's command line. */
+  /**
+ * An agent on another host, controlled by HashiCorp's command line.
+ */
   AgentPeer agent(String name, HostAddress hostAddress, Binary agent, String... flags) {
     List<String> all = flags(folder, name, flags);
     return add(new AgentPeer(identity(name, hostAddress), agent, Binary.SERF, folder, all));
   }
 
-  /** Starts another agent in the place of one that has ended. */
+  /**
+ * Starts an agent that replaces a stopped agent.
+ */
   AgentPeer successor(AgentPeer former, Binary agent, String... flags) {
     try {
       Path own = Files.createTempDirectory(folder, "successor");
@@ -115,7 +122,9 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     }
   }
 
-  /** An agent as users have it, which keeps no events and answers no queries. */
+  /**
+ * An agent without test handlers, which records no events and answers no queries.
+ */
   AgentPeer plainAgent(String name, Binary agent, String... more) {
     var flags = new ArrayList<>(List.of("-profile=" + profile));
     flags.addAll(List.of(more));
@@ -129,7 +138,9 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     return all;
   }
 
-  /** A file of this test. */
+  /**
+ * A file in this test's directory.
+ */
   Path file(String name) {
     return folder.resolve(name);
   }
@@ -139,10 +150,9 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
   }
 
   /**
-   * The loopback address of the member that is started next.
-   *
-   * @param commandPrefix put before its program
-   */
+ * The loopback address for the next member.
+ * @param commandPrefix precedes the member's command
+ */
   HostAddress nextAddress(List<String> commandPrefix) {
     return HostAddress.at(network + "." + (peers.size() + 1), commandPrefix);
   }
@@ -151,7 +161,9 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     return new AgentIdentity(name, hostAddress, Map.of("role", "role-of-" + name), encryptKey);
   }
 
-  /** How many members it has had so far. */
+  /**
+ * The number of members started so far.
+ */
   int size() {
     return peers.size();
   }
@@ -171,7 +183,9 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     awaitStatuses(observer, List.of(other), status);
   }
 
-  /** Waits until each of them sees each other one alive. */
+  /**
+ * Waits until all these members see each other as alive.
+ */
   static void awaitAllAlive(Peer... members) {
     awaitAllAlive(List.of(members));
   }
@@ -204,11 +218,9 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
   }
 
   /**
-   * Asks again until the answers are as expected, and gives them more time in each round: they come
-   * from event handlers, which a busy machine may start late.
-   *
-   * @param ask sends the query with this time for answers
-   */
+ * Repeats a query with increasing timeouts until the responses are as expected. The responses come from event handlers, which may start late on a busy machine.
+ * @param ask sends the query with this timeout
+ */
   static <A> void awaitAnswers(Function<Duration, A> ask, Consumer<A> expected) {
     var time = new AtomicReference<>(SHORTEST_QUERY);
     await("answers")

@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A network namespace: interfaces, addresses and routes of its own. It lasts until it is closed and
- * nothing runs in it any more.
+ * A network namespace with its own interfaces, addresses and routes. It exists until it is closed and its last process has exited.
  */
 public final class Namespace implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -28,7 +27,9 @@ public final class Namespace implements AutoCloseable {
     this.commandPrefix = commandPrefix;
   }
 
-  /** Skips or fails the calling test where this machine has no namespaces for it. */
+  /**
+ * Creates a namespace. If this machine does not allow that, skips or fails the calling test.
+ */
   public static Namespace create() {
     var whyNot = new StringBuilder();
     for (List<String> unshare : List.of(AS_ROOT, AS_USER)) {
@@ -50,7 +51,9 @@ public final class Namespace implements AutoCloseable {
             + whyNot);
   }
 
-  /** Another namespace, which can be connected to this one by pairs of interfaces. */
+  /**
+ * Creates another namespace, which can be connected to this namespace with veth pairs.
+ */
   Namespace another() {
     return hold(
         with(commandPrefix, "unshare", "-n"), commandPrefix.subList(0, commandPrefix.size() - 2));
@@ -58,7 +61,7 @@ public final class Namespace implements AutoCloseable {
 
   private static Namespace hold(List<String> unshare, List<String> nsenter) {
     var holder = new BackgroundProcess(with(unshare, "sleep", "infinity"), Path.of("/dev/null"));
-    // Until it runs sleep, the process is still in the namespace that it comes from.
+    // The process stays in its original namespace until it executes sleep.
     await("a namespace")
         .atMost(DEADLINE)
         .pollInterval(Duration.ofMillis(5))
@@ -80,7 +83,9 @@ public final class Namespace implements AutoCloseable {
     return holder.pid();
   }
 
-  /** Put before a command, this runs it in the namespace. */
+  /**
+ * A prefix that runs a command in the namespace.
+ */
   List<String> commandPrefix() {
     return commandPrefix;
   }

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A cable between two halves of a cluster is cut and mended; there are both kinds in each half. */
+/**
+ * The link between two halves of a cluster is cut and restored. Each half has both kinds of agent.
+ */
 @Order(3)
 class PartitionIT {
   @RegisterExtension final Hosts hosts = new Hosts();
@@ -76,7 +78,9 @@ class PartitionIT {
     }
   }
 
-  /** As behind a firewall that lets out what it does not let in. */
+  /**
+ * This simulates a firewall that blocks only incoming packets.
+ */
   @Test
   void aMemberThatCanSendButNotReceiveIsNamed() {
     cluster.encryptWith(MixedCluster.KEY);

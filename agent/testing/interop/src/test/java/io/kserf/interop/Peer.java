@@ -16,7 +16,9 @@ interface Peer extends AutoCloseable {
 
   String name();
 
-  /** Where it gossips, {@code ip:port}. */
+  /**
+ * The gossip address, as {@code ip:port}.
+ */
   String address();
 
   List<Seen> members();
@@ -39,16 +41,24 @@ interface Peer extends AutoCloseable {
    */
   Map<String, String> ask(Duration time);
 
-  /** Leaves the cluster gracefully, and ends. */
+  /**
+ * Leaves the cluster gracefully, and stops.
+ */
   void leave();
 
-  /** Ends without leaving the cluster. */
+  /**
+ * Stops without leaving the cluster.
+ */
   void kill();
 
-  /** Starts again, alone, as it was started at first. */
+  /**
+ * Restarts with the original configuration, without joining.
+ */
   void restart();
 
-  /** What it wrote to its log since it was first started. */
+  /**
+ * The member's log since its first start.
+ */
   List<String> log();
 
   /** The status of each member that it lists, by name. */
@@ -60,7 +70,9 @@ interface Peer extends AutoCloseable {
     return members().stream().filter(member -> member.name().equals(other.name())).findFirst();
   }
 
-  /** Ends, if it has not ended, and leaves nothing behind. */
+  /**
+ * Stops the member if it is still running, and cleans up.
+ */
   @Override
   void close();
 }

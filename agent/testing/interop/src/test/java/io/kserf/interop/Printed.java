@@ -6,8 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What commands print, without what varies from run to run: addresses, times, and the order of
- * members.
+ * Normalizes command output by removing what varies between runs: addresses, times and the order of members.
  */
 final class Printed {
   private static final Map<Pattern, String> BY_CHANCE =
@@ -15,13 +14,15 @@ final class Printed {
           Pattern.compile("rtt: [0-9.]+ ms"), "rtt: TIME ms",
           Pattern.compile("[0-9.]+ sec"), "TIME sec",
           Pattern.compile("(?m)^[A-Za-z0-9+/]{43}=$"), "NEW KEY",
-          // Values of the runtime, counters that depend on the time of the request, and how late
-          // answers to pings are.
+          // These match runtime values, counters that depend on the time of the request, and ping
+          // delays.
           Pattern.compile(
                   "((?:\\w+_time|\\w+_queue|health_score|goroutines|version|max_procs)(?:\": \"| = ))[^\"\n]*"),
               "$1BY CHANCE");
 
-  /** Lines of one kind that follow each other come in any order. */
+  /**
+ * Consecutive lines of these kinds may appear in any order.
+ */
   private static final List<Pattern> UNORDERED =
       List.of(
           Pattern.compile("\t?(Ack|Response) from .*"),
@@ -32,8 +33,8 @@ final class Printed {
   private Printed() {}
 
   /**
-   * @param names of members by their IP addresses
-   */
+ * @param names member names by IP address
+ */
   static CommandRun.Result normal(CommandRun.Result result, Map<String, String> names) {
     return new CommandRun.Result(
         result.exitCode(), normal(result.out(), names), normal(result.err(), names));

@@ -8,12 +8,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a process has used so far, by Linux's {@code /proc}.
- *
- * @param cpu of all its threads, in user and kernel mode, in steps of 10 ms
+ * A process's resource usage, read from {@code /proc}.
+ * @param cpu the user and system time of all threads, with a resolution of 10 ms
  * @param residentBytes the resident set size (RSS)
- * @param proportionalBytes the proportional set size (PSS), which divides each shared page among
- *     the processes that map it
+ * @param proportionalBytes the proportional set size (PSS), which divides each shared page among the processes that map it
  */
 record ProcessUsage(Duration cpu, long residentBytes, long proportionalBytes) {
   private static final int MILLIS_A_TICK = 10;
@@ -22,7 +20,7 @@ record ProcessUsage(Duration cpu, long residentBytes, long proportionalBytes) {
     Path folder = Path.of("/proc/" + pid);
     try {
       String stat = Files.readString(folder.resolve("stat"));
-      // Behind the name, which may contain blanks: the state, then ten numbers before the times.
+      // The name may contain spaces. It is followed by the state, ten numbers, and then the times.
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
       long ticks = Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
       List<String> memory = Files.readAllLines(folder.resolve("smaps_rollup"));

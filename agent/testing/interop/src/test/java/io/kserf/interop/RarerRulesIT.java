@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What clusters do less often, started by an agent of either kind in a cluster with the other kind.
+ * Tests less common operations, started by either kind of agent in a cluster with the other kind.
  */
 @ParameterizedClass(name = "begun by {0}")
 @EnumSource(
@@ -37,7 +37,8 @@ class RarerRulesIT {
   @BeforeEach
   void start() {
     cluster.encryptWith(MixedCluster.KEY);
-    // In "local" each member sends a message only twice, which now and then misses a member.
+    // In the "local" profile, each member sends a message only twice, which occasionally misses a
+    // member.
     cluster.inProfile("lan");
     agent = cluster.agent("agent", kind, Binary.SERF);
     other = cluster.agent("other", opposite(), Binary.SERF);

@@ -40,7 +40,7 @@ class ReplacementIT {
   void startAClusterOfThree() {
     cluster.encryptWith(MixedCluster.KEY);
     cluster.inProfile("lan");
-    // The replaced member logs this about its former run.
+    // The replaced member logs this about its previous run.
     cluster.expectComplaint("member: .*Refuting an alive message");
     HostAddress first = hosts.host(Side.LEFT);
     theirs = cluster.agent("theirs", first, Binary.SERF, "-advertise=" + first.address());

@@ -13,14 +13,14 @@ import java.net.SocketTimeoutException;
 import java.util.Arrays;
 
 /**
- * A client that asks for the members over and over and costs nearly nothing itself: it does not
- * decode the answers, which are of one length while no member changes, and only looks at how each
- * one begins.
+ * A very cheap client that repeatedly requests the member list. It does not decode the responses, whose length is constant while no member changes, and checks only their first bytes.
  */
 final class RpcLoad implements AutoCloseable {
   private static final long SEQ = 7;
 
-  /** The header of an answer: a map, its two names, no error, and the number. */
+  /**
+ * The length of a response header: a map with two keys, an empty error, and the sequence number.
+ */
   private static final int HEADER_BYTES = 13;
 
   private static final int SETTLE_MILLIS = 500;
@@ -31,7 +31,9 @@ final class RpcLoad implements AutoCloseable {
   private final byte[] answer;
   private final byte[] begin;
 
-  /** Connects, and reads a first answer, which gives the length and the header of all. */
+  /**
+ * Connects, and reads a first response to learn the length and header of all responses.
+ */
   RpcLoad(InetSocketAddress agent) {
     try {
       socket = new Socket(agent.getAddress(), agent.getPort());
@@ -59,7 +61,9 @@ final class RpcLoad implements AutoCloseable {
     socket.getOutputStream().write(batch.toByteArray());
   }
 
-  /** Reads until nothing more comes. */
+  /**
+ * Reads until no more data arrives.
+ */
   private byte[] firstAnswer() throws IOException {
     write(request, 1);
     var bytes = new ByteArrayOutputStream();
@@ -70,7 +74,7 @@ final class RpcLoad implements AutoCloseable {
         bytes.write(next);
       }
     } catch (SocketTimeoutException e) {
-      // That was all.
+      // The response is complete.
     }
     socket.setSoTimeout(0);
     return bytes.toByteArray();
@@ -81,12 +85,10 @@ final class RpcLoad implements AutoCloseable {
   }
 
   /**
-   * Sends requests until the deadline by {@link System#nanoTime()}, and reads all answers.
-   *
-   * @param underWay how many requests wait for their answers; where that is more than one, half of
-   *     them go out at once
-   * @return how many answers came
-   */
+ * Sends requests until the deadline, given as {@link System#nanoTime()}, and reads all responses.
+ * @param underWay the number of requests in flight; if it is more than one, half of them are sent at a time
+ * @return the number of responses
+ */
   long run(long deadline, int underWay) {
     int batch = Math.max(1, underWay / 2);
     int ahead = underWay - batch;
@@ -118,7 +120,7 @@ final class RpcLoad implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // It is closed for us in any case.
+      // The socket is unusable either way.
     }
   }
 }

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Each command that needs an agent, of both programs, with either agent: exit code, standard output
- * and standard error are those of HashiCorp's, except for differences that are listed.
+ * Runs each command that needs an agent, with both programs against both agents. The exit code, stdout and stderr must match HashiCorp's, except for documented differences.
  */
 @Execution(ExecutionMode.SAME_THREAD)
 class SameCommandsIT {
@@ -31,7 +30,9 @@ class SameCommandsIT {
 
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
 
-  /** An agent of either kind, web1, with another of HashiCorp's, web2. */
+  /**
+ * An agent of either kind (web1), joined with one of HashiCorp's agents (web2).
+ */
   private record Pair(AgentPeer agent, AgentPeer other) {
     String rpcAddress() {
       return agent.identity().hostAddress().rpcAddress();
@@ -49,7 +50,8 @@ class SameCommandsIT {
   @TestFactory
   Stream<DynamicTest> theyPrintTheSameWithEitherAgent() throws IOException {
     cluster.encryptWith(MixedCluster.KEY);
-    // Key commands wait longer for answers than in "local", so all answer even on a busy machine.
+    // Key commands wait longer in this profile than in "local", so all members answer even on a
+    // busy machine.
     cluster.inProfile("lan");
     // Half of the cases make agents log warnings on purpose.
     cluster.expectComplaint(".");
@@ -87,7 +89,7 @@ class SameCommandsIT {
         command.toString(),
         () -> {
           if (command.words().getFirst().equals("keys")) {
-            // All members have to answer. Run again, these commands change nothing more.
+            // All members must answer. These commands are idempotent, so they can be repeated.
             awaitAnswers(time -> results(command, pairs, PROGRAMS), command::assertAlike);
           } else {
             command.assertAlike(results(command, pairs, PROGRAMS));

@@ -13,9 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Arguments that both programs check without an agent, or with an address where no agent listens:
- * exit code, standard output and standard error are those of HashiCorp's, except for differences
- * that are listed.
+ * Runs both programs with arguments that need no agent, or with an address where no agent listens. The exit code, stdout and stderr must match HashiCorp's, except for documented differences.
  */
 class SameMessagesIT {
   @TestFactory

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 @Execution(ExecutionMode.SAME_THREAD)
 class SameRefusalsIT {
-  /** Some of them bind before they refuse: another build beside this one needs another address. */
+  /**
+ * Some cases bind before they fail, so a concurrent build needs a different address.
+ */
   private static final String IP = ip(ProcessHandle.current().pid());
 
   @TempDir Path folder;

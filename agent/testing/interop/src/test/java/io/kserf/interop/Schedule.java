@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Steps that are taken again and again, one at a time, by the thread that runs the schedule. */
+/**
+ * Runs recurring steps, one at a time, on the calling thread.
+ */
 final class Schedule {
   interface Step {
     void take() throws Exception;
@@ -26,12 +28,16 @@ final class Schedule {
 
   private final List<Entry> entries = new ArrayList<>();
 
-  /** Takes the step at this interval from now on. Missed runs are not made up for. */
+  /**
+ * Runs the step at this interval. Missed runs are skipped.
+ */
   void every(Duration time, Step step) {
     entries.add(new Entry(time, step));
   }
 
-  /** Takes steps until that time has passed. */
+  /**
+ * Runs the steps for this duration.
+ */
   void run(Duration time) throws Exception {
     long end = System.nanoTime() + time.toNanos();
     while (true) {
@@ -49,7 +55,9 @@ final class Schedule {
     }
   }
 
-  /** How often the step that ran least often was taken. */
+  /**
+ * The lowest number of runs of any step.
+ */
   int runs() {
     return entries.stream().mapToInt(entry -> entry.runs).min().orElse(0);
   }

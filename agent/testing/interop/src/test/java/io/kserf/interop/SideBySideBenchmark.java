@@ -33,7 +33,9 @@ class SideBySideBenchmark {
   private static final int CRASHES = 2;
   private static final Duration RPC_WINDOW = Duration.ofSeconds(5);
 
-  /** So many that neither side sleeps and wakes up for each one. */
+  /**
+ * Enough requests in flight that neither side sleeps between requests.
+ */
   private static final int RPC_UNDER_WAY = 32;
 
   private final SideBySide table = new SideBySide();
@@ -57,16 +59,16 @@ class SideBySideBenchmark {
   @ParameterizedTest(name = "{0} agents, {1}, run {2}")
   @MethodSource("clusters")
   void measure(int size, BenchmarkKinds kinds, int run) throws InterruptedException {
-    System.out.printf("%d agents, %s, run %d of %d%n", size, kinds, run, RUNS); // takes minutes
+    System.out.printf("%d agents, %s, run %d of %d%n", size, kinds, run, RUNS); // This takes minutes.
     List<Binary> binaries = kinds.binaries(size);
     List<Integer> observers = observers(binaries);
     var figures = new EnumMap<ClusterFigure, Double>(ClusterFigure.class);
     try (var measured = new MeasuredCluster(cluster, binaries)) {
       figures.put(ClusterFigure.JOIN, measured.joinSeconds());
-      Thread.sleep(WINDOW); // until the joins are no longer gossiped
+      Thread.sleep(WINDOW); // Wait until the joins are no longer gossiped.
       figures.put(ClusterFigure.RPC, answersASecond(measured.members().getFirst()));
       sendEvents(measured, observers, figures);
-      Thread.sleep(WINDOW); // until the events are no longer gossiped
+      Thread.sleep(WINDOW); // Wait until the events are no longer gossiped.
       figures.put(ClusterFigure.CRASH, secondsToSeeACrash(measured, observers));
     }
     figures.forEach((figure, value) -> table.add(size, kinds, figure, value));
@@ -87,7 +89,7 @@ class SideBySideBenchmark {
             kinds, observers(binaries).stream().map(i -> measured.members().get(i).pid()).toList());
       }
     }
-    Thread.sleep(WINDOW.multipliedBy(2)); // until joins are old, and the JVM's compilers are done
+    Thread.sleep(WINDOW.multipliedBy(2)); // Wait until the joins have settled and the JIT compilers are idle.
     try (var _ = new WakefulProcessors()) {
       var before = new EnumMap<BenchmarkKinds, Double>(BenchmarkKinds.class);
       pids.forEach((kinds, agents) -> before.put(kinds, cpuMillis(agents)));
@@ -116,7 +118,9 @@ class SideBySideBenchmark {
         .toList();
   }
 
-  /** One connection, in the second of two turns: the first one warms up. */
+  /**
+ * Measures one connection, after a warm-up round.
+ */
   private static double answersASecond(AgentPeer agent) {
     String address = agent.identity().hostAddress().rpcAddress();
     int colon = address.lastIndexOf(':');

@@ -48,13 +48,15 @@ class SignalsIT {
     awaitStatus(observer, agent, "left");
   }
 
-  /** An interrupted agent gives up its leave after 3 s; a busy machine may need longer. */
+  /**
+ * An interrupted agent abandons its leave after 3 s, and a busy machine may need longer.
+ */
   private boolean leavesInTime() {
     if (agent.signal("INT") == 0) {
       return true;
     }
     cluster.expectComplaint("Failed to leave within 3 s");
-    cluster.expectComplaint("Refuting an alive message"); // about its former run
+    cluster.expectComplaint("Refuting an alive message"); // The agent logs this about its previous run.
     agent.restart();
     join();
     return false;

@@ -17,7 +17,9 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An agent that is started again is in its cluster again, whichever agent wrote the snapshot. */
+/**
+ * A restarted agent rejoins its cluster, regardless of which kind of agent wrote the snapshot.
+ */
 @ParameterizedClass(name = "{0}")
 @EnumSource(Succession.class)
 class SnapshotIT {
@@ -45,9 +47,8 @@ class SnapshotIT {
   }
 
   /**
-   * HashiCorp's agents buffer their snapshot in memory, perhaps for long, and lose the buffer by a
-   * KILL.
-   */
+ * HashiCorp's agent may buffer its snapshot for a long time, and loses the buffer on SIGKILL.
+ */
   private void stopWithoutALeave() {
     member.signal(member.isOurs() ? "KILL" : "TERM");
     awaitStatus(seed, member, "failed");
@@ -79,7 +80,9 @@ class SnapshotIT {
     assertThat(successor.userEvents()).containsExactly("after it came back");
   }
 
-  /** Ours writes at once; theirs when it ends. */
+  /**
+ * Kserf writes the snapshot immediately, and HashiCorp's agent writes it when it stops.
+ */
   private void awaitRecorded(String line) {
     if (member.isOurs()) {
       await(line).atMost(SOON).until(() -> BackgroundProcess.lines(snapshot).contains(line));

@@ -37,8 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * An encrypted cluster of three of each kind, at work for long: events, queries, tags, new keys,
- * and members that end and come back. Run it with {@code kserf-bench soak}.
+ * Runs an encrypted cluster with three agents of each kind for a long time, with events, queries, tag changes, key rotations and restarts. Run it with {@code kserf-bench soak}.
  */
 @Isolated
 class Soak {
@@ -50,13 +49,14 @@ class Soak {
   private static final Duration QUERY_TIME = Duration.ofSeconds(5);
   private static final List<String> SIGNALS = List.of("KILL", "TERM", "INT");
 
-  /** A query is sent by gossip only, which now and then misses a member; nothing repeats it. */
+  /**
+ * Queries travel only by gossip, which occasionally misses a member, and are not repeated.
+ */
   private static final double MISSED_ACKS = 0.02;
 
   /**
-   * The memory that a process may take at the end, beyond 1.5 times what it took after a third of
-   * the time.
-   */
+ * The memory that a process may use at the end, in addition to 1.5 times its usage after a third of the run.
+ */
   private static final long LEEWAY_BYTES = 32 << 20;
 
   private static final Pattern FAILURE =
@@ -68,7 +68,9 @@ class Soak {
 
   private final List<SoakedMember> all = new ArrayList<>();
 
-  /** Those that run all the time; the two others come and go. */
+  /**
+ * The members that run the whole time. The other two are restarted repeatedly.
+ */
   private final List<SoakedMember> steady = new ArrayList<>();
 
   private final List<SoakedMember> restarted = new ArrayList<>();
@@ -142,7 +144,7 @@ class Soak {
   private void expectComplaintsAboutStoppedMembers() {
     cluster.expectComplaint("(Failed fallback TCP ping|Failed to send|Push/Pull with).*refused");
     cluster.expectComplaint("Refuting an? (alive|suspect|dead) message");
-    // A member that was away still sends events that the others no longer remember.
+    // A member that was down still sends events that the others no longer remember.
     cluster.expectComplaint("received old event soak from time");
   }
 

@@ -22,8 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * {@code kserf members}, {@code monitor} and {@code agent} with {@code -spectate}, on agents of
- * HashiCorp's with the ports and tags of Consul and Nomad.
+ * Tests {@code kserf members}, {@code monitor} and {@code agent} with {@code -spectate}, against HashiCorp's agents with the ports and tags of Consul and Nomad.
  */
 class SpectateIT {
   private static final String OTHER_KEY = "AAAAAAAAAAAAAAAAAAAAAA==";
@@ -144,7 +143,9 @@ class SpectateIT {
     }
   }
 
-  /** By a shell, as Java cannot pass bytes that are no text. */
+  /**
+ * This uses a shell, because Java cannot pass binary arguments.
+ */
   private static void sendConsulEvent(AgentPeer server) {
     String octal =
         CONSUL_EVENT.chars().mapToObj(c -> "\\%03o".formatted(c)).collect(Collectors.joining());

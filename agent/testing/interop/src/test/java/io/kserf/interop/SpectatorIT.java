@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A cluster of HashiCorp's agents is followed, and does not notice it. */
+/**
+ * A spectator follows a cluster of HashiCorp's agents without the cluster noticing.
+ */
 class SpectatorIT {
   private static final Duration INTERVAL = Duration.ofMillis(500);
 

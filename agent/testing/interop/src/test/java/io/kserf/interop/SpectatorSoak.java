@@ -40,7 +40,9 @@ class SpectatorSoak {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final String EVENT = "soak";
 
-  /** Further members run in this process: hundreds of agents would be too much for one machine. */
+  /**
+ * Additional members run in this process, because hundreds of agents would overload one machine.
+ */
   private static final int MAX_AGENTS = 6;
 
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
@@ -130,9 +132,8 @@ class SpectatorSoak {
   }
 
   /**
-   * A member gets a new tag, crashes and starts; then the next one leaves and starts. One that has
-   * just started could not leave within its time limit: it has much to tell the others.
-   */
+ * One member gets a new tag, crashes and restarts. Then the next member leaves and restarts. A member that has just started could not leave in time, because it has too many broadcasts queued.
+ */
   private void change(List<AgentPeer> others) {
     int step = expectedChanges.size();
     AgentPeer member = others.get((step / 5 + (step % 5 < 3 ? 0 : 1)) % others.size());

@@ -28,7 +28,9 @@ final class StatsdServer implements AutoCloseable {
     }
   }
 
-  /** Where it listens, as the agent's configuration takes it. */
+  /**
+ * The listening address, in the format of the agent's configuration.
+ */
   String address() {
     return "127.0.0.1:" + socket.getLocalPort();
   }
@@ -43,7 +45,7 @@ final class StatsdServer implements AutoCloseable {
             .forEach(this::remember);
       }
     } catch (IOException e) {
-      // Closed: the test is over.
+      // The socket was closed, because the test is over.
     }
   }
 

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What an agent sends to a syslog daemon, where {@code /dev} is replaced by one of ours. */
+/**
+ * Checks what an agent sends to syslog, with {@code /dev} replaced by a test directory.
+ */
 class SyslogIT {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -41,7 +43,9 @@ class SyslogIT {
     received = cluster.file("received");
   }
 
-  /** Put before a program, this runs it with our socket at {@code /dev/log}. */
+  /**
+ * A prefix that runs a program with the test's socket at {@code /dev/log}.
+ */
   private List<String> withOurDaemon() {
     String mounts =
         """
@@ -92,9 +96,8 @@ class SyslogIT {
   }
 
   /**
-   * The lines are those of serf 0.11. It does not run here, as it allows 20 ms for the connection
-   * and for each line, and so fails on a busy machine.
-   */
+ * The expected lines come from serf 0.11. serf itself does not run here, because its 20 ms timeout for the connection and for each line fails on a busy machine.
+ */
   @Test
   void linesHaveTheirFacilityAndSeverityAndSerfsTag() throws IOException {
     Path config = cluster.file("syslog.json");
@@ -106,7 +109,7 @@ class SyslogIT {
           cluster.agent("agent", hostAddress, Binary.KSERF, "-syslog", "-config-file=" + config);
       agent.userEvent("deploy", "v1");
       await("the event").atMost(DEADLINE).until(() -> !agent.userEvents().isEmpty());
-      // When an agent ends, it waits only a second for a slow daemon.
+      // A stopping agent waits only one second for a slow daemon.
       await("the lines so far")
           .atMost(DEADLINE)
           .pollDelay(Duration.ZERO)

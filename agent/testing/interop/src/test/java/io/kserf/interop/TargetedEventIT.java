@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Events for some members, in clusters of both kinds: HashiCorp's members receive a query, ours an
- * event, and the others nothing.
+ * Tests targeted events in mixed clusters. Selected HashiCorp members receive a query, selected Kserf members receive an event, and other members receive nothing.
  */
 class TargetedEventIT {
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
@@ -65,9 +64,8 @@ class TargetedEventIT {
   }
 
   /**
-   * In the profile "local" each member sends a message only twice, which now and then misses a
-   * member.
-   */
+ * In the "local" profile, each member sends a message only twice, which occasionally misses a member.
+ */
   @BeforeEach
   void gossipMore() {
     cluster.inProfile("lan");
@@ -128,7 +126,8 @@ class TargetedEventIT {
 
   @Test
   void theirMembersForwardItUnchanged() {
-    // Ours receives only what theirs passes on. Addresses of a cluster count up from .1.
+    // Kserf's agent receives only what HashiCorp's agent forwards. A cluster's addresses count up
+    // from .1.
     AgentPeer theirs = member("between", Binary.SERF);
     String first = theirs.address().replaceFirst("[.]1:.*", "");
     AgentPeer ours =
@@ -143,8 +142,8 @@ class TargetedEventIT {
     sender.join(theirs);
     awaitStatus(sender, ours, "alive");
 
-    // Theirs passes a message on four times. After a pause, all four may go back to the sender
-    // with the acks of its pings.
+    // HashiCorp's agent forwards a message four times. After a pause, all four copies may return to
+    // the sender, piggybacked on acks.
     var sent = new ArrayList<String>();
     await("an acknowledged event")
         .atMost(SOON)

@@ -15,8 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Commands that run until they are interrupted, in a terminal: what they show, and in which state
- * they leave the terminal.
+ * Runs long-running commands in a terminal, and checks what they show and the state in which they leave the terminal.
  */
 class TerminalIT {
   @TempDir Path folder;
@@ -87,7 +86,7 @@ class TerminalIT {
     screen.awaitText(
         "both", text -> text.matches("web1 +\\S+ +alive +role=\\S+\nweb2 +\\S+ +alive +role=\\S+"));
 
-    // Narrower than a line: the rest of each is cut off, and none is wrapped.
+    // The terminal is narrower than the lines, which must be truncated rather than wrapped.
     screen.resize(30, 10);
     other.kill();
     screen.awaitText(

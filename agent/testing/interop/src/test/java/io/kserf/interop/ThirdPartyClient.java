@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Our programs that drive an agent through third-party clients for Serf's RPC, and print the same
- * report in every language. They take an RPC address, a token, the gossip address of another
- * member, the cluster's key and a new one.
+ * Test programs that control an agent through third-party RPC clients, and print the same report in every language. Their arguments are an RPC address, a token, another member's gossip address, the cluster's key and a new key.
  */
 enum ThirdPartyClient {
-  /** HashiCorp's own. */
+  /**
+ * HashiCorp's own client.
+ */
   GO,
   PYTHON,
   NODE;
@@ -21,7 +21,9 @@ enum ThirdPartyClient {
 
   private final Lazy<List<String>> command = new Lazy<>(this::prepare);
 
-  /** Skips the test where the language is missing, or fails it where CI is set. */
+  /**
+ * If the language is not installed, skips the test, or fails it in CI.
+ */
   List<String> commandOrSkip() {
     return command.get();
   }

@@ -48,7 +48,8 @@ class ThirdPartyClientIT {
   void everyCommandOfTheProtocolDoesWhatItsAuthorsExpect() throws IOException {
     List<String> program = client.commandOrSkip();
     cluster.encryptWith(MixedCluster.KEY);
-    // Key commands wait longer for answers than in "local", so all answer even on a busy machine.
+    // Key commands wait longer in this profile than in "local", so all members answer even on a
+    // busy machine.
     cluster.inProfile("lan");
     expectComplaints();
     AgentPeer other = cluster.theirs("web2");
@@ -70,9 +71,8 @@ class ThirdPartyClientIT {
   }
 
   /**
-   * HashiCorp's agent may send an ack and an answer without a name when a query is over: by chance
-   * it reads from the closed channels before it notices the end of the query's time.
-   */
+ * HashiCorp's agent may send a nameless ack and response when a query ends, because it can read from the closed channels before it notices the deadline.
+ */
   private JsonNode withoutNamelessAnswers(JsonNode report) {
     if (binary == Binary.SERF && report.path("query") instanceof ObjectNode query) {
       if (query.path("acks") instanceof ArrayNode acks) {
@@ -93,14 +93,14 @@ class ThirdPartyClientIT {
   private void expectComplaints() {
     // The client tries to use a key that it has removed.
     cluster.expectComplaint("Failed to change primary key: requested key is not in the keyring");
-    // A message was still on its way when its key was removed.
+    // A message was still in flight when its key was removed.
     cluster.expectComplaint("installed keys could decrypt the message");
   }
 
   private ObjectNode expected(AgentPeer agent, AgentPeer other, AgentPeer gone) throws IOException {
     var expected = (ObjectNode) JSON.readTree(report(agent, other, gone));
     if (client == ThirdPartyClient.PYTHON) {
-      // Its package does not return acknowledgements.
+      // This client library does not return acknowledgements.
       ((ObjectNode) expected.path("query")).remove("acks");
     }
     return expected;

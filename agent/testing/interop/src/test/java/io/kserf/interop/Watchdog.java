@@ -6,8 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Ends the processes of the tests when the tests have ended, in whatever way: a shell that reads
- * their ids and kills those that are left when its input ends.
+ * Kills the tests' child processes when the test JVM exits, however it exits. It is a shell that reads pids, and kills the remaining processes when its input closes.
  */
 final class Watchdog {
   private static final String SCRIPT =

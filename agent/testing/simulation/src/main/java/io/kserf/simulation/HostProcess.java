@@ -9,6 +9,8 @@ public interface HostProcess {
 
   void onDatagram(Address from, byte[] datagram);
 
-  /** The answer to one complete message of an accepted stream, or null to only close it. */
+  /**
+   * Returns the reply to a complete stream message, or null to close the stream without a reply.
+   */
   byte @Nullable [] onStream(Address from, byte[] request);
 }

@@ -9,10 +9,10 @@ import io.kserf.swim.table.Identities;
 import java.util.random.RandomGenerator;
 
 /**
- * What a host provides to its process, until the process ends.
+ * The services that a host provides to its process until the process stops.
  *
- * @param identities one set for the whole network
- * @param random the process's own, derived from the simulation's seed
+ * @param identities shared by all processes of the network
+ * @param random private to this process, and derived from the simulation's seed
  */
 public record HostServices(
     String name,

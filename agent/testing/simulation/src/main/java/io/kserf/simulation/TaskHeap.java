@@ -6,9 +6,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A priority queue of tasks, ordered by time and then by insertion: a heap with four children per
- * node. The times have an array of their own, as most tasks are in no CPU cache, and a large
- * simulation would spend much of its time on fetching them.
+ * A priority queue of tasks, ordered by time and then by insertion, implemented as a 4-ary heap.
+ * The times are kept in a separate array, because most tasks are not in the CPU cache, and a large
+ * simulation would otherwise spend much of its time loading them.
  */
 final class TaskHeap {
   /** What {@link #firstAt()} returns if the heap is empty. */
@@ -99,7 +99,7 @@ final class TaskHeap {
     tasks[position] = task;
   }
 
-  @SuppressWarnings("NullAway") // Below the size there is no null.
+  @SuppressWarnings("NullAway") // Entries below the size are never null.
   private Task taskAt(int position) {
     return tasks[position];
   }
@@ -128,7 +128,7 @@ final class TaskHeap {
       }
     }
 
-    // The task stays in the heap until its time: that costs less than to search and remove it.
+    // The task stays in the heap until it is due, which is cheaper than finding and removing it.
     @Override
     public void cancel() {
       task = null;

@@ -16,7 +16,7 @@ public final class Trace {
   private long datagrams;
   private boolean brief;
 
-  /** Formatted only when it is read, as most lines never are. */
+  /** A log line. It is formatted lazily, because most lines are never read. */
   private record Line(long atNanos, String host, String text) {
     @Override
     public String toString() {
@@ -65,12 +65,12 @@ public final class Trace {
     return hash;
   }
 
-  /** Datagrams that arrived so far. */
+  /** The number of packets delivered so far. */
   public long datagrams() {
     return datagrams;
   }
 
-  /** The last lines: the hosts' own logs, boots and crashes, with the time in seconds. */
+  /** The most recent log lines, starts and crashes of all hosts, with the time in seconds. */
   public List<String> lines() {
     return lines.stream().map(Line::toString).toList();
   }

@@ -1,6 +1,6 @@
 package io.kserf.simulation;
 
-/** Bytes that a host has sent and received, with the headers of IP, UDP and TCP. */
+/** The bytes that a host has sent and received, including IP, UDP and TCP headers. */
 public final class Traffic {
   private static final int DATAGRAM_HEADER_BYTES = 28;
   private static final int SEGMENT_HEADER_BYTES = 40;

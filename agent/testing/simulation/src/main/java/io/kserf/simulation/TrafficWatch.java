@@ -3,7 +3,8 @@ package io.kserf.simulation;
 import io.kserf.swim.Address;
 
 /**
- * Receives what hosts send, lost packets included. All sizes include headers, see {@link Traffic}.
+ * Observes everything that hosts send, including packets that are then lost. All sizes include
+ * headers.
  */
 public interface TrafficWatch {
   default void onDatagram(Address from, Address to, byte[] datagram, int bytesSent) {}

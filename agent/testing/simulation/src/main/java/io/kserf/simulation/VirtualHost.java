@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param <P> the kind of process
  */
 public final class VirtualHost<P extends HostProcess> {
-  /** The size that the agent requests from the kernel. */
+  /** The receive buffer size that the agent requests from the kernel. */
   private static final int SOCKET_BUFFER_BYTES = 2 * 1024 * 1024;
 
-  /** What Linux adds to the size of each datagram. */
+  /** The overhead that Linux charges to the receive buffer for each packet. */
   private static final int BUFFER_OVERHEAD_BYTES = 768;
 
   /** A tenth of the time that a member has to answer a ping. */
@@ -91,10 +91,10 @@ public final class VirtualHost<P extends HostProcess> {
     return run;
   }
 
-  /** Starts a new process, which has no state of an earlier one. */
+  /** Starts a new process, which inherits no state from earlier processes. */
   public P start() {
     if (run != null) {
-      throw new IllegalStateException(name + " runs already");
+      throw new IllegalStateException(name + " is already running");
     }
     poweredOff = false;
     var started = new Run();
@@ -104,7 +104,10 @@ public final class VirtualHost<P extends HostProcess> {
     return started.process;
   }
 
-  /** Turns the machine off: until a process starts again, it does not even refuse connections. */
+  /**
+   * Powers the machine off. Until a process starts again, connection attempts time out instead of
+   * being refused.
+   */
   public void losePower() {
     poweredOff = true;
     if (run != null) {
@@ -116,7 +119,7 @@ public final class VirtualHost<P extends HostProcess> {
     return !poweredOff;
   }
 
-  /** Ends the process at once, as {@code kill -9} does. */
+  /** Stops the process immediately, like {@code kill -9}. */
   public void crash() {
     running().ended = true;
     run = null;
@@ -133,15 +136,15 @@ public final class VirtualHost<P extends HostProcess> {
   }
 
   /**
-   * Delays all packets in both directions for a while, in their order, while the process's timers
-   * run on: as if its network threads got no CPU (Lifeguard's experiments).
+   * Holds back all packets in both directions, in order, while the process's timers keep running.
+   * This simulates network threads that get no CPU, as in the Lifeguard paper's experiments.
    */
   public void block(Duration duration) {
     running().blockedUntil = network.time().nowNanos() + duration.toNanos();
     network.trace().line(name, "is blocked for " + duration.toMillis() + " ms");
   }
 
-  /** Refuses connections for a while; datagrams still arrive. */
+  /** Refuses TCP connections for a while. UDP packets still arrive. */
   public void refuseStreams(Duration duration) {
     running().refusesUntil = network.time().nowNanos() + duration.toNanos();
   }
@@ -153,8 +156,9 @@ public final class VirtualHost<P extends HostProcess> {
   }
 
   /**
-   * Moves the process's clock. Forward, timers up to then are due at once, as after a suspended
-   * machine resumes. Backward, which no monotonic clock should do, they wait longer.
+   * Moves the process's clock. After a jump forward, the skipped timers fire immediately, as when a
+   * suspended machine resumes. After a jump backward, which no monotonic clock should make, timers
+   * fire later.
    */
   public void jumpClock(Duration forward) {
     running().jumpClock(forward.toNanos());
@@ -166,9 +170,9 @@ public final class VirtualHost<P extends HostProcess> {
     return traffic;
   }
 
-  /** One run of a process. After its end it neither receives nor sends anything. */
+  /** The lifetime of one process. Once the process has stopped, nothing is received or sent. */
   final class Run implements Network, Timers, Log, Telemetry {
-    // Each run has its own clock, as the engine may not rely on the origin.
+    // Each process has its own clock origin, because the engine must not rely on the origin.
     private long origin;
     private final P process;
     private long resumesAt;
@@ -194,7 +198,10 @@ public final class VirtualHost<P extends HostProcess> {
       return ended;
     }
 
-    /** Runs a task as soon as the process is not paused; never, if the process ends before. */
+    /**
+     * Runs a task as soon as the process is not paused. The task is dropped if the process stops
+     * first.
+     */
     void runWhenAwake(Runnable task) {
       long wait = resumesAt - network.time().nowNanos();
       if (ended) {
@@ -212,9 +219,7 @@ public final class VirtualHost<P extends HostProcess> {
       network.time().shift(this, nanos);
     }
 
-    /**
-     * While the process is paused, datagrams that do not fit into the socket's buffer are dropped.
-     */
+    /** While the process is paused, packets that do not fit into the receive buffer are dropped. */
     void onDatagram(Address from, byte[] datagram) {
       int cost = datagram.length + BUFFER_OVERHEAD_BYTES;
       if (bufferedBytes + cost > SOCKET_BUFFER_BYTES) {
@@ -287,7 +292,7 @@ public final class VirtualHost<P extends HostProcess> {
       return origin + network.time().nowNanos();
     }
 
-    /** The same on all hosts, whatever {@link #jumpClock} does to their timers. */
+    /** The wall clock is the same on all hosts, and is not affected by {@link #jumpClock}. */
     @Override
     public long epochMicros() {
       return network.time().epochMicros();
@@ -298,7 +303,7 @@ public final class VirtualHost<P extends HostProcess> {
       return network.time().after(delayNanos, this, () -> runWhenAwake(task));
     }
 
-    /** An internal error of the engine is a defect: it ends the simulation. */
+    /** Fails the simulation if the engine logs an internal error, which is always a bug. */
     @Override
     public void log(Level level, Supplier<String> message) {
       if (level == Level.TRACE

@@ -16,14 +16,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries datagrams and streams between hosts in virtual time. Conditions apply to all links;
- * partitions and severed links are added to them.
+ * Carries packets and streams between hosts in virtual time. The {@link NetworkConditions} apply to
+ * all links. Partitions and faults of single links apply in addition.
  */
 public final class VirtualNetwork {
-  /** The largest datagram of UDP over IPv4. */
+  /** The maximum UDP payload over IPv4. */
   private static final int MAX_DATAGRAM_BYTES = 65_507;
 
-  /** The time until the first retransmission of a lost segment, in Linux. */
+  /** The time after which Linux first retransmits a lost segment. */
   private static final long RESEND_NANOS = Duration.ofMillis(200).toNanos();
 
   private static final long HANDSHAKE_RESEND_NANOS = Duration.ofSeconds(1).toNanos();
@@ -77,7 +77,7 @@ public final class VirtualNetwork {
     this.conditions = newConditions;
   }
 
-  /** A new host, on which nothing runs yet. */
+  /** Adds a host without starting a process on it. */
   public <P extends HostProcess> VirtualHost<P> host(
       String name, Address address, HostServices.Boot<P> boot) {
     var host = new VirtualHost<>(this, name, address, boot, random.split());
@@ -100,13 +100,13 @@ public final class VirtualNetwork {
     trace.line("network", from.name() + " no longer reaches " + to.name());
   }
 
-  /** Sets whether this host receives nothing, while it can still send. */
+  /** Drops, or stops dropping, everything sent to this host. The host can still send. */
   public void setDeaf(VirtualHost<?> host, boolean on) {
     include(deaf, host.address(), on);
     trace.line("network", host.name() + (on ? " receives nothing" : " receives again"));
   }
 
-  /** Sets whether nothing that this host sends arrives, while it still receives. */
+  /** Drops, or stops dropping, everything that this host sends. The host can still receive. */
   public void setMute(VirtualHost<?> host, boolean on) {
     include(mute, host.address(), on);
     trace.line("network", host.name() + (on ? " reaches no host" : " reaches others again"));
@@ -119,8 +119,8 @@ public final class VirtualNetwork {
   }
 
   /**
-   * Delays everything on this host's link, packets and connections alike. The delay applies to each
-   * direction, so a round trip takes twice as much longer. Zero ends the delay.
+   * Delays all UDP and TCP traffic on this host's link. The delay applies in each direction, so it
+   * counts twice in a round trip. Zero removes the delay.
    */
   public void setDelay(VirtualHost<?> host, Duration oneWay) {
     delayNanos.compute(host.address(), (_, _) -> oneWay.isPositive() ? oneWay.toNanos() : null);
@@ -148,7 +148,7 @@ public final class VirtualNetwork {
     losses.clear();
     delayNanos.clear();
 
-    trace.line("network", "is whole");
+    trace.line("network", "all faults are removed");
   }
 
   /** Whether this host has no faults on any of its links. */
@@ -167,12 +167,11 @@ public final class VirtualNetwork {
     return reaches(from.address(), to.address());
   }
 
-  /** From now on the watch gets everything that hosts send. */
+  /** Registers the observer of everything that hosts send from now on. */
   public void watch(TrafficWatch watch) {
     trafficWatch = watch;
   }
 
-  /** The current conditions. */
   public NetworkConditions conditions() {
     return conditions;
   }
@@ -183,8 +182,8 @@ public final class VirtualNetwork {
   }
 
   /**
-   * Whether the machine at this address refuses connections if no process runs; true for unknown
-   * addresses.
+   * Whether the machine is powered on, and therefore refuses connections while no process runs.
+   * Unknown addresses count as powered on.
    */
   boolean hasPower(Address address) {
     VirtualHost<?> host = hosts.get(address);
@@ -225,12 +224,12 @@ public final class VirtualNetwork {
     trafficWatch.onStreamMessage(from.address(), to, from.traffic().sentOnStream(bytes));
   }
 
-  /** Carries one segment of a stream. A lost one is sent again, after a time that doubles. */
+  /** Carries one segment of a stream. A lost segment is retransmitted with exponential backoff. */
   void segment(Address from, Address to, Runnable arrival) {
     segment(from, to, RESEND_NANOS, arrival);
   }
 
-  /** The same for a segment that opens a connection. */
+  /** Carries the segment that opens a connection, which has a longer retransmission timeout. */
   void handshake(Address from, Address to, Runnable arrival) {
     segment(from, to, HANDSHAKE_RESEND_NANOS, arrival);
   }
@@ -302,7 +301,7 @@ public final class VirtualNetwork {
     return share > 0 && random.nextDouble() < share;
   }
 
-  /** For random choices of a test or scenario; it depends on the seed, too. */
+  /** The source of a test's random choices, which derives from the seed. */
   public RandomGenerator random() {
     return random;
   }

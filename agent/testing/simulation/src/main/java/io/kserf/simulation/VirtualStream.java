@@ -12,9 +12,9 @@ import io.kserf.swim.wire.StreamRole;
 import java.time.Duration;
 
 /**
- * One connection: a round trip to open it, the request, and the reply. Lost segments arrive late;
- * across a partition nothing arrives, until the client gives up. Both sides find the end of a
- * message as in production.
+ * One TCP connection: the handshake, the request and the reply. Lost segments arrive late. Nothing
+ * crosses a partition, so the client eventually times out. Both sides use the production code to
+ * find the end of a message.
  */
 final class VirtualStream {
   private final VirtualNetwork network;
@@ -84,7 +84,7 @@ final class VirtualStream {
 
   private void handle(VirtualHost<?>.Run listener, byte[] request) {
     requireWhole(request, StreamRole.CLIENT);
-    // Port numbers of diallers are ephemeral: no code may rely on them.
+    // The client's port is ephemeral, so no code may rely on it.
     var from = dialler.address().withPort(network.ephemeralPort());
     byte[] answer = listener.process().onStream(from, request);
     if (answer == null) {
@@ -115,7 +115,7 @@ final class VirtualStream {
     network.segment(dialler.address(), to, arrival);
   }
 
-  /** The dialler handles what arrives with the same delay as datagrams. */
+  /** The client handles segments with the same lag as packets. */
   private void sendToDialler(Runnable arrival) {
     network.segment(to, dialler.address(), () -> dialler.handleInput(arrival));
   }

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Time that passes only while it is run, from one task to the next. Tasks of the same moment run in
- * the order in which they were set.
+ * A clock that advances only while it is run, by jumping from one task to the next. Tasks that are
+ * due at the same time run in the order in which they were scheduled.
  */
 public final class VirtualTime {
   private static final Object NO_OWNER = new Object();
@@ -15,11 +15,12 @@ public final class VirtualTime {
   /** 2026-07-01. */
   private static final long BEGINNING_MICROS = 1_782_864_000_000_000L;
 
-  /** Packets in flight are due within this time, timers of members later. */
+  /** Packets in flight are due within this time. The members' timers are usually due later. */
   private static final long SOON_NANOS = 5_000_000;
 
   /**
-   * Most new tasks are due soon, but most waiting ones are not: a small heap of its own is faster.
+   * Most new tasks are due soon, but most pending tasks are not, so a small separate heap is
+   * faster.
    */
   private final TaskHeap soon = new TaskHeap();
 
@@ -27,7 +28,7 @@ public final class VirtualTime {
   private long now;
   private long nextOrder;
 
-  /** Nanoseconds since the beginning. */
+  /** Nanoseconds since the start of the simulation. */
   public long nowNanos() {
     return now;
   }
@@ -60,7 +61,10 @@ public final class VirtualTime {
     (at - now < SOON_NANOS ? soon : later).add(at, task);
   }
 
-  /** Runs all tasks of one owner sooner or, if negative, later; but not before now. */
+  /**
+   * Reschedules all tasks of one owner earlier, or later if the amount is negative. No task moves
+   * into the past.
+   */
   void shift(Object owner, long nanosSooner) {
     var all = new TaskHeap();
     soon.drain(all::add);
@@ -68,14 +72,14 @@ public final class VirtualTime {
     all.drain((at, task) -> add(task.isOf(owner) ? Math.max(now, at - nanosSooner) : at, task));
   }
 
-  /** Lets this much time pass. */
+  /** Advances the time by this duration. */
   public void run(Duration duration) {
     runUntil(() -> false, duration);
   }
 
   /**
-   * Lets time pass until the condition holds, which is checked after each task, or until {@code
-   * limit}; returns whether it holds.
+   * Advances the time until the condition holds or the limit is reached, and returns whether the
+   * condition holds. The condition is checked after each task.
    */
   public boolean runUntil(BooleanSupplier condition, Duration limit) {
     long end = Math.addExact(now, limit.toNanos());

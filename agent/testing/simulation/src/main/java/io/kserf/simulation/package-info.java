@@ -1,12 +1,13 @@
 /**
- * A network in virtual time that runs the production engine. Hosts boot processes (a {@link
- * io.kserf.serf.instance.SerfInstance}, or bare membership), datagrams and streams travel between
- * them under chosen conditions, and hours pass in seconds.
+ * A network in virtual time that runs the production engine. Hosts start processes (a Serf member,
+ * or only its SWIM layer), packets and streams travel between them under configurable conditions,
+ * and hours pass in seconds.
  *
- * <p>Everything happens on the caller's thread, in an order that the seed alone decides: the same
- * seed and the same calls give the same run, datagram by datagram.
+ * <p>Everything runs on the caller's thread, in an order that depends only on the seed. The same
+ * seed and the same calls reproduce a run packet by packet.
  */
 @NullMarked
 package io.kserf.simulation;
 
 import org.jspecify.annotations.NullMarked;
+

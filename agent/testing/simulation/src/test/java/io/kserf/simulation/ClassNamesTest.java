@@ -14,7 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Names of classes, in all modules. */
+/**
+ * Checks the class names of all modules.
+ */
 class ClassNamesTest {
   private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
   private static final Set<String> NO_SOURCES = Set.of("target", ".git", "node_modules");

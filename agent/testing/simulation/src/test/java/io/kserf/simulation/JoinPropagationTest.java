@@ -13,7 +13,9 @@ class JoinPropagationTest {
   private static final int SIZE = 30;
   private static final int JOINS = 10;
 
-  /** In a cluster of 33 to 64 members, of which each has one every 60 seconds. */
+  /**
+ * With 33 to 64 members, each member starts a push/pull every 60 seconds.
+ */
   private static final int TWO_PUSH_PULLS_MILLIS = 120_000;
 
   @Test
@@ -22,9 +24,8 @@ class JoinPropagationTest {
   }
 
   /**
-   * Not the mean: now and then gossip misses a member, which then gets the join by push/pull,
-   * whatever the pacing.
-   */
+ * The mean would mislead: with any pacing, gossip occasionally misses a member, which then learns of the join by push/pull.
+ */
   private static int medianMillisOfAJoin(Pacing pacing) {
     var cluster =
         new VirtualCluster(

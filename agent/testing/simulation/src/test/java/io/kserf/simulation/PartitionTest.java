@@ -38,7 +38,9 @@ class PartitionTest {
     host.process().serf().setSeeds(found -> found.accept(addresses()));
   }
 
-  /** As a name service would return them now. */
+  /**
+ * The addresses that a name service would return now.
+ */
   private List<JoinTarget> addresses() {
     return seeds.stream().map(seed -> new JoinTarget("", seed.address())).toList();
   }

@@ -3,7 +3,9 @@ package io.kserf.simulation;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.runtime.CompletionHandler;
 
-/** The result of an operation, once it has ended. */
+/**
+ * Holds the result of an operation once it has completed.
+ */
 public final class SimulatedOutcome<T> implements CompletionHandler<T> {
   private boolean over;
   private SwimException failure;
@@ -28,11 +30,11 @@ public final class SimulatedOutcome<T> implements CompletionHandler<T> {
     over = true;
   }
 
-  boolean isOver() {
+  public boolean isOver() {
     return over;
   }
 
-  boolean succeeded() {
+  public boolean succeeded() {
     return over && failure == null;
   }
 

@@ -12,8 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A handful of members, the most common cluster. Serf's numbers of retransmissions let one of them
- * miss a join in one of three clusters of eight on one host, and in one of twenty in a network.
+ * Tests clusters of a few members, the most common size. With Serf's retransmission limit, a member misses a join in one in three clusters of eight on a single host, and in one in twenty on a network.
  */
 class SmallClusterTest {
   @ParameterizedTest
@@ -38,9 +37,8 @@ class SmallClusterTest {
   }
 
   /**
-   * Memberlist takes 13 seconds and more: it waits for a confirmation by the member that crashed
-   * first.
-   */
+ * memberlist takes at least 13 seconds, because it waits for a confirmation from the member that crashed first.
+ */
   @ParameterizedTest
   @ValueSource(ints = {3, 4})
   void aSecondCrashIsNoticedAsFastAsTheFirst(int size) {

@@ -21,12 +21,16 @@ import static io.kserf.serf.ClusterEvent.Members.Kind.REACHABLE;
 import static io.kserf.serf.ClusterEvent.Members.Kind.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Late is not dead: when a member is unreachable, and when it has failed. */
+/**
+ * Checks when a slow member is reported as unreachable, and when it is declared failed.
+ */
 class UnreachableTest {
   private static final int SEEDS = 10;
   private static final Duration LONG_ENOUGH = Duration.ofSeconds(30);
 
-  /** A cluster in which something is about to happen to the second host. */
+  /**
+ * A cluster whose second host is about to suffer a fault.
+ */
   private static final class Trial {
     private final VirtualCluster cluster;
     private final VirtualHost<SerfProcess> victim;
@@ -197,7 +201,9 @@ class UnreachableTest {
         });
   }
 
-  /** Only its kernel answers, and later than a probe waits. */
+  /**
+ * Only the member's kernel answers, and the answer arrives after the probe timeout.
+ */
   @Test
   void aLateConnectionKeepsAPausedProcessFromFailing() {
     trials(

@@ -20,7 +20,9 @@ class VirtualNetworkTest {
   private final VirtualHost<RecordingProcess> a = host("a", 1);
   private final VirtualHost<RecordingProcess> b = host("b", 2);
 
-  /** Records datagrams, and answers streams. */
+  /**
+ * Records packets, and answers streams.
+ */
   private static final class RecordingProcess implements HostProcess {
     private final HostServices services;
     private final List<Integer> datagrams = new ArrayList<>();
@@ -120,7 +122,7 @@ class VirtualNetworkTest {
     b.process().services.network().send(a.address(), new byte[] {8});
     run(Duration.ofSeconds(1));
 
-    // What was on its way when the sender died still arrives.
+    // Packets that were in flight when the sender crashed still arrive.
     assertThat(b.process().datagrams).containsExactly(0);
     assertThat(late).isEmpty();
     assertThatThrownBy(a::process).hasMessage("nothing runs on a");
@@ -221,7 +223,7 @@ class VirtualNetworkTest {
     start();
     a.setLag(Duration.ofMillis(700));
     var outcome = exchange();
-    // The host is late to notice that the connection is open, and again to read the reply.
+    // The lag applies twice: when the connection opens, and when the reply arrives.
     run(Duration.ofMillis(1_400));
     assertThat(outcome.isOver()).isFalse();
     run(Duration.ofMillis(8));

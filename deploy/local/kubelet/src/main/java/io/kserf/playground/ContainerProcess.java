@@ -10,18 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * A container as a process of this machine. Its pid is stored in a file, so that the next stand-in
- * can end it if this one was killed. The file has one line: the pid, the start time, and the start
- * of the last argument, by which {@code deploy/local/lib.sh} recognizes the process.
+ * A container, run as a local process. Its pid is stored in a file, so that the next stand-in can kill the process if this stand-in is killed. The file has one line: the pid, the start time, and the start of the last argument, by which {@code deploy/local/lib.sh} recognizes the process.
  */
 final class ContainerProcess {
-  private static final System.Logger LOG = System.getLogger(ContainerProcess.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(ContainerProcess.class.getName());
 
   private final Process process;
   private final Path pidFile;
-  private final Instant startedAt = Instant.now();
 
   private ContainerProcess(Process process, Path pidFile) {
     this.process = process;
@@ -29,21 +28,20 @@ final class ContainerProcess {
   }
 
   /**
-   * @param log where standard output and error are appended; its folder and that of {@code pidFile}
-   *     must exist
-   * @throws UncheckedIOException if the program cannot be started
-   */
+ * @param log the file to which stdout and stderr are appended; its directory and that of {@code pidFile} must exist
+ * @throws UncheckedIOException if the program cannot be started
+ */
   static ContainerProcess start(
       List<String> command,
       Map<String, String> environment,
-      Path workingFolder,
+      Path workingDirectory,
       Path log,
       Path pidFile) {
     try {
-      Files.createDirectories(workingFolder);
+      Files.createDirectories(workingDirectory);
       var builder =
           new ProcessBuilder(command)
-              .directory(workingFolder.toFile())
+              .directory(workingDirectory.toFile())
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
       // A container does not inherit the kubelet's environment, except what the launcher needs.
@@ -63,21 +61,20 @@ final class ContainerProcess {
   }
 
   /**
-   * Ends processes that an earlier stand-in left behind: those whose pid and start time are on
-   * record.
-   */
-  static void endLeftOvers(Path pidFolder) {
-    try (Stream<Path> files = Files.list(pidFolder)) {
+ * Kills the processes that an earlier stand-in left behind, identified by pid and start time.
+ */
+  static void endLeftOvers(Path pidDirectory) {
+    try (Stream<Path> files = Files.list(pidDirectory)) {
       for (Path file : files.toList()) {
         String record = Files.readString(file);
-        if (record.matches(
-            "\\d+ \\d+ .*")) { // Else the stand-in was killed while it wrote the file.
+        // The file is incomplete if the stand-in was killed while writing it.
+        if (record.matches("\\d+ \\d+ .*")) {
           String[] numbers = record.split(" ");
           ProcessHandle.of(Long.parseLong(numbers[0]))
               .filter(handle -> startMillis(handle) == Long.parseLong(numbers[1]))
               .ifPresent(
                   handle -> {
-                    LOG.log(System.Logger.Level.INFO, "ending left-over process {0}", numbers[0]);
+                    LOG.info("killing leftover process {}", numbers[0]);
                     handle.destroyForcibly();
                     handle.onExit().join();
                   });
@@ -85,7 +82,7 @@ final class ContainerProcess {
         Files.delete(file);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the pid files in " + pidFolder, e);
+      throw new UncheckedIOException("cannot read the pid files in " + pidDirectory, e);
     }
   }
 
@@ -93,38 +90,33 @@ final class ContainerProcess {
     return handle.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
   }
 
-  Instant startedAt() {
-    return startedAt;
-  }
-
-  String pid() {
-    return Long.toString(process.pid());
+  long pid() {
+    return process.pid();
   }
 
   boolean isAlive() {
     return process.isAlive();
   }
 
-  /** Only after the end; 128 + N for signal N. */
+  /**
+ * Valid only after the process has exited. Signal N gives 128 + N.
+ */
   int exitCode() {
     return process.exitValue();
   }
 
-  /** SIGTERM, then SIGKILL when {@code grace} is over; returns when the process is gone. */
+  /**
+ * Sends SIGTERM, and SIGKILL after the grace period. Returns when the process has exited.
+ */
   void stop(Duration grace) throws InterruptedException {
     process.destroy();
     if (!process.waitFor(grace.toMillis(), TimeUnit.MILLISECONDS)) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "process {0} did not stop within {1} s: killed",
-          pid(),
-          grace.toSeconds());
+      LOG.warn("killing process {}: its grace period is over", pid());
       process.destroyForcibly().waitFor();
     }
     deletePidFile();
   }
 
-  /** Removes the record of a process that has ended. */
   void deletePidFile() {
     try {
       Files.deleteIfExists(pidFile);

@@ -11,8 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A container's environment as the kubelet would make it, and {@code $(NAME)} in its command and
- * arguments.
+ * Builds a container's environment like the kubelet, and expands {@code $(NAME)} references.
  */
 final class Environment {
   private static final Pattern REFERENCE =
@@ -56,20 +55,17 @@ final class Environment {
   }
 
   /**
-   * Replaces {@code $(NAME)} by its value and {@code $$} by a dollar; an unknown name stays as it
-   * is.
-   */
+ * Replaces {@code $(NAME)} with its value and {@code $$} with a dollar sign. Unknown names are left unchanged.
+ */
   static String expand(String text, Map<String, String> values) {
     return REFERENCE
         .matcher(text)
         .replaceAll(
-            match -> {
-              if (match.group().equals("$$")) {
-                return Matcher.quoteReplacement("$");
-              }
-              String value = values.get(match.group(1));
-              return Matcher.quoteReplacement(value == null ? match.group() : value);
-            });
+            match ->
+                Matcher.quoteReplacement(
+                    match.group(1) == null
+                        ? "$"
+                        : values.getOrDefault(match.group(1), match.group())));
   }
 
   static List<String> expand(List<String> words, Map<String, String> values) {

@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTP probe of a container: sent every period, and failed after its threshold. */
+/**
+ * A container's HTTP probe, which fails after a threshold of consecutive failures.
+ */
 final class HttpProbe {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();
@@ -30,7 +32,9 @@ final class HttpProbe {
     this.failureThreshold = failureThreshold;
   }
 
-  /** The probe, or null where the container has none. */
+  /**
+ * Returns null if the container has no such probe.
+ */
   static @Nullable HttpProbe of(@Nullable Probe probe, Container container, String address) {
     if (probe == null) {
       return null;
@@ -39,16 +43,12 @@ final class HttpProbe {
     if (get == null) {
       throw new UnsupportedPod("only httpGet probes are supported");
     }
+    String host = address.contains(":") ? "[" + address + "]" : address;
     int port = port(get.getPort(), container);
     return new HttpProbe(
-        URI.create("http://%s:%d%s".formatted(inBrackets(address), port, get.getPath())),
+        URI.create("http://%s:%d%s".formatted(host, port, get.getPath())),
         Duration.ofSeconds(Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1)),
         Objects.requireNonNullElse(probe.getFailureThreshold(), 3));
-  }
-
-  /** As URLs contain IPv6 addresses. */
-  private static String inBrackets(String ip) {
-    return ip.contains(":") ? "[" + ip + "]" : ip;
   }
 
   private static int port(IntOrString port, Container container) {
@@ -59,7 +59,10 @@ final class HttpProbe {
         .filter(p -> port.getStrVal().equals(p.getName()))
         .map(ContainerPort::getContainerPort)
         .findFirst()
-        .orElseThrow(() -> new UnsupportedPod("probe names port '" + port.getStrVal() + "'"));
+        .orElseThrow(
+            () ->
+                new UnsupportedPod(
+                    "the probe refers to the unknown port '" + port.getStrVal() + "'"));
   }
 
   /** Sends the probe once, and records the result. */

@@ -28,18 +28,19 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Answers the requests that the API server sends to a kubelet for {@code kubectl logs} and {@code
  * kubectl port-forward}. Like the playground's etcd, it trusts every process of this machine.
  */
 final class KubeletApi extends SimpleChannelInboundHandler<FullHttpRequest> {
-  private static final System.Logger LOG = System.getLogger(KubeletApi.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(KubeletApi.class.getName());
   private static final Pattern PATH =
       Pattern.compile("/(containerLogs|portForward)/([a-z0-9-]+)/([a-z0-9.-]+)(/.*)?");
   private static final Set<String> LOG_PARAMETERS = Set.of("follow", "tailLines", "stream");
-  private static final String NOT_STARTED =
-      "the pod has not started: kubectl describe pod says why";
+  private static final String NOT_STARTED = "the pod has not started: see kubectl describe pod";
 
   /** For {@code kubectl exec} and {@code attach}, the API server passes on only a Status. */
   private static final String UNSUPPORTED =
@@ -150,7 +151,7 @@ final class KubeletApi extends SimpleChannelInboundHandler<FullHttpRequest> {
   /** Most errors are normal: agents probe this port, and close the connection at once. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    LOG.log(System.Logger.Level.DEBUG, "a request to the kubelet port failed", cause);
+    LOG.debug("a request to the kubelet port failed", cause);
     context.close();
   }
 }

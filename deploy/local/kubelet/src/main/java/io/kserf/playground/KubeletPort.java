@@ -22,6 +22,8 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Port 10250 of one node. It serves the {@link KubeletApi} while the node is on, and is silent
@@ -31,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 final class KubeletPort implements Runnable {
   static final int PORT = 10250;
 
-  private static final System.Logger LOG = System.getLogger(KubeletPort.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(KubeletPort.class.getName());
   private static final Duration TICK = Duration.ofMillis(100);
   private static final int MAX_REQUEST_BYTES = 1 << 16;
 
@@ -66,7 +68,7 @@ final class KubeletPort implements Runnable {
         staySilentWhileOff();
       }
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.ERROR, "cannot listen on {0}: {1}", address, e.getMessage());
+      LOG.error("cannot listen on {}: {}", address, e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

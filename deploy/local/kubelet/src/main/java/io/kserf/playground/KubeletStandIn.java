@@ -9,35 +9,28 @@ import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The program: stands in for the kubelets of a few nodes until it is ended by SIGTERM. */
+/**
+ * The main class. It stands in for the kubelets of a few nodes until it receives SIGTERM.
+ */
 public final class KubeletStandIn {
-  private static final System.Logger LOG = System.getLogger(KubeletStandIn.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(KubeletStandIn.class.getName());
   private static final Duration TICK = Duration.ofSeconds(1);
-  private static final Duration RETRY = Duration.ofSeconds(1);
 
   private KubeletStandIn() {}
 
   public static void main(String[] args)
       throws IOException, InterruptedException, GeneralSecurityException {
-    StandInOptions options;
-    try {
-      options = StandInOptions.parse(List.of(args));
-    } catch (IllegalArgumentException e) {
-      System.err.println("kubelet-standin: " + e.getMessage());
-      System.err.print(StandInOptions.USAGE);
-      System.exit(2);
-      return;
-    }
+    var options = StandInOptions.parse(args);
     Files.createDirectories(options.state().resolve("logs"));
     Files.createDirectories(options.state().resolve("pids"));
     ContainerProcess.endLeftOvers(options.state().resolve("pids"));
-    KubernetesClient client =
-        new KubernetesClientBuilder()
-            .withConfig(Config.fromKubeconfig(options.kubeconfig().toFile()))
-            .build();
+    var config = Config.fromKubeconfig(options.kubeconfig().toFile());
+    KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build();
     var runner = new PodRunner(client, options);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(runner), "stop"));
+    Runtime.getRuntime().addShutdownHook(new Thread(runner::stop, "stop"));
     for (var node : options.nodes()) {
       Thread.ofVirtual().name("port-" + node.name()).start(new KubeletPort(options, node, runner));
     }
@@ -48,7 +41,7 @@ public final class KubeletStandIn {
     for (NodeHeartbeat heartbeat : heartbeats) {
       retryUntilAnswered(heartbeat::register);
     }
-    LOG.log(System.Logger.Level.INFO, "{0} nodes are registered", heartbeats.size());
+    LOG.info("{} nodes are registered", heartbeats.size());
     retryUntilAnswered(runner::restoreAddresses);
     runner.start();
     while (true) {
@@ -66,21 +59,10 @@ public final class KubeletStandIn {
         return;
       } catch (KubernetesClientException e) {
         if (!logged) {
-          LOG.log(
-              System.Logger.Level.WARNING,
-              "the API server does not answer, trying on: {0}",
-              e.getMessage());
+          LOG.warn("the API server does not answer, retrying: {}", e.getMessage());
         }
-        Thread.sleep(RETRY);
+        Thread.sleep(TICK);
       }
-    }
-  }
-
-  private static void stop(PodRunner runner) {
-    try {
-      runner.stop();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -10,17 +10,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.kserf.playground.StandInOptions.StandInNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Registers one Node and keeps it Ready, as a kubelet does: a status now, then a Lease every 10 s,
- * and the status again if Kubernetes no longer calls the node ready, as after it was turned off. If
- * the Node was deleted, it registers another.
+ * Registers one Node and keeps it Ready, like a kubelet. It renews the Lease every 10 s, rewrites the status if Kubernetes has marked the node not ready, and registers the Node again if it was deleted.
  */
 final class NodeHeartbeat {
   private static final int LEASE_SECONDS = 40;
@@ -28,6 +27,8 @@ final class NodeHeartbeat {
 
   private static final Set<String> KUBELET_CONDITIONS =
       Set.of("Ready", "MemoryPressure", "DiskPressure", "PIDPressure");
+  private static final Map<String, Quantity> RESOURCES =
+      Map.of("cpu", new Quantity("8"), "memory", new Quantity("16Gi"), "pods", new Quantity("110"));
 
   private final KubernetesClient client;
   private final StandInNode node;
@@ -43,7 +44,9 @@ final class NodeHeartbeat {
     this.isOn = isOn;
   }
 
-  /** Creates the Node or takes it over, and says that it is Ready. */
+  /**
+ * Creates or adopts the Node, and reports it as Ready.
+ */
   void register() {
     writeNode();
     beat();
@@ -54,7 +57,9 @@ final class NodeHeartbeat {
     writeStatus();
   }
 
-  /** Renews the Lease if it is time, and at once when the node was turned on again. */
+  /**
+ * Renews the Lease when it is due, and immediately after the node is turned on again.
+ */
   void beat() {
     long now = System.nanoTime();
     if (!isOn.getAsBoolean()) {
@@ -63,7 +68,8 @@ final class NodeHeartbeat {
       renewLease();
       var known = client.nodes().withName(node.name()).get();
       if (known == null) {
-        // Deleted, as by Cluster API: what runs here now stands for the machine's successor.
+        // The Node was deleted, for example by Cluster API. This machine now acts as its
+        // replacement.
         writeNode();
       } else if (!Readiness.isNodeReady(known)) {
         writeStatus();
@@ -79,7 +85,9 @@ final class NodeHeartbeat {
         .editStatus(known -> withStatus(known, describe().getStatus()));
   }
 
-  /** The Node with a kubelet's new status, which leaves the conditions of others alone. */
+  /**
+ * Returns the Node with a new kubelet status, keeping the conditions that other controllers own.
+ */
   static Node withStatus(Node known, NodeStatus status) {
     return new NodeBuilder(known)
         .withNewStatusLike(status)
@@ -104,17 +112,11 @@ final class NodeHeartbeat {
             .withRenewTime(ZonedDateTime.now(ZoneOffset.UTC))
             .endSpec()
             .build();
-    client
-        .leases()
-        .inNamespace("kube-node-lease")
-        .resource(lease)
-        .forceConflicts()
-        .serverSideApply();
+    client.resource(lease).forceConflicts().serverSideApply();
   }
 
   private Node describe() {
-    String now =
-        ZonedDateTime.now(ZoneOffset.UTC).withNano(0).format(DateTimeFormatter.ISO_INSTANT);
+    String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     return new NodeBuilder()
         .withNewMetadata()
         .withName(node.name())
@@ -128,25 +130,19 @@ final class NodeHeartbeat {
                 "zone-" + node.name().charAt(node.name().length() - 1)))
         .endMetadata()
         .withNewStatus()
-        .addNewAddress()
-        .withType("InternalIP")
-        .withAddress(node.hostIp())
-        .endAddress()
-        .addNewAddress()
-        .withType("Hostname")
-        .withAddress(node.name())
-        .endAddress()
+        .addNewAddress(node.hostIp(), "InternalIP")
+        .addNewAddress(node.name(), "Hostname")
         .withNewDaemonEndpoints()
         .withNewKubeletEndpoint(KubeletPort.PORT)
         .endDaemonEndpoints()
-        .withCapacity(resources())
-        .withAllocatable(resources())
+        .withCapacity(RESOURCES)
+        .withAllocatable(RESOURCES)
         .addToConditions(
             new NodeConditionBuilder()
                 .withType("Ready")
                 .withStatus("True")
                 .withReason("StandInReady")
-                .withMessage("the playground's stand-in for the kubelet answers for this node")
+                .withMessage("the playground's kubelet stand-in manages this node")
                 .withLastHeartbeatTime(now)
                 .withLastTransitionTime(now)
                 .build())
@@ -157,17 +153,8 @@ final class NodeHeartbeat {
         .withContainerRuntimeVersion("process://local")
         .withOsImage("local processes")
         .withKernelVersion(System.getProperty("os.version"))
-        .withKubeProxyVersion("")
-        .withMachineID("")
-        .withSystemUUID("")
-        .withBootID("")
         .endNodeInfo()
         .endStatus()
         .build();
-  }
-
-  private static Map<String, Quantity> resources() {
-    return Map.of(
-        "cpu", new Quantity("8"), "memory", new Quantity("16Gi"), "pods", new Quantity("110"));
   }
 }

@@ -1,41 +1,34 @@
 package io.kserf.playground;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
+import java.nio.file.Path;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
- * Folders that a container sees, and where they really are. There is no mount namespace, so paths
- * are rewritten where they stand: in the command, the arguments and the environment. Paths inside
- * of files are not: what runs here takes its paths from the command line.
+ * Maps the directories that a container sees to directories of this machine. There is no mount
+ * namespace, so paths are rewritten in the command, the arguments and the environment, but not
+ * inside files.
  */
-record PathMap(List<Entry> entries) {
-  static final PathMap EMPTY = new PathMap(List.of());
-
-  record Entry(String containerPath, String localPath) {}
+final class PathMap {
+  private final NavigableMap<String, String> mounts = new TreeMap<>();
 
   PathMap with(String containerPath, String localPath) {
-    var all = new ArrayList<>(entries);
-    all.add(new Entry(stripSlash(containerPath), stripSlash(localPath)));
-    // The longest folder first, so that a mount below another one wins.
-    all.sort(Comparator.comparingInt((Entry e) -> e.containerPath.length()).reversed());
-    return new PathMap(List.copyOf(all));
+    mounts.put(Path.of(containerPath).toString(), localPath);
+    return this;
   }
 
-  /** The word with its path rewritten: the whole word, or what follows an equals sign. */
+  /** Rewrites a word that is a path, or a flag whose value is a path. */
   String rewrite(String word) {
-    int equals = word.indexOf('=');
-    String path = equals >= 0 && word.startsWith("-") ? word.substring(equals + 1) : word;
-    String head = word.substring(0, word.length() - path.length());
-    for (Entry entry : entries) {
-      if (path.equals(entry.containerPath) || path.startsWith(entry.containerPath + "/")) {
-        return head + entry.localPath + path.substring(entry.containerPath.length());
+    int start = word.startsWith("-") ? word.indexOf('=') + 1 : 0;
+    String path = word.substring(start);
+    // In descending order, a nested mount comes before its parent.
+    for (var mount : mounts.descendingMap().entrySet()) {
+      if ((path + "/").startsWith(mount.getKey() + "/")) {
+        return word.substring(0, start)
+            + mount.getValue()
+            + path.substring(mount.getKey().length());
       }
     }
     return word;
-  }
-
-  private static String stripSlash(String folder) {
-    return folder.endsWith("/") ? folder.substring(0, folder.length() - 1) : folder;
   }
 }

@@ -1,5 +1,6 @@
 package io.kserf.playground;
 
+import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -9,20 +10,20 @@ import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.kserf.playground.StandInOptions.StandInNode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
- * What a kubelet would report of a pod.
- *
- * @param restarts how often the container was started again
+ * The status that a kubelet would report for a pod.
+ * @param restarts how often the container has restarted
  */
-record PodReport(ContainerState state, int restarts) {
+record PodReport(ContainerState state, boolean ready, int restarts) {
 
-  /** The pod with its status replaced by this report; conditions of others are kept. */
+  /**
+ * Returns the pod with this status, keeping the conditions that other controllers own.
+ */
   Pod applyTo(Pod pod, StandInNode node) {
-    boolean running = state instanceof ContainerState.Running;
-    boolean everRan = running || restarts > 0;
+    boolean everRan = state.getRunning() != null || restarts > 0;
     return new PodBuilder(pod)
         .editOrNewStatus()
         .withPhase(everRan ? "Running" : "Pending")
@@ -46,23 +47,18 @@ record PodReport(ContainerState state, int restarts) {
         .withImage(container.getImage())
         .withImageID("")
         .withRestartCount(restarts)
-        .withReady(state.isReady())
-        .withStarted(state instanceof ContainerState.Running)
-        .withState(state.toStatus())
+        .withReady(ready)
+        .withStarted(state.getRunning() != null)
+        .withState(state)
         .build();
   }
 
   private List<PodCondition> conditions(Pod pod) {
     List<String> own = List.of("Initialized", "ContainersReady", "Ready");
-    Stream<PodCondition> others =
-        pod.getStatus().getConditions().stream().filter(c -> !own.contains(c.getType()));
-    return Stream.concat(
-            others,
-            Stream.of(
-                condition(pod, "Initialized", true),
-                condition(pod, "ContainersReady", state.isReady()),
-                condition(pod, "Ready", state.isReady())))
-        .toList();
+    var conditions = new ArrayList<>(pod.getStatus().getConditions());
+    conditions.removeIf(condition -> own.contains(condition.getType()));
+    own.forEach(type -> conditions.add(condition(pod, type, ready || type.equals("Initialized"))));
+    return conditions;
   }
 
   private static PodCondition condition(Pod pod, String type, boolean holds) {

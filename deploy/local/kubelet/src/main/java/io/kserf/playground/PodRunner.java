@@ -4,19 +4,21 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.kserf.playground.StandInOptions.StandInNode;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
-/** Follows the pods that are bound to the stand-in's nodes and gives each a worker. */
+/**
+ * Watches the pods that are bound to the stand-in's nodes, and starts a worker for each.
+ */
 final class PodRunner implements ResourceEventHandler<Pod> {
   private final KubernetesClient client;
   private final StandInOptions options;
   private final PodAddresses addresses;
   private final Map<String, PodWorker> workers = new HashMap<>();
-  private final List<Thread> threads = new ArrayList<>();
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private boolean stopping;
 
   PodRunner(KubernetesClient client, StandInOptions options) {
@@ -35,19 +37,14 @@ final class PodRunner implements ResourceEventHandler<Pod> {
   }
 
   /**
-   * Ends every process, gracefully, and returns when they are gone. Pods stay: the next stand-in
-   * runs them again.
-   */
-  void stop() throws InterruptedException {
-    List<Thread> running;
+ * Stops all processes gracefully, and waits until they have exited. The pods remain, so the next stand-in runs them again.
+ */
+  void stop() {
     synchronized (this) {
       stopping = true;
       workers.values().forEach(PodWorker::end);
-      running = List.copyOf(threads);
     }
-    for (Thread thread : running) {
-      thread.join();
-    }
+    threads.close();
   }
 
   /** The address that a pod's process listens on. */
@@ -78,12 +75,15 @@ final class PodRunner implements ResourceEventHandler<Pod> {
   }
 
   private synchronized void handle(Pod pod) {
-    StandInNode node = nodeOf(pod);
-    if (node == null || stopping) {
+    var node =
+        options.nodes().stream()
+            .filter(n -> n.name().equals(pod.getSpec().getNodeName()))
+            .findFirst();
+    if (node.isEmpty() || stopping) {
       return;
     }
     PodWorker worker =
-        workers.computeIfAbsent(pod.getMetadata().getUid(), uid -> startWorker(node, pod));
+        workers.computeIfAbsent(pod.getMetadata().getUid(), uid -> startWorker(node.get(), pod));
     if (pod.getMetadata().getDeletionTimestamp() != null) {
       worker.endAndConfirmDeletion();
     }
@@ -92,15 +92,7 @@ final class PodRunner implements ResourceEventHandler<Pod> {
   private PodWorker startWorker(StandInNode node, Pod pod) {
     var network = PodWorker.isOnHostNetwork(pod) ? node : node.withPodIp(addresses.assign(pod));
     var worker = new PodWorker(client, options, network, pod);
-    threads.removeIf(thread -> !thread.isAlive());
-    threads.add(Thread.ofVirtual().name("pod-" + pod.getMetadata().getName()).start(worker));
+    threads.execute(worker);
     return worker;
-  }
-
-  private @org.jspecify.annotations.Nullable StandInNode nodeOf(Pod pod) {
-    return options.nodes().stream()
-        .filter(node -> node.name().equals(pod.getSpec().getNodeName()))
-        .findFirst()
-        .orElse(null);
   }
 }

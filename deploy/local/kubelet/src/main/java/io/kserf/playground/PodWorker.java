@@ -1,13 +1,18 @@
 package io.kserf.playground;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.kserf.playground.StandInOptions.StandInNode;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +20,16 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Runs one pod, on a thread of its own, from the moment it is bound to a node until it is deleted.
+ * Runs one pod on its own thread, from the time the pod is bound to a node until it is deleted.
  */
 final class PodWorker implements Runnable {
-  private static final System.Logger LOG = System.getLogger(PodWorker.class.getName());
+  private static final Logger LOG = LoggerFactory.getLogger(PodWorker.class.getName());
   private static final Duration TICK = Duration.ofMillis(500);
+  private static final Duration RESTART_DELAY = Duration.ofSeconds(20);
   private static final int TICKS_PER_VOLUME_REFRESH = 10;
 
   private final KubernetesClient client;
@@ -54,13 +62,17 @@ final class PodWorker implements Runnable {
     return isOnHostNetwork(pod) ? node.hostIp() : node.podIp();
   }
 
-  /** Ends the container gracefully. */
+  /**
+ * Stops the container gracefully.
+ */
   void end() {
     deletePod = false;
     endRequested.countDown();
   }
 
-  /** As {@link #end}, for a deleted pod: the API server waits for the kubelet's confirmation. */
+  /**
+ * Stops the container of a deleted pod, and then confirms the deletion, which the API server waits for.
+ */
   void endAndConfirmDeletion() {
     deletePod = true;
     endRequested.countDown();
@@ -83,19 +95,20 @@ final class PodWorker implements Runnable {
 
   private void requireSupported() {
     if (pod.getSpec().getContainers().size() != 1 || !pod.getSpec().getInitContainers().isEmpty()) {
-      throw new UnsupportedPod("it must have exactly one container and no init containers");
+      throw new UnsupportedPod("the pod must have exactly one container and no init containers");
     }
     if (container.getCommand().isEmpty()) {
       throw new UnsupportedPod(
-          "the container needs a command, as there is no image to take it from");
+          "the container needs a command, because the playground has no images");
     }
   }
 
   private void keepRunning() throws InterruptedException {
     var volumes =
-        new Volumes(client, pod, folder(), options.state().resolve("hosts").resolve(node.name()));
+        new Volumes(
+            client, pod, directory(), options.state().resolve("hosts").resolve(node.name()));
     while (options.isOff(node) || !awaitVolumes(volumes)) {
-      report(new ContainerState.Waiting("ContainerCreating", "waits for a ConfigMap or Secret"));
+      reportWaiting("ContainerCreating", "waiting for a ConfigMap or Secret");
       if (awaitEnd(TICK)) {
         return;
       }
@@ -108,15 +121,8 @@ final class PodWorker implements Runnable {
         return;
       }
       process.deletePidFile();
-      LOG.log(
-          System.Logger.Level.INFO,
-          "{0}: exited with {1}, starts again in {2} s",
-          name(),
-          process.exitCode(),
-          options.restartDelay().toSeconds());
-      report(
-          new ContainerState.Waiting(
-              "CrashLoopBackOff", "exited with " + process.exitCode() + ", see " + log()));
+      LOG.info("{}: exited with code {}", name(), process.exitCode());
+      reportWaiting("CrashLoopBackOff", "exited with " + process.exitCode() + ", see " + log());
       if (endsBeforeItsRestart()) {
         return;
       }
@@ -125,14 +131,12 @@ final class PodWorker implements Runnable {
   }
 
   /**
-   * Waits for the restart delay, or until the node is turned on again: a kubelet that has just
-   * started has no record of earlier crashes. True when the pod must end before.
-   */
+ * Waits for the restart delay, or until the node is turned on again, because a freshly started kubelet has no record of earlier crashes. Returns true if the pod must stop instead.
+ */
   private boolean endsBeforeItsRestart() throws InterruptedException {
     long exited = System.nanoTime();
     boolean wasOff = false;
-    while (options.isOff(node)
-        || !wasOff && System.nanoTime() - exited < options.restartDelay().toNanos()) {
+    while (options.isOff(node) || !wasOff && System.nanoTime() - exited < RESTART_DELAY.toNanos()) {
       wasOff |= options.isOff(node);
       if (awaitEnd(TICK)) {
         return true;
@@ -145,47 +149,47 @@ final class PodWorker implements Runnable {
     try {
       return volumes.refresh();
     } catch (KubernetesClientException e) {
-      LOG.log(System.Logger.Level.WARNING, "{0}: cannot read volumes: {1}", name(), e.getMessage());
+      LOG.warn("{}: cannot read volumes: {}", name(), e.getMessage());
       return false;
     }
   }
 
   private ContainerProcess start(Volumes volumes) {
-    PathMap paths = volumes.mounts(options.paths());
+    PathMap paths =
+        volumes.mounts(new PathMap().with("/opt/kserf", options.agentHome().toString()));
     Map<String, String> environment = Environment.of(pod, container, node);
     var command = new ArrayList<>(Environment.expand(container.getCommand(), environment));
     command.addAll(Environment.expand(container.getArgs(), environment));
     List<String> localCommand = command.stream().map(paths::rewrite).toList();
     environment.replaceAll((name, value) -> paths.rewrite(value));
     try {
-      var process = ContainerProcess.start(localCommand, environment, folder(), log(), pidFile());
-      LOG.log(
-          System.Logger.Level.INFO,
-          "{0}: started as process {1} on {2}",
-          name(),
-          process.pid(),
-          node.name());
+      var process =
+          ContainerProcess.start(localCommand, environment, directory(), log(), pidFile());
+      LOG.info("{}: started as process {}", name(), process.pid());
       return process;
     } catch (UncheckedIOException e) {
       throw new UnsupportedPod(String.valueOf(e.getMessage()));
     }
   }
 
-  /** Returns when the process has exited or the pod must end. */
+  /**
+ * Returns when the process has exited or the pod must stop.
+ */
   private void watch(ContainerProcess process, Volumes volumes) throws InterruptedException {
     HttpProbe readiness = HttpProbe.of(container.getReadinessProbe(), container, address());
     HttpProbe liveness = HttpProbe.of(container.getLivenessProbe(), container, address());
+    String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     for (int tick = 1; process.isAlive(); tick++) {
       if (readiness != null) {
         readiness.send();
       }
       boolean ready = readiness == null || readiness.passes();
-      report(new ContainerState.Running(process.startedAt(), ready));
-      // Only once ready: a start-up that takes long is not a failure of liveness.
+      report(new ContainerStateBuilder().withNewRunning(startedAt).build(), ready);
+      // Liveness is probed only once the container is ready, so that a slow start does not fail it.
       if (liveness != null && ready) {
         liveness.send();
         if (liveness.hasFailed()) {
-          LOG.log(System.Logger.Level.WARNING, "{0}: liveness probe failed", name());
+          LOG.warn("{}: liveness probe failed", name());
           process.stop(grace());
           return;
         }
@@ -199,33 +203,39 @@ final class PodWorker implements Runnable {
     }
   }
 
-  /** True when the pod must end. */
+  /**
+ * Waits for this time, and returns true early if the pod must stop.
+ */
   private boolean awaitEnd(Duration time) throws InterruptedException {
     return endRequested.await(time.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void reject(UnsupportedPod reason) throws InterruptedException {
-    LOG.log(System.Logger.Level.WARNING, "{0}: {1}", name(), reason.getMessage());
+    LOG.warn("{}: the kubelet stand-in cannot run this pod: {}", name(), reason.getMessage());
     do {
-      report(new ContainerState.Waiting("StandInCannotRun", reason.reason()));
+      reportWaiting("StandInCannotRun", String.valueOf(reason.getMessage()));
     } while (!awaitEnd(TICK));
   }
 
-  private void report(ContainerState state) {
-    var report = new PodReport(state, restarts);
+  private PodResource resource() {
+    return client.pods().inNamespace(pod.getMetadata().getNamespace()).withName(name());
+  }
+
+  private void reportWaiting(String reason, String message) {
+    report(new ContainerStateBuilder().withNewWaiting(message, reason).build(), false);
+  }
+
+  private void report(ContainerState state, boolean ready) {
+    var report = new PodReport(state, ready, restarts);
     if (report.equals(reported) || options.isOff(node)) {
       return;
     }
     try {
-      client
-          .pods()
-          .inNamespace(pod.getMetadata().getNamespace())
-          .withName(name())
-          .editStatus(p -> report.applyTo(p, node));
+      resource().editStatus(p -> report.applyTo(p, node));
       reported = report;
     } catch (KubernetesClientException e) {
-      // Written again at the next tick.
-      LOG.log(System.Logger.Level.DEBUG, "{0}: status not written: {1}", name(), e.getMessage());
+      // The next tick retries.
+      LOG.debug("{}: cannot write the status: {}", name(), e.getMessage());
     }
   }
 
@@ -237,13 +247,8 @@ final class PodWorker implements Runnable {
         continue;
       }
       try {
-        client
-            .pods()
-            .inNamespace(pod.getMetadata().getNamespace())
-            .withName(name())
-            .withGracePeriod(0)
-            .delete();
-        LOG.log(System.Logger.Level.INFO, "{0}: ended", name());
+        resource().withGracePeriod(0).delete();
+        LOG.info("{}: stopped", name());
         return;
       } catch (KubernetesClientException e) {
         Thread.sleep(TICK);
@@ -256,7 +261,7 @@ final class PodWorker implements Runnable {
         Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L));
   }
 
-  private Path folder() {
+  private Path directory() {
     return options.state().resolve("pods").resolve(fileName());
   }
 

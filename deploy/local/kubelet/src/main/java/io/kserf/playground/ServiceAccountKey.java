@@ -8,7 +8,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /**
- * Writes a fresh RSA key as PEM: the playground's API server signs ServiceAccount tokens with it.
+ * Writes a new RSA key as PEM, with which the playground's API server signs ServiceAccount tokens.
  */
 public final class ServiceAccountKey {
   private ServiceAccountKey() {}

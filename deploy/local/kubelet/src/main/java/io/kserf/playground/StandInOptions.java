@@ -2,36 +2,19 @@ package io.kserf.playground;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The options of the command line.
+ * The arguments that {@code deploy/local/supervisor} passes.
  *
- * @param kubeconfig how to reach the API server
- * @param state where pods get their files, logs and pid files. It must contain {@code kubelet.crt}
- *     and {@code kubelet.key}, with which the nodes serve TLS
- * @param nodes the nodes to stand in for
- * @param podNetwork the first three numbers of the loopback addresses that pods get
- * @param paths folders of the image and where they are on this machine
- * @param restartDelay how long an exited container stays down before it is started again
+ * @param state holds the pods' files, logs and pid files. It must contain {@code kubelet.crt} and
+ *     {@code kubelet.key}, with which the nodes serve TLS
+ * @param agentHome the directory that replaces {@code /opt/kserf} of the agent's image
+ * @param podNetwork the first three octets of the loopback addresses that pods get
  */
 record StandInOptions(
-    Path kubeconfig,
-    Path state,
-    List<StandInNode> nodes,
-    String podNetwork,
-    PathMap paths,
-    Duration restartDelay) {
-
-  static final String USAGE =
-      """
-      usage: kubelet-standin --kubeconfig FILE --state DIR --node NAME=IP [--node NAME=IP ...]
-                             [--map IMAGE_FOLDER=LOCAL_FOLDER ...] [--restart-delay SECONDS]
-                             [--pod-network 127.X.Y]
-      """;
-
+    Path kubeconfig, Path state, Path agentHome, String podNetwork, List<StandInNode> nodes) {
   /**
    * A node to stand in for.
    *
@@ -48,9 +31,8 @@ record StandInOptions(
   }
 
   /**
-   * Whether a user has turned the node off, by a file of its name: its kubelet sends nothing then,
-   * and starts nothing.
-   */
+ * Whether the user has turned the node off, which a file with the node's name records. The node's kubelet then reports nothing and starts nothing.
+ */
   boolean isOff(StandInNode node) {
     return Files.exists(state.resolve("off").resolve(node.name()));
   }
@@ -60,62 +42,20 @@ record StandInOptions(
     return state.resolve("logs").resolve(namespace + "_" + pod + ".log");
   }
 
-  /**
-   * @throws IllegalArgumentException with a message for the user
-   */
-  static StandInOptions parse(List<String> args) {
-    Path kubeconfig = null;
-    Path state = null;
-    var nodes = new ArrayList<StandInNode>();
-    var podNetwork = "127.0.10";
-    var paths = PathMap.EMPTY;
-    var restartDelay = Duration.ofSeconds(20);
-    for (int i = 0; i < args.size(); i += 2) {
-      String flag = args.get(i);
-      if (i + 1 == args.size()) {
-        throw new IllegalArgumentException("'" + flag + "' needs a value");
-      }
-      String value = args.get(i + 1);
-      switch (flag) {
-        case "--kubeconfig" -> kubeconfig = Path.of(value);
-        case "--state" -> state = Path.of(value).toAbsolutePath();
-        case "--node" -> nodes.add(node(value, nodes.size() + 1));
-        case "--pod-network" -> podNetwork = loopbackNetwork(value);
-        case "--map" -> {
-          String[] map = pair(flag, value);
-          paths = paths.with(map[0], Path.of(map[1]).toAbsolutePath().toString());
-        }
-        case "--restart-delay" -> restartDelay = Duration.ofSeconds(Long.parseLong(value));
-        default -> throw new IllegalArgumentException("unknown flag '" + flag + "'");
-      }
-    }
-    if (kubeconfig == null || state == null || nodes.isEmpty()) {
+  /** Parses {@code KUBECONFIG STATE AGENT_HOME POD_NETWORK NODE=IP...}. */
+  static StandInOptions parse(String... args) {
+    // Agents send requests to pod addresses, so these must belong to this machine.
+    if (args.length < 5 || !args[3].matches("127(\\.\\d{1,3}){2}")) {
       throw new IllegalArgumentException(
-          "--kubeconfig, --state and at least one --node are needed");
+          "usage: kubelet-standin KUBECONFIG STATE AGENT_HOME 127.X.Y NODE=IP...");
     }
-    return new StandInOptions(
-        kubeconfig, state, List.copyOf(nodes), podNetwork, paths, restartDelay);
-  }
-
-  private static StandInNode node(String value, int number) {
-    String[] pair = pair("--node", value);
-    var podIp = (pair[1].contains(":") ? "2001:db8::" : "192.0.2.") + number;
-    return new StandInNode(pair[0], pair[1], podIp);
-  }
-
-  /** Agents send requests to these addresses, so they must belong to this machine. */
-  private static String loopbackNetwork(String value) {
-    if (!value.matches("127(\\.\\d{1,3}){2}")) {
-      throw new IllegalArgumentException("--pod-network takes 127.X.Y, not '" + value + "'");
+    var nodes = new ArrayList<StandInNode>();
+    for (String node : List.of(args).subList(4, args.length)) {
+      String[] nameAndIp = node.split("=", 2);
+      String podIp = (node.contains(":") ? "2001:db8::" : "192.0.2.") + (nodes.size() + 1);
+      nodes.add(new StandInNode(nameAndIp[0], nameAndIp[1], podIp));
     }
-    return value;
-  }
-
-  private static String[] pair(String flag, String value) {
-    String[] pair = value.split("=", 2);
-    if (pair.length != 2 || pair[0].isEmpty() || pair[1].isEmpty()) {
-      throw new IllegalArgumentException(flag + " takes NAME=VALUE, not '" + value + "'");
-    }
-    return pair;
+    Path state = Path.of(args[1]).toAbsolutePath();
+    return new StandInOptions(Path.of(args[0]), state, Path.of(args[2]), args[3], nodes);
   }
 }

@@ -11,76 +11,80 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A pod's volumes as folders of this machine: ConfigMaps, Secrets, emptyDir and hostPath. */
+/**
+ * Provides a pod's ConfigMap, Secret, emptyDir and hostPath volumes as local directories.
+ */
 final class Volumes {
   private final KubernetesClient client;
   private final Pod pod;
-  private final Path podFolder;
-  private final Path nodeFolder;
+  private final Path podDirectory;
+  private final Path nodeDirectory;
 
   /**
-   * @param podFolder for what lives as long as the pod
-   * @param nodeFolder for what a hostPath names: it outlives the pod
-   */
-  Volumes(KubernetesClient client, Pod pod, Path podFolder, Path nodeFolder) {
+ * @param podDirectory holds the volumes that live as long as the pod
+ * @param nodeDirectory holds hostPath volumes, which outlive the pod
+ */
+  Volumes(KubernetesClient client, Pod pod, Path podDirectory, Path nodeDirectory) {
     this.client = client;
     this.pod = pod;
-    this.podFolder = podFolder;
-    this.nodeFolder = nodeFolder;
+    this.podDirectory = podDirectory;
+    this.nodeDirectory = nodeDirectory;
   }
 
   /**
-   * Writes what the volumes hold now; files that have not changed are left alone.
-   *
-   * @return false while a ConfigMap or Secret that must be there is missing
-   * @throws UnsupportedPod for a kind of volume that the stand-in does not support
-   */
+ * Writes the current content of the volumes. Unchanged files are not touched.
+ * @return false while a required ConfigMap or Secret is missing
+ * @throws UnsupportedPod if the stand-in does not support a volume's type
+ */
   boolean refresh() {
     boolean complete = true;
     for (Volume volume : pod.getSpec().getVolumes()) {
       Map<String, byte[]> files = files(volume);
       if (files == null) {
         complete = false;
-        continue;
+      } else {
+        write(directory(volume), files);
       }
-      create(folder(volume));
-      files.forEach((name, content) -> write(folder(volume).resolve(name), content));
     }
     return complete;
   }
 
-  /** Where the mounts of the pod's first container are on this machine. */
-  PathMap mounts(PathMap base) {
+  /**
+ * Adds the local paths of the container's volume mounts to the map.
+ */
+  PathMap mounts(PathMap paths) {
     Map<String, Volume> byName =
         pod.getSpec().getVolumes().stream().collect(Collectors.toMap(Volume::getName, v -> v));
-    PathMap paths = base;
+
     for (VolumeMount mount : pod.getSpec().getContainers().getFirst().getVolumeMounts()) {
       Volume volume = byName.get(mount.getName());
       if (volume == null || mount.getSubPath() != null) {
         throw new UnsupportedPod(
             "mount " + mount.getMountPath() + " needs a volume and no subPath");
       }
-      paths = paths.with(mount.getMountPath(), folder(volume).toString());
+      paths.with(mount.getMountPath(), directory(volume).toString());
     }
     return paths;
   }
 
-  private Path folder(Volume volume) {
+  private Path directory(Volume volume) {
     return volume.getHostPath() != null
-        ? nodeFolder.resolve(volume.getHostPath().getPath().substring(1))
-        : podFolder.resolve("volumes").resolve(volume.getName());
+        ? nodeDirectory.resolve(volume.getHostPath().getPath().substring(1))
+        : podDirectory.resolve("volumes").resolve(volume.getName());
   }
 
   private @Nullable Map<String, byte[]> files(Volume volume) {
     if (volume.getEmptyDir() != null || volume.getHostPath() != null) {
-      create(folder(volume));
+
       return Map.of();
     }
     String namespace = pod.getMetadata().getNamespace();
@@ -89,14 +93,14 @@ final class Volumes {
       var map = client.configMaps().inNamespace(namespace).withName(source.getName()).get();
       return map == null
           ? missing(source.getOptional())
-          : select(texts(map.getData()), source.getItems());
+          : select(map.getData(), source.getItems(), text -> text.getBytes(StandardCharsets.UTF_8));
     }
     if (volume.getSecret() != null) {
       var source = volume.getSecret();
       var secret = client.secrets().inNamespace(namespace).withName(source.getSecretName()).get();
       return secret == null
           ? missing(source.getOptional())
-          : select(decoded(secret.getData()), source.getItems());
+          : select(secret.getData(), source.getItems(), Base64.getDecoder()::decode);
     }
     throw new UnsupportedPod("volume " + volume.getName() + " is of an unsupported kind");
   }
@@ -105,55 +109,34 @@ final class Volumes {
     return Boolean.TRUE.equals(optional) ? Map.of() : null;
   }
 
-  private static Map<String, byte[]> texts(@Nullable Map<String, String> data) {
+  /** Decodes the keys that the items select, or all keys if there are no items. */
+  private static Map<String, byte[]> select(
+      Map<String, String> data, List<KeyToPath> items, Function<String, byte[]> decoder) {
     var files = new TreeMap<String, byte[]>();
-    if (data != null) {
-      data.forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
-    }
-    return files;
-  }
-
-  private static Map<String, byte[]> decoded(@Nullable Map<String, String> data) {
-    var files = new TreeMap<String, byte[]>();
-    if (data != null) {
-      data.forEach((name, text) -> files.put(name, Base64.getDecoder().decode(text)));
-    }
-    return files;
-  }
-
-  private static Map<String, byte[]> select(Map<String, byte[]> all, List<KeyToPath> items) {
     if (items.isEmpty()) {
-      return all;
+      data.forEach((key, text) -> files.put(key, decoder.apply(text)));
     }
-    var files = new TreeMap<String, byte[]>();
     for (KeyToPath item : items) {
-      byte[] content = all.get(item.getKey());
-      if (content != null) {
-        files.put(item.getPath(), content);
+      if (data.get(item.getKey()) instanceof String text) {
+        files.put(item.getPath(), decoder.apply(text));
       }
     }
     return files;
   }
 
-  private static void write(Path file, byte[] content) {
+  private static void write(Path directory, Map<String, byte[]> files) {
     try {
-      if (Files.exists(file) && java.util.Arrays.equals(Files.readAllBytes(file), content)) {
-        return;
+      Files.createDirectories(directory);
+      for (var entry : files.entrySet()) {
+        Path file = directory.resolve(entry.getKey());
+        if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), entry.getValue())) {
+          Files.createDirectories(file.getParent());
+          Path fresh = file.resolveSibling("." + file.getFileName() + ".new");
+          Files.move(Files.write(fresh, entry.getValue()), file, StandardCopyOption.ATOMIC_MOVE);
+        }
       }
-      create(java.util.Objects.requireNonNull(file.getParent()));
-      Path fresh = file.resolveSibling("." + file.getFileName() + ".new");
-      Files.write(fresh, content);
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file, e);
-    }
-  }
-
-  private static void create(Path folder) {
-    try {
-      Files.createDirectories(folder);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot create " + folder, e);
+      throw new UncheckedIOException("cannot write to " + directory, e);
     }
   }
 }

@@ -1,7 +1,5 @@
 /**
- * The local playground's stand-in for the kubelet: it registers Nodes and keeps their Leases, and
- * turns the pods that the real scheduler binds to those Nodes into processes of this machine. For
- * the playground and for tests only; it isolates nothing.
+ * The playground's kubelet stand-in. It registers Nodes, renews their Leases, and runs the pods that the real scheduler binds to them as local processes. It provides no isolation, and is only for the playground and tests.
  */
 @NullMarked
 package io.kserf.playground;

@@ -9,17 +9,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ContainerProcessTest {
-  /** A stand-in that is killed while it starts a container leaves one behind. */
+  /**
+ * A stand-in that is killed while it starts a container leaves an empty pid file behind.
+ */
   @Test
-  void anEmptyPidFileIsRemovedAndTheOthersAreRead(@TempDir Path pidFolder) throws IOException {
-    Files.createFile(pidFolder.resolve("a.pid"));
+  void anEmptyPidFileIsRemovedAndTheOthersAreRead(@TempDir Path pidDirectory) throws IOException {
+    Files.createFile(pidDirectory.resolve("a.pid"));
     Process leftOver = new ProcessBuilder("sleep", "60").start();
     long startMillis = leftOver.info().startInstant().orElseThrow().toEpochMilli();
-    Files.writeString(pidFolder.resolve("b.pid"), leftOver.pid() + " " + startMillis + " 60");
+    Files.writeString(pidDirectory.resolve("b.pid"), leftOver.pid() + " " + startMillis + " 60");
 
-    ContainerProcess.endLeftOvers(pidFolder);
+    ContainerProcess.endLeftOvers(pidDirectory);
 
     assertThat(leftOver.isAlive()).isFalse();
-    assertThat(pidFolder).isEmptyDirectory();
+    assertThat(pidDirectory).isEmptyDirectory();
   }
 }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class PathMapTest {
   private final PathMap paths =
-      PathMap.EMPTY.with("/etc/kserf", "/tmp/a").with("/etc/kserf/rpc/", "/tmp/b");
+      new PathMap().with("/etc/kserf", "/tmp/a").with("/etc/kserf/rpc/", "/tmp/b");
 
   @Test
   void aPathBelowAMountIsRewritten() {

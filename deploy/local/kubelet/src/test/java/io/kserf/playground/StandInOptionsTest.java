@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kserf.playground.StandInOptions.StandInNode;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StandInOptionsTest {
@@ -12,17 +11,7 @@ class StandInOptionsTest {
   void eachNodeGetsAnAddressForItsPods() {
     var options =
         StandInOptions.parse(
-            List.of(
-                "--kubeconfig",
-                "k",
-                "--state",
-                "s",
-                "--node",
-                "a=127.0.10.1",
-                "--node",
-                "b=127.0.10.2",
-                "--node",
-                "c=fd00:10::3"));
+            "k", "s", "a", "127.0.10", "a=127.0.10.1", "b=127.0.10.2", "c=fd00:10::3");
 
     assertThat(options.nodes())
         .containsExactly(
@@ -33,17 +22,12 @@ class StandInOptionsTest {
 
   @Test
   void podsGetOnlyLoopbackAddresses() {
-    assertThatThrownBy(() -> StandInOptions.parse(List.of("--pod-network", "192.0.2")))
+    assertThatThrownBy(() -> StandInOptions.parse("k", "s", "a", "192.0.2", "a=127.0.10.1"))
         .hasMessageContaining("127.X.Y");
   }
 
   @Test
-  void whatIsMissingOrUnknownIsNamed() {
-    assertThatThrownBy(() -> StandInOptions.parse(List.of("--state", "s")))
-        .hasMessageContaining("--kubeconfig");
-    assertThatThrownBy(() -> StandInOptions.parse(List.of("--stat", "s")))
-        .hasMessageContaining("'--stat'");
-    assertThatThrownBy(() -> StandInOptions.parse(List.of("--node", "a")))
-        .hasMessageContaining("NAME=VALUE");
+  void missingArgumentsAreReportedWithTheUsage() {
+    assertThatThrownBy(() -> StandInOptions.parse("k", "s")).hasMessageContaining("usage");
   }
 }

@@ -11,8 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * With any interfaces and routes {@link AdvertisedAddress} picks the address that HashiCorp's serf
- * picks. The hosts are network namespaces in which serf runs for a moment.
+ * Checks that {@link AdvertisedAddress} picks the same address as HashiCorp's serf, for various interfaces and routes. The hosts are network namespaces in which serf runs briefly.
  */
 class PickedAddressIT {
   private static final Pattern PICKED =

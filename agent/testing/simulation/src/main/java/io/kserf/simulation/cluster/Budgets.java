@@ -4,17 +4,20 @@ import io.kserf.serf.QueueDepths;
 import io.kserf.swim.Pacing;
 import java.util.Arrays;
 
-/** Queues stay within their bounds, and the traffic of each member within its budget. */
+/**
+ * Checks that queues stay within their bounds, and that each member's traffic stays within its
+ * budget.
+ */
 final class Budgets implements Oracle {
   private static final String QUEUES = "queues stay within their bounds";
-  private static final String BYTES = "what is sent stays within its budget";
+  private static final String BYTES = "traffic stays within its budget";
   private static final int MAX_BROADCASTS = 65_536;
   private static final int MAX_MESSAGES = 4_096;
 
   /**
-   * Serf sends one packet to each of three peers, five to twenty times a second. Each answered or
-   * forwarded ping takes one more packet: some tens a second at most, since few members choose the
-   * same target at once.
+   * Serf sends one packet to each of three peers, 5 to 20 times per second. Each answered or
+   * forwarded ping adds one packet. That makes at most a few dozen per second, because few members
+   * probe the same target at once.
    */
   private static final int SERFS_BYTES_PER_SECOND = (20 * 3 + 150) * 1_500;
 
@@ -40,8 +43,7 @@ final class Budgets implements Oracle {
       sent[host] = total;
       if (sentThisSecond > SERFS_BYTES_PER_SECOND + EXTRA_BYTES_PER_SECOND) {
         throw new OracleViolatedException(
-            BYTES,
-            "n%d has sent %d bytes of datagrams in a second".formatted(host, sentThisSecond));
+            BYTES, "n%d has sent %d bytes of UDP in one second".formatted(host, sentThisSecond));
       }
       if (cluster.host(host).isRunning()) {
         checkQueues(host, cluster.process(host).serf().queueDepths());

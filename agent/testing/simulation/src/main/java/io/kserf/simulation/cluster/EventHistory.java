@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The events of each subscriber are consistent: only an alive member fails, no member joins twice,
- * and no user event is delivered twice.
+ * Checks that each subscriber's events are consistent: only an alive member fails, no member joins
+ * twice, and no user event is delivered twice.
  */
 final class EventHistory implements Oracle {
   private static final String LEGAL = "each subscriber's history is a legal path";
-  private static final String ONCE = "no event comes twice";
+  private static final String ONCE = "no event is delivered twice";
 
   private final ObservedStatuses views;
   private final List<Set<UserEvent>> delivered = new ArrayList<>();

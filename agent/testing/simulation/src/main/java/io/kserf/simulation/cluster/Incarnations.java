@@ -7,10 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * For each member, the incarnation of every other member, and its own, never decreases, unless it
- * has forgotten the member in between. The incarnations are read from push/pulls, which cost more
- * than all else in a small cluster: from each member every four seconds, and in large clusters from
- * fewer in turn.
+ * Checks that a member never lowers the incarnation that it has recorded for any member, unless it
+ * forgot that member in between. Incarnations are read from push/pulls, which are expensive. Each
+ * member is therefore inspected only every four seconds, and less often in large clusters.
  */
 final class Incarnations implements Oracle {
   private static final String RULE = "incarnations only grow";
@@ -63,9 +62,7 @@ final class Incarnations implements Oracle {
     }
   }
 
-  /**
-   * @param states the members as this one lists them now
-   */
+  /** Checks the members that the observer lists now against the previous inspection. */
   void inspect(int observer, List<NodeState> states) {
     long[] incarnations = Arrays.copyOf(lastSeen.get(observer), cluster.hosts().size());
     lastSeen.set(observer, incarnations);
@@ -77,7 +74,7 @@ final class Incarnations implements Oracle {
       if (entry.incarnation() < incarnations[subject]) {
         throw new OracleViolatedException(
             RULE,
-            "n%d takes n%d back from %d to %d"
+            "n%d lowers the incarnation of n%d from %d to %d"
                 .formatted(observer, subject, incarnations[subject], entry.incarnation()));
       }
       incarnations[subject] = entry.incarnation();

@@ -6,12 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Healthy members do not stay failed: if two members have had no fault for two push/pull periods,
- * neither sees the other as failed all that time.
+ * Checks that healthy members do not stay failed: if two members have had no fault for two
+ * push/pull periods, neither may have seen the other as failed for that whole time.
  */
 final class NoLastingFailure implements Oracle {
-  private static final String RULE =
-      "a healthy, connected member is never declared failed for good";
+  private static final String RULE = "a healthy, connected member does not stay failed";
 
   /** Above this loss a member may rightly be declared failed. */
   private static final double HARMLESS_LOSS = 0.05;
@@ -19,7 +18,9 @@ final class NoLastingFailure implements Oracle {
   private final VirtualCluster cluster;
   private final ObservedStatuses views;
 
-  /** Since when both members of a pair have been healthy, while one sees the other as failed. */
+  /**
+   * For each pair of healthy members in which one sees the other as failed, when that state began.
+   */
   private final Map<Long, Long> failedSince = new HashMap<>();
 
   NoLastingFailure(VirtualCluster cluster) {

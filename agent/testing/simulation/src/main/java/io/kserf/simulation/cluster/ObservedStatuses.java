@@ -43,12 +43,12 @@ public final class ObservedStatuses {
     Arrays.fill(counts[observer], 0);
   }
 
-  /** Whether a member of this name has a number. */
+  /** Whether the cluster has a host with this name. */
   public boolean contains(String name) {
     return numbers.containsKey(name);
   }
 
-  /** The number of a member. */
+  /** The index of the member's host in the cluster. */
   public int numberOf(String name) {
     Integer number = numbers.get(name);
     if (number == null) {
@@ -89,7 +89,7 @@ public final class ObservedStatuses {
     row[subject] = (byte) status.ordinal();
   }
 
-  /** The status after such an event. Only alive members have an {@code UPDATE}. */
+  /** The status that follows an event of this kind. Only alive members cause an {@code UPDATE}. */
   static Status statusAfter(ClusterEvent.Members.Kind kind) {
     return switch (kind) {
       case JOIN, UPDATE, UNREACHABLE, REACHABLE -> Status.ALIVE;

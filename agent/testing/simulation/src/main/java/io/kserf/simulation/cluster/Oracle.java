@@ -4,12 +4,12 @@ import io.kserf.serf.ClusterEvent;
 
 /** An invariant of every run. Members are identified by their number in the cluster. */
 interface Oracle {
-  /** A new process starts on this host. */
+  /** Called when a new process starts on this host. */
   default void onBoot(int host) {}
 
-  /** A member reports an event; the views are still those before it. */
+  /** Called when a member reports an event, before the event is applied to the views. */
   default void onEvent(int observer, ClusterEvent event) {}
 
-  /** A second has passed. */
+  /** Called once per second. */
   default void inspect() {}
 }

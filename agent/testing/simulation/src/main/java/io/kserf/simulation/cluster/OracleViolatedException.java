@@ -7,8 +7,8 @@ public final class OracleViolatedException extends AssertionError {
   private final String rule;
 
   /**
-   * @param rule the same text for all violations of one rule
-   * @param what the violation, with its members
+   * @param rule the name of the invariant, identical for all its violations
+   * @param what describes this violation and names the members involved
    */
   public OracleViolatedException(String rule, String what) {
     super(rule + ": " + what);

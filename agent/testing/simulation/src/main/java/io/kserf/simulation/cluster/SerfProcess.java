@@ -32,8 +32,9 @@ public final class SerfProcess implements HostProcess {
   private final List<ClusterEvent> events = new ArrayList<>();
 
   /**
-   * @param snapshot of the host's previous process, which this one continues
-   * @param watch receives each event; this process keeps a list of them only if {@code keepsEvents}
+   * @param snapshot the snapshot of the host's previous process, which this process continues
+   * @param watch receives each event; the process also stores the events if {@code keepsEvents} is
+   *     set
    */
   public SerfProcess(
       HostServices host,
@@ -113,7 +114,7 @@ public final class SerfProcess implements HostProcess {
     return view;
   }
 
-  /** All members that this one lists in a push/pull, itself included. */
+  /** All members that this member lists in a push/pull, including itself. */
   public List<NodeState> knownMembers() {
     byte[] answer = onStream(address, pushPull(List.of()));
     return answer != null && codec.decode(answer, StreamRole.SERVER) instanceof PushPull state
@@ -121,7 +122,7 @@ public final class SerfProcess implements HostProcess {
         : List.of();
   }
 
-  /** The push/pull of a joining member that lists these members. */
+  /** Encodes the push/pull request of a joining member that lists these members. */
   byte[] pushPull(List<NodeState> members) {
     return codec.encode(new PushPull(true, members, new byte[0]), StreamRole.CLIENT);
   }

@@ -28,7 +28,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Hosts {@code n0}, {@code n1}, … in one network, each with a Serf of LAN timing. */
+/**
+ * The hosts {@code n0}, {@code n1}, … on one network. Each runs a Serf member, by default with the
+ * LAN profile.
+ */
 public final class VirtualCluster {
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
   private static final long INSPECTION_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
@@ -36,7 +39,7 @@ public final class VirtualCluster {
   /** The push/pull interval grows with each doubling of the cluster beyond this size. */
   private static final int PUSH_PULL_SCALE_THRESHOLD = 32;
 
-  /** Within this time members do the push/pull that follows many joins. */
+  /** After many joins, members start an extra push/pull within this time. */
   private static final Duration JOIN_PUSH_PULL_TIME = Duration.ofSeconds(4);
 
   private final VirtualNetwork network;
@@ -53,8 +56,8 @@ public final class VirtualCluster {
   private final List<Oracle> oracles;
 
   /**
-   * @param size hosts, at most 65,536; nothing runs on them yet
-   * @param keys of each member's keyring, the primary first; none for an unencrypted cluster
+   * @param size the number of hosts, at most 65,536; no process runs on them yet
+   * @param keys each member's keyring, primary key first; empty for an unencrypted cluster
    */
   public VirtualCluster(long seed, int size, byte[]... keys) {
     this(seed, size, UnaryOperator.identity(), keys);
@@ -93,7 +96,6 @@ public final class VirtualCluster {
     return network.random();
   }
 
-  /** Whether its members have a key. */
   public boolean isEncrypted() {
     return encrypted;
   }
@@ -109,14 +111,13 @@ public final class VirtualCluster {
   }
 
   /**
-   * From now on processes keep no list of their events, which would fill the heap in a large
-   * cluster.
+   * Stops new processes from storing their events, which would fill the heap in a large cluster.
    */
   public void forgetEvents() {
     keepsEvents = false;
   }
 
-  /** From now on the watch gets all events of members, at the moment they are reported. */
+  /** Registers an observer that receives each member's events as they are reported. */
   public void watch(EventWatch watch) {
     watches.add(watch);
   }
@@ -127,15 +128,16 @@ public final class VirtualCluster {
   }
 
   /**
-   * The time between two push/pulls of a member in a cluster of this size. If push/pulls are turned
-   * off, the time that the default interval would give.
+   * The time between two push/pulls of a member at this cluster size. If push/pulls are disabled,
+   * the default interval is assumed.
    */
   public Duration pushPullPeriod() {
     return pushPullPeriod(hosts.size());
   }
 
   /**
-   * The same for the member that lists most others, including members that an attacker invented.
+   * The push/pull period of the member with the longest member list, which may include members that
+   * an attacker invented.
    */
   public Duration longestPushPullPeriod() {
     int known = running().mapToInt(host -> host.process().serf().members().size()).max().orElse(0);
@@ -228,7 +230,10 @@ public final class VirtualCluster {
     return hosts.get(index).process();
   }
 
-  /** Starts the hosts one after the other, {@code apart} each, and joins them to the first. */
+  /**
+   * Starts the hosts one at a time, {@code apart} from each other, and joins each to the first
+   * host.
+   */
   public void form(Duration apart) {
     for (var host : hosts) {
       host.start();
@@ -240,12 +245,12 @@ public final class VirtualCluster {
   }
 
   /**
-   * Starts every host as a member of an established cluster, in which each member lists all others:
-   * it would take too long to form a very large one. Each member gets the same push/pull with all
-   * members, which is encoded once.
+   * Starts every host as a member of an established cluster, because forming a very large cluster
+   * would take too long. Every member receives the same push/pull, which lists all members and is
+   * encoded only once.
    *
-   * <p>After so many joins, each member does one more push/pull. An established cluster is past
-   * that, so here it is made to fail; after some seconds no member tries again.
+   * <p>That many joins trigger an extra push/pull, which an established cluster has long finished.
+   * Hosts therefore refuse connections for a few seconds, until no member retries.
    */
   public void settle() {
     hosts.forEach(VirtualHost::start);
@@ -260,12 +265,12 @@ public final class VirtualCluster {
     run(JOIN_PUSH_PULL_TIME);
   }
 
-  /** Lets one member join the cluster of another; the result is in the trace. */
+  /** Joins a member to another member's cluster. The result is written to the trace. */
   public void join(VirtualHost<SerfProcess> joiner, VirtualHost<SerfProcess> seed) {
     join(joiner, List.of(seed));
   }
 
-  /** Lets one member join by any seed that it reaches. */
+  /** Joins a member through whichever seeds it can reach. */
   public void join(VirtualHost<SerfProcess> joiner, List<VirtualHost<SerfProcess>> seeds) {
     var targets = seeds.stream().map(seed -> new JoinTarget("", seed.address())).toList();
     joiner.process().serf().join(targets, false, traced(joiner, "join"));
@@ -286,19 +291,19 @@ public final class VirtualCluster {
     };
   }
 
-  /** Lets this much time pass. */
+  /** Advances the time by this duration. */
   public void run(Duration duration) {
     network.time().run(duration);
   }
 
-  /** Lets time pass until all running members see the member in this status. */
+  /** Advances the time until all running members see the member with this status. */
   public boolean runUntilAllSee(int member, MemberStatus status, Duration limit) {
     String name = hosts.get(member).name();
     return runUntil(
         () -> running().allMatch(host -> host.process().statusOf(name) == status), limit);
   }
 
-  /** Lets time pass until {@link #viewsAgree()}. */
+  /** Advances the time until {@link #viewsAgree()}. */
   public boolean runUntilViewsAgree(Duration limit) {
     return runUntil(this::viewsAgree, limit);
   }
@@ -319,11 +324,11 @@ public final class VirtualCluster {
     return hosts.stream().filter(VirtualHost::isRunning);
   }
 
-  /** Lets time pass until the condition holds, which is checked now and then. */
+  /** Advances the time until the condition holds. The condition is checked every 50 ms. */
   public boolean runUntil(BooleanSupplier condition, Duration limit) {
     var time = network.time();
     long end = time.nowNanos() + limit.toNanos();
-    // Views are large: to compare them after each datagram would take longer than the run.
+    // Views are large, so comparing them after each packet would take longer than the run itself.
     while (!condition.getAsBoolean()) {
       if (time.nowNanos() >= end) {
         return false;

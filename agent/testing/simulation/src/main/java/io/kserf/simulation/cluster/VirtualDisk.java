@@ -5,11 +5,11 @@ import io.kserf.serf.snapshot.SnapshotParser;
 import io.kserf.serf.snapshot.SnapshotStore;
 import java.io.ByteArrayOutputStream;
 
-/** A host's disk, with one snapshot on it. It outlives the processes that write there. */
+/** A host's disk, which holds one snapshot and outlives the processes that write to it. */
 final class VirtualDisk implements SnapshotStore {
   private final ByteArrayOutputStream content = new ByteArrayOutputStream();
 
-  /** The snapshot that a process finds at its start, and continues. */
+  /** Reads the snapshot that a starting process restores and then appends to. */
   Snapshot open() {
     var snapshotParser = new SnapshotParser(false, (level, message) -> {});
     byte[] bytes = content.toByteArray();

@@ -5,18 +5,18 @@ import java.util.Locale;
 import java.util.stream.LongStream;
 
 /**
- * A number of a report with its unit; people read it rounded.
+ * A measurement with its unit. It is rounded when it is printed.
  *
  * @param unit empty for a plain number
- * @param decimals that people read
+ * @param decimals the number of decimal places to print
  */
 public record Figure(double value, String unit, int decimals) {
-  /** Below a tenth of a second people read milliseconds. */
+  /** Times below 0.1 s are printed with millisecond precision. */
   public static Figure seconds(double seconds) {
     return new Figure(seconds, "s", seconds < 0.1 ? 3 : 2);
   }
 
-  /** The duration of a measurement, as text: it is a condition of the run and not a result. */
+  /** Formats the duration of a run in minutes. */
   public static String minutes(Duration time) {
     int decimals = time.toSecondsPart() == 0 ? 0 : 1;
     return new Figure(time.toMillis() / 60_000.0, "min", decimals).toString();
@@ -31,12 +31,12 @@ public record Figure(double value, String unit, int decimals) {
     return unit.isEmpty() ? number : number + " " + unit;
   }
 
-  /** The smallest of these times in milliseconds that {@code percent} of all do not exceed. */
+  /** The nearest-rank percentile of these times, which are given in milliseconds. */
   static Figure percentile(double percent, LongStream millis) {
     return seconds(percentileValue(percent, millis) / 1000.0);
   }
 
-  /** The smallest value that {@code percent} of all do not exceed. */
+  /** The nearest-rank percentile of these values. */
   public static long percentileValue(double percent, LongStream values) {
     long[] sorted = values.sorted().toArray();
     int rank = (int) Math.ceil(percent / 100.0 * sorted.length);

@@ -16,7 +16,8 @@ public final class IncidentCounter {
   private int reports;
 
   /**
-   * @param counts whether a report counts, by the names of the observer and of the failed member
+   * @param counts decides from the names of the observer and the failed member whether a report
+   *     counts
    */
   public IncidentCounter(VirtualCluster cluster, BiPredicate<String, String> counts) {
     cluster.watch(

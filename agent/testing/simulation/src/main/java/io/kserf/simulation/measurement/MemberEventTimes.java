@@ -12,7 +12,7 @@ public final class MemberEventTimes {
   /** For each kind of event, when each observer last reported it. */
   private final Map<Kind, Map<String, Long>> millis = new EnumMap<>(Kind.class);
 
-  /** Times count from now. */
+  /** Starts recording. All times are relative to this call. */
   public MemberEventTimes(VirtualCluster cluster, String subject) {
     var clock = VirtualStopwatch.start(cluster);
     cluster.watch(

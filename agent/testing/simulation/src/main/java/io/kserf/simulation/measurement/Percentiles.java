@@ -3,7 +3,7 @@ package io.kserf.simulation.measurement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Times in milliseconds that were measured, and their percentiles. */
+/** Collects times in milliseconds, and computes their percentiles. */
 public final class Percentiles {
   private final List<Long> millis = new ArrayList<>();
 
@@ -15,7 +15,7 @@ public final class Percentiles {
     return millis.size();
   }
 
-  /** The smallest time that {@code percent} of all do not exceed; no number if there are none. */
+  /** The nearest-rank percentile, or NaN if no time was recorded. */
   public Figure at(double percent) {
     if (millis.isEmpty()) {
       return Figure.seconds(Double.NaN);

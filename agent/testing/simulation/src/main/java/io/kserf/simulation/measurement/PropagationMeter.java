@@ -47,7 +47,9 @@ public final class PropagationMeter {
     return cluster.hosts().size();
   }
 
-  /** Adds the time until this share of all members had the event, if so many got it. */
+  /**
+   * Records the time until this share of the members had the event, if the event reached that many.
+   */
   public void addTime(double share, Percentiles samples) {
     int enough = (int) Math.ceil(share * size());
     if (arrivals.size() >= enough) {
@@ -56,8 +58,8 @@ public final class PropagationMeter {
   }
 
   /**
-   * The formula of HashiCorp's page on convergence: a logistic curve over rounds of gossip, five a
-   * second to three members each.
+   * The formula from HashiCorp's convergence simulator: a logistic curve over gossip rounds, with
+   * five rounds per second and three peers per round.
    */
   public static Figure formula(int members, double loss, double share) {
     double odds = (members + 1) * share / (1 - share);

@@ -7,19 +7,22 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A table of figures, printed as Markdown so that it can go into a page as it is. */
+/**
+ * The table of a scenario's results. It is printed as Markdown, so that it can be pasted into the
+ * docs.
+ */
 public final class Report {
   private final Consumer<String> onProgress;
   private volatile List<String> columns = List.of();
   private volatile String lastProgress = "starting";
-  // After an interrupt another thread reads them.
+  // When the run is interrupted, the shutdown hook reads these fields from another thread.
   private final List<Row> rows = new CopyOnWriteArrayList<>();
 
-  /** Figures that may be replaced by later ones. */
+  /** A row whose values are updated as the run progresses. */
   public final class Row {
     private volatile List<Object> cells = List.of();
 
-    /** Replaces the earlier figures. */
+    /** Replaces the row's values. */
     public void write(Object... figures) {
       if (figures.length != columns.size()) {
         throw new IllegalArgumentException(
@@ -54,7 +57,7 @@ public final class Report {
         : "\nResults so far (%s):\n%s".formatted(lastProgress, this);
   }
 
-  /** Appears in the report from its first figures on. */
+  /** Creates a row, which appears in the table when it is first written. */
   public Row newRow() {
     return new Row();
   }

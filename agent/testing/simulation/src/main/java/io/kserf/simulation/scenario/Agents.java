@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Starts members as the operator's agents start: they join all seeds, try again if none answers or
- * if they are still alone, and keep looking for missing seeds.
+ * Starts members the way the operator's agents start: they join all seeds, retry if no seed answers
+ * or if they are still alone, and keep looking for missing seeds.
  */
 final class Agents {
   /** The retry interval that the operator sets. */

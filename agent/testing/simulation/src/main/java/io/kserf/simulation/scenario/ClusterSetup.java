@@ -12,11 +12,12 @@ final class ClusterSetup {
   private static final Duration FORMING_TIMEOUT = Duration.ofMinutes(10);
   private static final Duration IDLE_TIME = Duration.ofSeconds(20);
 
-  /** From this size on messages are not compressed, which halves the time of a run. */
+  /** Clusters of this size or larger do not compress messages, which halves the time of a run. */
   private static final int LARGE = 200;
 
   /**
-   * Larger clusters start as established ones: to form them would take longer than most scenarios.
+   * Larger clusters start already established, because forming them would take longer than most
+   * scenarios.
    */
   private static final int MAX_FORMED = 2_000;
 
@@ -30,7 +31,7 @@ final class ClusterSetup {
   }
 
   /**
-   * @param changes what else is different at each member
+   * @param changes adjusts each member's configuration
    */
   static VirtualCluster formed(Options options, long seed, UnaryOperator<SwimConfig> changes) {
     if (startsSettled(options)) {
@@ -60,7 +61,7 @@ final class ClusterSetup {
     return options.nodes() > MAX_FORMED;
   }
 
-  /** The config with some of its timing changed. */
+  /** Returns the configuration with three timing settings replaced. */
   static SwimConfig withTiming(
       SwimConfig config,
       int suspicionMaxTimeoutMult,
@@ -92,7 +93,7 @@ final class ClusterSetup {
         config.detection());
   }
 
-  /** Hosts on which nothing runs yet. */
+  /** Creates the hosts without starting their processes. */
   static VirtualCluster unstarted(Options options, long seed, UnaryOperator<SwimConfig> changes) {
     var wireOptions = WireOptions.SERF.withCompression(options.nodes() < LARGE);
     UnaryOperator<SwimConfig> settings =

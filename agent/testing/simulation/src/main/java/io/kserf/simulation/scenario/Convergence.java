@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A user event in clusters of increasing size: when does each share of the members have it, and
- * when should it by the formula that HashiCorp has published for Serf?
+ * Sends a user event in clusters of increasing size, and compares how fast it spreads with the
+ * formula that HashiCorp has published for Serf.
  */
 final class Convergence {
   private static final int[] SIZES = {30, 100, 300, 1_000, 3_000, 10_000};

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.HashSet;
 
 /**
- * Members crash, one after the other; with {@code machine-off} their whole machines are off and do
- * not even refuse connections. How long does it take until the first and the last of the others has
- * noticed?
+ * Crashes one member at a time, and measures when the first and the last of the other members
+ * detect the crash. With {@code machine-off}, the whole machine is off and does not refuse
+ * connections.
  */
 final class Crash {
   private static final Duration STEP = Duration.ofMillis(10);
@@ -63,7 +63,7 @@ final class Crash {
       VirtualCluster cluster, boolean machineOff, Percentiles first, Percentiles last) {
     int victim = cluster.random().nextInt(cluster.hosts().size());
     var host = cluster.host(victim);
-    // At a random moment, or each crash would come right after a probe.
+    // Wait for a random time, so that the crash does not always follow directly after a probe.
     cluster.run(Duration.ofMillis(cluster.random().nextInt(1_000)));
     var noticed = new HashSet<String>();
     cluster.watch(

@@ -7,8 +7,7 @@ import io.kserf.simulation.measurement.Report;
 import java.time.Duration;
 
 /**
- * One member sends a user event. When do 99 % and when do all others have it, while the network
- * loses none, some or half of the datagrams?
+ * Measures when 99 % and when all of the members have a user event, with up to 50 % packet loss.
  */
 final class Events {
   private static final double[] LOSSES = {0, 0.05, 0.1, 0.25, 0.5};

@@ -11,14 +11,13 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * No member crashes, but the network loses datagrams, or members pause for a moment. How often is a
- * healthy member declared failed?
+ * Counts how often a healthy member is declared failed while the network loses packets or members
+ * pause briefly.
  */
 final class FalseFailures {
   /** The time between two pauses. */
   private static final long PAUSE_EVERY_MILLIS = 5_000;
 
-  /** The fault of a run. */
   private record Fault(String name, double loss, Duration pause) {}
 
   private static final List<Fault> FAULTS =

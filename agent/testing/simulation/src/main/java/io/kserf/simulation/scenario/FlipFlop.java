@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The links of a few members are bad: they receive nothing for 20 s and receive again for 20 s, or
- * they lose most packets. Are any others failed, and do those agree on each other?
+ * A few members have bad links: they receive nothing for 20 s out of every 40 s, or they lose most
+ * packets. Checks whether any healthy member is declared failed, and whether the healthy members
+ * agree.
  */
 final class FlipFlop {
   private static final Duration STEP = Duration.ofSeconds(20);

@@ -2,13 +2,13 @@ package io.kserf.simulation.scenario;
 
 /** Checks in advance whether a cluster fits into the JVM's heap. */
 final class HeapCheck {
-  /** Two tables and a view: see docs/performance.md. */
+  /** Each pair of members costs two table entries and one view entry. See docs/performance.md. */
   private static final long BYTES_OF_A_PAIR = 57;
 
   private static final long BYTES_OF_A_MEMBER = 60_000;
   private static final long MEBIBYTE = 1 << 20;
 
-  /** For a cluster that fits while it is idle, but not with all its messages. */
+  /** The message for a cluster that fits while it is idle, but runs out of memory under load. */
   static final String EXHAUSTED =
       "the heap of %,d MiB is full: set KSERF_JAVA_OPTS=-Xmx%dm or use fewer --nodes"
           .formatted(heapMebibytes(), 2 * heapMebibytes());
@@ -20,7 +20,7 @@ final class HeapCheck {
   }
 
   /**
-   * @throws IllegalArgumentException if it does not fit, with a message for the user
+   * @throws IllegalArgumentException with a message for the user, if the cluster does not fit
    */
   static void requireRoomFor(int nodes, long maxBytes) {
     long needed = (long) nodes * nodes * BYTES_OF_A_PAIR + nodes * BYTES_OF_A_MEMBER;

@@ -16,8 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * A large cluster in normal operation: now and then a member crashes and returns, or sends an
- * event. Do all members get the events, and is a healthy member declared failed?
+ * A large cluster in normal operation, in which members occasionally crash, restart and send
+ * events. Checks whether all members receive the events, and whether a healthy member is declared
+ * failed.
  */
 final class LargeClusterWorkload {
   /** The time that a crashed member is down. */
@@ -91,7 +92,7 @@ final class LargeClusterWorkload {
     for (int turn = 0; turn < turns; turn++) {
       report.progress(
           "%d of %d s".formatted(turn * turnTime.toSeconds(), options.duration().toSeconds()));
-      // One member after the other, and never the first, which sends the events.
+      // Members crash in turn, except for the first member, which sends the events.
       var victim = cluster.host(1 + turn % (cluster.hosts().size() - 1));
       if (victim.isRunning()) {
         lastCrashAt.put(victim.name(), time.nowNanos());

@@ -10,11 +10,11 @@ import io.kserf.simulation.measurement.Report;
 import java.time.Duration;
 
 /**
- * The link of one healthy member is slow, or down for a moment. In how many runs does any member
- * fail, in how many is the member unreachable, and when is it reachable again for all?
+ * The link of one healthy member is slow, or briefly down. Counts the runs in which any member is
+ * declared failed or the member is reported unreachable, and measures when it is reachable again.
  */
 final class LinkFault {
-  /** The fault is tried at so many evenly spaced lengths, up to the longest. */
+  /** The number of evenly spaced fault lengths to try, up to the longest. */
   private static final int LENGTHS = 4;
 
   private final boolean isOutage;

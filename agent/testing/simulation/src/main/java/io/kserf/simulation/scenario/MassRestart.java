@@ -10,8 +10,8 @@ import io.kserf.simulation.measurement.VirtualStopwatch;
 import java.time.Duration;
 
 /**
- * Many members crash at once and return after a while, as when nodes get a new kernel. How long
- * does a running member not see another running one?
+ * Many members crash at once and restart after a while, as during a kernel upgrade. Measures the
+ * longest time for which one running member does not see another.
  */
 final class MassRestart {
   private static final Duration STEP = Duration.ofSeconds(1);
@@ -90,7 +90,7 @@ final class MassRestart {
     Agents.start(cluster, host, cluster.hosts().subList(0, SEEDS));
   }
 
-  /** For all pairs of running members, how long one has not seen the other. */
+  /** Tracks, for each pair of running members, how long the first has not seen the second. */
   private static final class Invisible {
     private final VirtualCluster cluster;
     private final int[][] seconds;

@@ -15,11 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Each fault in clusters of each size, and then all faults in a large cluster, one after the other.
- * Soon after the last one all members must have one view.
+ * Runs fault schedules: the fault matrix, random schedules, or a schedule from a file. The matrix
+ * applies each fault to clusters of each size, and then all faults in sequence to a large cluster.
+ * The members' views must converge soon after the last fault.
  */
 final class Matrix {
-  /** In larger clusters it takes too long to find the shortest schedule. */
+  /** Shrinking a schedule takes too long in larger clusters. */
   private static final int MAX_SHRINKABLE_NODES = 100;
 
   private static final int SHRINK_TRIES = 60;

@@ -15,12 +15,12 @@ import java.util.function.Function;
 /**
  * The options of a run.
  *
- * @param nodes members of the cluster, at least 2
- * @param seed of everything that is random
+ * @param nodes the number of members, at least 2
+ * @param seed determines every random choice
  * @param runs how often the scenario runs, each time with the next seed
- * @param duration of each run in virtual time, if the scenario has no end of its own
- * @param serfPacing whether members gossip at Serf's pace instead of ahead of it
- * @param settings further options of this scenario, with a default for each key
+ * @param duration the virtual time per run, for scenarios that do not end by themselves
+ * @param serfPacing whether members use Serf's gossip pacing instead of Kserf's
+ * @param settings the options that are specific to the scenario
  */
 record Options(
     int nodes,
@@ -43,7 +43,7 @@ record Options(
     settings = Collections.unmodifiableMap(new TreeMap<>(settings));
   }
 
-  /** With the usual values of the others: profile LAN, seed 1. */
+  /** Creates options with the LAN profile and seed 1. */
   static Options of(int nodes, int runs, Duration duration) {
     return new Options(nodes, 1, runs, duration, Profile.LAN, false, Map.of());
   }
@@ -56,7 +56,7 @@ record Options(
     return new Options(nodes, seed, runs, duration, profile, other, settings);
   }
 
-  /** The same with one more key, and its default value. */
+  /** Adds a scenario-specific setting with its default value. */
   Options with(String key, Object value) {
     var more = new TreeMap<>(settings);
     more.put(key, String.valueOf(value));
@@ -76,7 +76,7 @@ record Options(
     }
   }
 
-  /** A setting that is a number. */
+  /** Reads a numeric setting. */
   double number(String key) {
     String value = settings.getOrDefault(key, "");
     try {
@@ -86,7 +86,7 @@ record Options(
     }
   }
 
-  /** A setting that is true or false. */
+  /** Reads a boolean setting. */
   boolean isOn(String key) {
     String value = settings.getOrDefault(key, "");
     if (!value.equals("true") && !value.equals("false")) {

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A cluster is split into two parts, or stops as a whole, or has all its seeds replaced by new
- * machines. How long does it then take to become one cluster again, without help?
+ * Splits a cluster in two, stops it entirely, or replaces all its seeds with new machines. Measures
+ * how long the members then take to form one cluster again without help.
  */
 final class Partition {
   private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -30,7 +30,7 @@ final class Partition {
   private Partition() {}
 
   private static void run(Options options, Report report) {
-    // Besides the seeds, which are replaced, one member is cut off.
+    // The scenario replaces all seeds and cuts off at least one other member.
     options.requireNodes(SEEDS + 1);
     report.setColumns("fault", "nodes", "runs", "median", "longest", "two push/pull periods");
     for (Fault fault : Fault.values()) {
@@ -90,7 +90,7 @@ final class Partition {
       host.process().serf().setSeeds(found -> found.accept(List.copyOf(seeds)));
     }
 
-    /** The milliseconds from the end of the fault until all have one view. */
+    /** Returns the milliseconds from the end of the fault until the views converge. */
     long run(Fault fault) {
       int size = cluster.hosts().size();
       switch (fault) {

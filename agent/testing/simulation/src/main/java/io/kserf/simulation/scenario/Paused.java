@@ -13,9 +13,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Some members pause again and again, as on overloaded machines. Each time they wake up they have
- * received nothing for long, and suspect others; Lifeguard prevents false failures from that. How
- * often is a member declared failed that never paused, with Lifeguard and without?
+ * Some members pause repeatedly, as on overloaded machines. When such a member resumes, it has
+ * received nothing for a long time and suspects others. Counts how often a member that never paused
+ * is declared failed, with and without Lifeguard.
  */
 final class Paused {
 
@@ -96,7 +96,7 @@ final class Paused {
     for (int i = 0; i < paused; i++) {
       var host = cluster.host(i);
       Runnable fault = options.isOn("blocked") ? () -> host.block(pause) : () -> host.pause(pause);
-      // Each member pauses at other times, as machines are overloaded independently.
+      // Members pause at different times, because machines are overloaded independently.
       long first = cluster.random().nextLong(pause.toNanos());
       cluster.time().after(first, () -> repeat(cluster, pause.plus(awake).toNanos(), fault));
     }

@@ -3,10 +3,7 @@ package io.kserf.simulation.scenario;
 import java.io.PrintStream;
 import java.util.List;
 
-/**
- * Prints the figures in docs/performance.md that come from clusters in virtual time, by running the
- * commands that it lists.
- */
+/** Runs the simulations whose results are published in docs/performance.md. */
 final class PerformanceFigures {
   /** Large clusters come last, since they take longest. */
   private static final List<String> COMMANDS =
@@ -59,8 +56,8 @@ final class PerformanceFigures {
   /**
    * Runs all commands, even if one fails.
    *
-   * @param commit of the sources, from the launcher
-   * @return 0, or the exit code of a command that has failed
+   * @param commit the Git commit of the sources
+   * @return 0, or the exit code of a failed command
    */
   static int print(PrintStream out, String commit, Runner runner) {
     out.printf(

@@ -63,7 +63,7 @@ final class PowerCut {
   }
 
   private static MemberEventTimes cutPower(VirtualCluster cluster, int victim, Duration limit) {
-    // At a random moment, or each cut would come right after a probe.
+    // Wait for a random time, so that the power cut does not always follow directly after a probe.
     cluster.run(Duration.ofMillis(cluster.random().nextInt(5_000)));
     var events = new MemberEventTimes(cluster, cluster.host(victim).name());
     cluster.host(victim).losePower();

@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 
-/** {@code kserf-sim SCENARIO [FLAGS]}: runs a scenario and prints its figures. */
+/** {@code kserf-sim SCENARIO [FLAGS]} runs a scenario and prints its results. */
 public final class SimulatorMain {
   private static final List<Scenario> SCENARIOS =
       List.of(
@@ -39,7 +39,7 @@ public final class SimulatorMain {
     System.exit(run(List.of(args), System.out, System.err, isTerminal));
   }
 
-  /** Returns the exit code: 0, or 1 with a line on {@code err} that says why. */
+  /** Returns the exit code: 0 on success, or 1 after printing the error to {@code err}. */
   static int run(List<String> args, PrintStream out, PrintStream err, boolean isTerminal) {
     if (args.isEmpty() || List.of("list", "-h", "-help", "--help").contains(args.getFirst())) {
       out.print(usage());

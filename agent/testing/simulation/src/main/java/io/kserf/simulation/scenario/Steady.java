@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** An idle cluster. What does each member send and receive in a second, headers included? */
+/**
+ * Measures the bytes per second, including headers, that each member of an idle cluster sends and
+ * receives.
+ */
 final class Steady {
-  /** Seconds between two updates of the figures, as sorting them takes time. */
+  /** The results are updated only at this interval, because sorting the readings is slow. */
   private static final int UPDATE_SECONDS = 10;
 
   static final Scenario SCENARIO =

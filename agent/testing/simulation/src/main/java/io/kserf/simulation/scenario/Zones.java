@@ -19,8 +19,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * A cluster over several zones, between which traffic costs money. How many bytes cross in a
- * second, and what for?
+ * Measures how many bytes per second cross between zones, where traffic costs money, and breaks
+ * them down by purpose.
  */
 final class Zones {
   private static final int[] EVENTS_PER_MINUTE = {0, 1, 60};
@@ -96,7 +96,7 @@ final class Zones {
     PUSH_PULL
   }
 
-  /** Adds up what crosses. Each message of a packet counts with its share of the packet's size. */
+  /** Sums the traffic between zones. Each message is charged its share of the packet's size. */
   private static final class Meter implements TrafficWatch {
     private final Map<Address, Integer> zones = new HashMap<>();
     private final Map<Purpose, Double> bytes = new EnumMap<>(Purpose.class);

@@ -1,6 +1,6 @@
 /**
- * The scenarios of {@code kserf-sim}: clusters in virtual time, and their measurements. The same
- * seed of the same commit prints the same figures.
+ * The {@code kserf-sim} command and its scenarios. The same seed on the same commit prints the same
+ * results.
  */
 @NullMarked
 package io.kserf.simulation.scenario;

@@ -19,15 +19,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attacker on the network: poses as a member, records what members send to it, and sends forged
- * and recorded bytes to some of them for a while. In an encrypted cluster it has the key.
+ * An attacker that poses as a member, records the packets that it receives, and sends forged and
+ * replayed packets to its victims for a while. In an encrypted cluster it has the key.
  */
 final class Attacker implements HostProcess {
   private static final String RULE = "no input costs more than its bound";
 
   /**
-   * What a member may allocate and send for one input: a few times the largest inflated size, and
-   * one answer to each message that fits into a datagram. See docs/security.md.
+   * The most that a member may allocate and send for one input: a few times the maximum
+   * decompressed size, and one reply to each message that fits into a packet. See docs/security.md.
    */
   private static final long MAX_BYTES_ALLOCATED = 16 << 20;
 
@@ -53,7 +53,7 @@ final class Attacker implements HostProcess {
     this.endNanos = host.timers().nowNanos() + time.toNanos();
   }
 
-  /** Sends these members alive messages of some hundred members that do not exist. */
+  /** Sends the victims alive messages for nonexistent members, 100 per packet. */
   static void invent(VirtualCluster cluster, List<VirtualHost<SerfProcess>> victims, int hundreds) {
     if (victims.isEmpty()) {
       return;
@@ -72,7 +72,7 @@ final class Attacker implements HostProcess {
         10, 128 + random.nextInt(128), random.nextInt(256), random.nextInt(1, 255), 7946);
   }
 
-  /** Begins to attack these members of a cluster. */
+  /** Starts an attack on these members. */
   static void attack(
       VirtualCluster cluster, List<VirtualHost<SerfProcess>> victims, Duration time) {
     Address address = anyAddress(cluster);

@@ -18,7 +18,7 @@ enum FaultAction {
   PARTITION(1),
   /** {@code heal}: ends all partitions, losses and delays. */
   HEAL(0),
-  /** {@code loss SHARE}: of all datagrams. */
+  /** {@code loss SHARE}: drops this share of all packets. */
   LOSS(1),
   /** {@code sever HOST HOST}: the first no longer reaches the second. */
   SEVER(2),
@@ -28,7 +28,7 @@ enum FaultAction {
   MUTE(1),
   /** {@code delay HOSTS MILLIS}: their links delay packets and connections, in each direction. */
   DELAY(2),
-  /** {@code outage HOSTS MILLIS}: their links are down for so long. */
+  /** {@code outage HOSTS MILLIS}: takes their links down for this time. */
   OUTAGE(2),
   /** {@code lag HOSTS MILLIS}: they handle packets with this delay. */
   LAG(2),
@@ -44,9 +44,9 @@ enum FaultAction {
   JUMP(2),
   /** {@code event HOST NAME}: it sends a user event. */
   EVENT(2),
-  /** {@code attack HOSTS MILLIS}: an attacker sends them forged messages for so long. */
+  /** {@code attack HOSTS MILLIS}: an attacker sends them forged messages for this time. */
   ATTACK(2),
-  /** {@code invent HOSTS HUNDREDS}: they get so many hundred members that do not exist. */
+  /** {@code invent HOSTS HUNDREDS}: announces HUNDREDS × 100 nonexistent members to them. */
   INVENT(2),
   /** {@code key HOST install|use|remove NUMBER}: it changes the cluster's keys. */
   KEY(3);

@@ -23,8 +23,8 @@ public enum FaultPattern {
   FORGED_MESSAGES("forged messages");
 
   /**
-   * The duration of each fault: long enough that, in a thousand members with a third cut off, most
-   * members on both sides see those on the other as failed.
+   * The duration of each fault. If a third of 1,000 members is cut off for this long, most members
+   * on each side see the other side as failed.
    */
   private static final double FAULT_SECONDS = 25;
 
@@ -34,7 +34,7 @@ public enum FaultPattern {
     this.text = text;
   }
 
-  /** For tables. */
+  /** The description that tables show. */
   public String text() {
     return text;
   }

@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * A cluster, and the faults that happen to it.
  *
- * @param nodes members, each with the first three as seeds
- * @param seed of everything that is random
- * @param encrypted whether it has a key
- * @param steps in the order of their times
+ * @param nodes the number of members; the first three are the seeds
+ * @param seed determines every random choice
+ * @param encrypted whether the cluster has a key
+ * @param steps sorted by time
  */
 public record FaultSchedule(int nodes, long seed, boolean encrypted, List<Step> steps) {
   public FaultSchedule {
@@ -49,7 +49,7 @@ public record FaultSchedule(int nodes, long seed, boolean encrypted, List<Step> 
     return new FaultSchedule(nodes, seed, encrypted, steps);
   }
 
-  /** Numbers of hosts: the first and the last of them. */
+  /** Formats an inclusive range of host numbers. */
   static String range(int first, int last) {
     return first == last ? String.valueOf(first) : first + "-" + last;
   }

@@ -53,7 +53,7 @@ final class Forgery {
             : Keyring.disabled();
   }
 
-  /** The codec for the attacker's datagrams. */
+  /** The codec for the attacker's packets. */
   PacketCodec packets() {
     return new PacketCodec("", true, keyring, random);
   }
@@ -78,7 +78,8 @@ final class Forgery {
   }
 
   private byte[] compound(int parts) {
-    // Equal messages compress well: many different ones do not fit into a datagram.
+    // Identical messages compress well, whereas many different messages would not fit into a
+    // packet.
     byte[] same = message();
     var messages = new ArrayList<byte[]>();
     for (int i = 0; i < parts; i++) {
@@ -211,8 +212,8 @@ final class Forgery {
   }
 
   /**
-   * Mostly a real member's name; else one of many with the same {@link String#hashCode()}, or too
-   * long.
+   * Usually a real member's name. Otherwise a name with a colliding {@link String#hashCode()}, or
+   * an invalid name.
    */
   private String anyName() {
     return switch (random.nextInt(8)) {
@@ -228,7 +229,7 @@ final class Forgery {
     };
   }
 
-  /** Mostly a real member's address, as others are easy to detect. */
+  /** Usually a real member's address, because other addresses are easy to detect. */
   private Address anyAddress() {
     return random.nextInt(4) == 0
         ? address

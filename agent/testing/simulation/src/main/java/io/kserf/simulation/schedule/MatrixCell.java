@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * One cell of the matrix: a cluster size, and its faults.
+ * One cell of the fault matrix.
  *
- * @param nodes members
- * @param faults one after the other
+ * @param nodes the number of members
+ * @param faults applied in this order
  */
 public record MatrixCell(int nodes, List<FaultPattern> faults) {
   private static final int SMALLEST = 10;
 
-  /** Each fault in clusters of 10, 100 and so on, and of this size. */
+  /** One cell for each fault and each cluster size: 10, 100 and so on, up to {@code nodes}. */
   public static List<MatrixCell> ofOneFaultEach(int nodes) {
     var sizes = IntStream.iterate(SMALLEST, size -> size < nodes, size -> 10 * size);
     return IntStream.concat(sizes, IntStream.of(nodes))
@@ -21,7 +21,7 @@ public record MatrixCell(int nodes, List<FaultPattern> faults) {
         .flatMap(
             size ->
                 Arrays.stream(FaultPattern.values())
-                    // One attacker does the same to a small cluster as to a large one.
+                    // The effect of one attacker does not depend on the cluster size.
                     .filter(pattern -> pattern != FaultPattern.FORGED_MESSAGES || size == SMALLEST)
                     .map(pattern -> new MatrixCell(size, List.of(pattern))))
         .toList();
@@ -36,7 +36,7 @@ public record MatrixCell(int nodes, List<FaultPattern> faults) {
     return FaultPattern.schedule(nodes, seed, faults);
   }
 
-  /** The faults, for tables. */
+  /** The description that tables show. */
   public String text() {
     return faults.size() == 1 ? faults.getFirst().text() : "all, one after the other";
   }

@@ -11,7 +11,7 @@ public final class RandomScheduleGenerator {
   private RandomScheduleGenerator() {}
 
   /**
-   * @param duration of the time with faults
+   * @param duration the period during which faults occur
    */
   public static FaultSchedule of(int nodes, long seed, int steps, Duration duration) {
     var random = new SplittableRandom(seed);

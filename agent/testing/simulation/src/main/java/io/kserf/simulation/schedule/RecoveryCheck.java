@@ -13,8 +13,8 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * Checks that a cluster works after an attack: some members change their tags, send equal events
- * and leave, and all others must notice within two push/pull periods.
+ * Checks that a cluster works after an attack. Some members change their tags, send identical
+ * events and leave, and all other members must see that within two push/pull periods.
  */
 final class RecoveryCheck {
   private static final String RULE =

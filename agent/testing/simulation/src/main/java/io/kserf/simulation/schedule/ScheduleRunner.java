@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Runs a schedule: forms the cluster, applies the steps, heals all faults, and checks that all
- * members have one view within two push/pull periods. Oracles check the whole run.
+ * Runs a schedule: forms the cluster, applies the steps, removes all faults, and checks that the
+ * views converge within two push/pull periods. Oracles check the whole run.
  */
 public final class ScheduleRunner {
   static final String CONVERGENCE_RULE =
@@ -20,10 +20,10 @@ public final class ScheduleRunner {
   private static final Duration FORMING_TIMEOUT = Duration.ofMinutes(10);
   private static final int SEEDS = 3;
 
-  /** From this size on messages are not compressed, only to save time. */
+  /** Clusters of this size or larger do not compress messages, which saves time. */
   private static final int LARGE = 100;
 
-  /** From this size on a cluster starts as an established one. */
+  /** Clusters of this size or larger start already established. */
   private static final int VERY_LARGE = 500;
 
   private final FaultSchedule schedule;
@@ -43,9 +43,9 @@ public final class ScheduleRunner {
   }
 
   /**
-   * Runs the schedule, and returns the time from the end of all faults until there was one view.
+   * Runs the schedule, and returns the time from the end of all faults until the views converged.
    *
-   * @throws OracleViolatedException if a rule is broken
+   * @throws OracleViolatedException if an invariant is violated
    */
   public static Duration run(FaultSchedule schedule) {
     return new ScheduleRunner(schedule).run();

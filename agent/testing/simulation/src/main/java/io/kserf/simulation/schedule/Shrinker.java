@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Shortens a schedule that breaks a rule: removes steps as long as the rest breaks the same rule,
- * first large parts, then smaller ones (delta debugging).
+ * Shrinks a failing schedule by delta debugging. It removes large and then smaller groups of steps,
+ * as long as the remaining steps violate the same invariant.
  */
 public final class Shrinker {
   private final Function<FaultSchedule, Optional<OracleViolatedException>> execution;
   private int triesLeft;
 
   /**
-   * @param tries how many shorter schedules are run at most
+   * @param tries the maximum number of shorter schedules to run
    */
   public Shrinker(int tries) {
     this(tries, Shrinker::run);

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 /**
  * One line of a schedule, such as {@code 12.5s freeze 3-4 16000}.
  *
- * @param atMillis after the cluster has formed
+ * @param atMillis the time since the cluster formed
  */
 record Step(long atMillis, FaultAction action, List<String> arguments) {
   Step(double atSeconds, FaultAction action, Object... arguments) {

@@ -57,7 +57,7 @@ class OraclesTest {
     incarnations.inspect(0, List.of(alive("n1", 5), alive("n2", 8)));
     assertThatThrownBy(() -> incarnations.inspect(0, List.of(alive("n2", 7))))
         .isInstanceOf(OracleViolatedException.class)
-        .hasMessageContaining("n0 takes n2 back from 8 to 7");
+        .hasMessageContaining("n0 lowers the incarnation of n2 from 8 to 7");
   }
 
   private static NodeState alive(String name, long incarnation) {
@@ -92,12 +92,13 @@ class OraclesTest {
   @Test
   void aMemberCannotSendMoreThanItsBudget() {
     form();
-    // The datagrams of an hour count as sent within a second, as there was no earlier inspection.
+    // There was no earlier inspection, so the packets of a whole hour count as sent within one
+    // second.
     cluster.run(Duration.ofHours(1));
     var budgets = new Budgets(cluster);
     assertThatThrownBy(budgets::inspect)
         .isInstanceOf(OracleViolatedException.class)
-        .hasMessageContaining("bytes of datagrams in a second");
+        .hasMessageContaining("bytes of UDP in one second");
   }
 
   @ParameterizedTest

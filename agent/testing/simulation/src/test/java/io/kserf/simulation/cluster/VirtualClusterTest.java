@@ -13,7 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The production engine as a cluster: what must hold whatever the seed. */
+/**
+ * Checks properties of a cluster of production engines that must hold for every seed.
+ */
 class VirtualClusterTest {
   private static final byte[] KEY = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16};
 
@@ -182,7 +184,8 @@ class VirtualClusterTest {
     var cluster = formed(1, 50);
     cluster.network().setConditions(NetworkConditions.lan().withDuplication(0.3).withDelayed(0.2));
     cluster.process(7).serf().userEvent("deploy", new byte[] {1, 2, 3}, false);
-    // Gossip misses a member once in some hundred events; push/pull does not.
+    // Gossip misses a member about once in a few hundred events. A push/pull then delivers the
+    // event.
     cluster.run(Duration.ofMinutes(3));
     for (var host : cluster.hosts()) {
       assertThat(host.process().userEvents()).containsExactly("deploy");

@@ -8,10 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class FlipFlopTest {
   /**
-   * Two members lose 80 % of their packets. With this seed a suspect message was lost and the dead
-   * message that followed arrived, so that all members declared a healthy one failed. Now they
-   * verify a dead message that no suspicion preceded.
-   */
+ * Two members lose 80 % of their packets. With this seed, a suspect message is lost and the following dead message arrives. Members must verify a dead message that no suspicion preceded, or they would all declare a healthy member failed.
+ */
   @Test
   void membersWithBadLinksDeclareNoHealthyMemberFailed() {
     var report = new Report(_ -> {});

@@ -17,7 +17,7 @@ class LargeClusterWorkloadTest {
     var cluster = ClusterSetup.formed(options, 1);
     var report = new Report(_ -> {});
     report.setColumns("nodes", "time", "crashes", "events", "delivered", "failed");
-    // It crashes first, and has been back for half a minute.
+    // This member crashes first, and has been running again for 30 s when it pauses.
     var returned = cluster.host(1);
     cluster
         .time()

@@ -77,7 +77,7 @@ class FaultScheduleTest {
   void aShrunkScheduleHasOnlyWhatBreaksTheRule() {
     var schedule = RandomScheduleGenerator.of(10, 1, 40, Duration.ofMinutes(1));
     var broken = new OracleViolatedException("rule", "n1");
-    // It takes two of the steps, far from each other.
+    // The violation needs two steps that are far apart.
     var needed = List.of(schedule.steps().get(3), schedule.steps().get(31));
     var shrinker =
         new Shrinker(
