@@ -7,7 +7,7 @@
 
 # A JDK 25 on Debian or Ubuntu. The images get their Java runtime and their libc from it.
 ARG JDK_IMAGE=docker.io/library/eclipse-temurin:25-jdk-noble
-# Its libc must not be newer than that of JDK_IMAGE.
+# The libc of this image must not be newer than the libc of JDK_IMAGE.
 ARG GRAALVM_IMAGE=ghcr.io/graalvm/native-image-community:25-ol9
 # The operator starts agents from REGISTRY/kserf:VERSION, unless a SerfCluster names another image.
 ARG REGISTRY=ghcr.io/kserf
@@ -28,7 +28,7 @@ RUN --mount=type=cache,target=/root/.m2,sharing=locked \
 
 FROM ${GRAALVM_IMAGE} AS executable
 ARG VERSION
-# The Maven wrapper unpacks its download with it.
+# The Maven wrapper needs gzip to unpack its download.
 RUN command -v gzip || microdnf install -y gzip
 WORKDIR /src
 COPY . .
@@ -40,7 +40,7 @@ COPY --from=executable /src/agent/app/target/kserf /kserf
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
     ./mvnw -Pimages -pl deploy/images -am package -Dimages.out=/out-native -Dimages.executable=/kserf
 
-# Only libc: no shell and no package manager.
+# The base image contains only libc: no shell and no package manager.
 FROM scratch AS base
 COPY --from=build /out/libc /
 ARG VERSION
@@ -53,7 +53,7 @@ LABEL org.opencontainers.image.vendor=Kserf \
 ENV PATH=/opt/kserf/bin LC_CTYPE=C.UTF-8
 USER 65532:65532
 
-# A node with both images stores this layer once.
+# The agent and operator images share this layer, so a node stores it only once.
 FROM base AS java
 COPY --from=build /out/runtime /opt/kserf/lib/runtime
 

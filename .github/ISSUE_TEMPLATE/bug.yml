@@ -5,14 +5,14 @@ body:
     id: what
     attributes:
       label: What happened, and what did you expect?
-      description: Commands or manifests that show it help most.
+      description: Include commands or manifests that reproduce the problem.
     validations:
       required: true
   - type: textarea
     id: report
     attributes:
       label: Output
-      description: "On Kubernetes that of `kubectl kserf report`, elsewhere of `kserf doctor` and the agent's log. The report contains no secrets."
+      description: "On Kubernetes, paste the output of `kubectl kserf report`. Elsewhere, paste the output of `kserf doctor` and the agent's log. The report contains no secrets."
       render: text
   - type: input
     id: version

@@ -1,4 +1,4 @@
-# A tag such as v0.1.0 publishes that version; CONTRIBUTING.md says how to make one.
+# Pushing a tag such as v0.1.0 publishes that version. CONTRIBUTING.md describes the release process.
 name: release
 
 on:
@@ -12,7 +12,7 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
-  # On each architecture, because the native executable and the AOT cache are built by running code.
+  # This job runs on each architecture, because building the native executable and the AOT cache executes code.
   images:
     strategy:
       matrix:
@@ -23,7 +23,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: The tag is the version of the sources
+      - name: Check that the tag matches the version
         run: grep --fixed-strings "<revision>${GITHUB_REF_NAME#v}</revision>" pom.xml
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
@@ -33,9 +33,9 @@ jobs:
         with:
           go-version-file: deploy/binaries/release-tools/go.mod
           cache: false
-      # Profile e2e leaves out the tests of other modules: job test runs them, and some need programs that arm64 lacks.
+      # The e2e profile skips the tests of other modules. The test job runs them, and some need programs that arm64 lacks.
       - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/images -am verify -Dimages.native=true
-      - name: The packages and the kubectl plugin get the executable of the image
+      - name: Extract the executable for the packages and the kubectl plugin
         run: |
           mkdir native
           docker cp "$(docker create "ghcr.io/kserf/kserf:${GITHUB_REF_NAME#v}"):/opt/kserf/bin/kserf" "native/linux-$(dpkg --print-architecture)"
@@ -78,7 +78,7 @@ jobs:
         env:
           TOKEN: ${{ github.token }}
       - run: deploy/publish --built "$REGISTRY"
-      - name: Sign them
+      - name: Sign the images and the chart
         id: signed
         run: deploy/release/sign "$REGISTRY" >>"$GITHUB_OUTPUT"
       - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
@@ -99,7 +99,7 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
 
-  # Last, as nothing can be deleted from Maven Central.
+  # This job runs last, because nothing can be deleted from Maven Central.
   libraries:
     needs: [publish]
     runs-on: ubuntu-24.04

@@ -21,7 +21,7 @@ jobs:
         with:
           go-version-file: deploy/binaries/release-tools/go.mod
           cache-dependency-path: deploy/binaries/*/go.sum
-      # As root, for the tests with network namespaces and kubelets.
+      # The tests with network namespaces and kubelets need root.
       - run: sudo --preserve-env env "PATH=$PATH" .ci/run
         env:
           # A release calls this workflow, and must not pass without the tests on a real cluster.

@@ -1,10 +1,10 @@
 apiVersion: v2
 name: kserf
-description: Serf for Kubernetes. An agent on every node gossips who is alive, and an operator makes that an API resource.
+description: Serf for Kubernetes. Agents on every node detect failures by gossip, and an operator publishes the members as API resources.
 type: application
 version: 0.1.0-SNAPSHOT
 appVersion: 0.1.0-SNAPSHOT
-# The custom resources have selectable fields, which older API servers drop without a word.
+# The CRDs have selectable fields, which older API servers silently drop.
 kubeVersion: ">=1.31.0-0"
 keywords: [serf, gossip, membership, failure-detection, operator]
 annotations:
@@ -16,7 +16,7 @@ annotations:
       version: v1alpha1
       name: serfclusters.kserf.io
       displayName: Serf cluster
-      description: An agent on every selected node, which form a cluster
+      description: A cluster of agents, one on every selected node
     - kind: SerfEvent
       version: v1alpha1
       name: serfevents.kserf.io
@@ -42,7 +42,7 @@ annotations:
       name: serfhealingpolicies.kserf.io
       displayName: Serf healing policy
       description: What the operator does to a node whose member has failed
-  # Those of deploy/samples.
+  # These examples match deploy/samples.
   artifacthub.io/crdsExamples: |
     - apiVersion: kserf.io/v1alpha1
       kind: SerfCluster

@@ -1,93 +1,93 @@
 # The table in README.md is generated from these comments, and values.schema.json validates the values. ValuesTest
 # compares all three; its Javadoc says how to regenerate the table.
 
-# Namespaces that the operator watches; it has rights only in these. If empty, all namespaces.
+# The namespaces that the operator watches and has permissions in. If empty, it watches all namespaces.
 watchNamespaces: []
 
 # The name of the operator's Deployment and ServiceAccount, instead of `kserf-operator`. Roles keep their names.
 fullnameOverride: ""
-# Further labels of all objects and of the operator's pods, but not of custom resources and their definitions.
+# Extra labels for all objects and for the operator's pods, except CRDs and custom resources.
 commonLabels: {}
-# Further annotations of the same objects, but not of pods.
+# Extra annotations for all objects, except pods, CRDs and custom resources.
 commonAnnotations: {}
 
 serviceAccount:
   # Whether the chart creates the operator's ServiceAccount.
   create: true
-  # Its name. If empty, that of the Deployment.
+  # The name of the ServiceAccount. Defaults to the name of the Deployment.
   name: ""
-  # Its annotations.
+  # Annotations for the ServiceAccount.
   annotations: {}
 
 rbac:
-  # Whether the chart creates the operator's roles, their bindings, and the policy that limits them. With `false`, do so yourself: deploy/base/rbac.yaml has them.
+  # Whether the chart creates the operator's roles, their bindings, and the admission policy that limits them. If `false`, create them yourself from deploy/base/rbac.yaml.
   create: true
 
 crds:
-  # Whether the chart installs and upgrades the custom resource definitions. They stay when it is uninstalled. Use `false` for all but one release in a cluster.
+  # Whether the chart installs and upgrades the CRDs. They are kept when the chart is uninstalled. Set this to `false` for all but one release in a cluster.
   install: true
 
 operator:
-  # How many operators run. One leads, and the others stand by.
+  # The number of operator replicas. One is the leader, and the others are standbys.
   replicas: 2
   image:
     # The operator's image, without its tag.
     repository: ghcr.io/kserf/kserf-operator
-    # Its tag, also with a digest: `0.1.0@sha256:…`. If empty, the chart's appVersion.
+    # The image tag, optionally with a digest: `0.1.0@sha256:…`. Defaults to the chart's appVersion.
     tag: ""
-    # `Always`, `IfNotPresent` or `Never`.
+    # The image pull policy: `Always`, `IfNotPresent` or `Never`.
     pullPolicy: IfNotPresent
   # Names of Secrets in the release's namespace for pulling the image.
   imagePullSecrets: []
-  # Further environment variables, each a text or a `valueFrom` as in a Pod; docs/operating.md lists the settings.
+  # Extra environment variables. Each value is a string, or a `valueFrom` as in a Pod. docs/operating.md lists the settings.
   env:
     # Whether the log is written as JSON, one object per line.
     KSERF_LOG_JSON: "true"
-  # Compute resources of the operator's container. There is no CPU limit: it would only slow the start.
+  # Compute resources for the operator's container. There is no CPU limit, because it would only slow down startup.
   resources:
     requests: {cpu: 50m, memory: 192Mi}
     limits: {memory: 384Mi}
-  # Labels of the nodes that it may run on.
+  # The node selector for the operator's pods.
   nodeSelector: {kubernetes.io/os: linux}
-  # Taints that it tolerates.
+  # Tolerations for the operator's pods.
   tolerations: []
-  # Its PriorityClass. Without an operator, no node is healed.
+  # The PriorityClass of the operator's pods. No node is healed while no operator runs.
   priorityClassName: system-cluster-critical
-  # Its affinity. If empty, the operators run on different nodes and in different zones if possible.
+  # Affinity for the operator's pods. By default, they prefer different nodes and zones.
   affinity: {}
-  # How its pods are spread over zones and nodes.
+  # Topology spread constraints for the operator's pods.
   topologySpreadConstraints: []
-  # Further volumes of its pods, as in a Pod.
+  # Extra volumes for the operator's pods.
   volumes: []
-  # Where its container mounts them.
+  # Extra volume mounts for the operator's container.
   volumeMounts: []
-  # Annotations of its Deployment.
+  # Annotations for the operator's Deployment.
   annotations: {}
-  # Annotations of its pods.
+  # Annotations for the operator's pods.
   podAnnotations: {}
-  # Further labels of its pods.
+  # Extra labels for the operator's pods.
   podLabels: {}
 
 agent:
-  # The agents' image, for SerfClusters that name none. If empty, that of the operator's release.
+  # The agent image for SerfClusters that do not specify one. Defaults to the image of the operator's release.
   image: ""
 
 healing:
-  # Whether SerfHealingPolicies may act. Gives the operator the rights to change nodes, evict pods, create Jobs and delete Machines.
+  # Whether SerfHealingPolicies may act. Grants the operator permissions to change nodes, evict pods, create Jobs and delete Machines.
   enabled: false
 
 monitoring:
-  # Whether Prometheus finds the operator's metrics and gets alert rules, and Grafana's sidecar finds dashboards. Needs the Prometheus Operator.
+  # Whether to create a PodMonitor for the operator, alert rules, and dashboards for the Grafana sidecar. Requires the Prometheus Operator.
   enabled: false
-  # Further labels of these objects, such as those by which your Prometheus selects rules.
+  # Extra labels for the monitoring objects, such as the labels by which your Prometheus selects rules.
   labels: {}
 
 cluster:
   # Whether to create a first SerfCluster, unless one of this name exists. Upgrades do not change it, and it stays when the release is removed. If a tool such as Argo CD renders the chart, leave this off and keep the SerfCluster among your own manifests.
   create: false
-  # Its name.
+  # The name of the SerfCluster.
   name: fleet
-  # Its namespace, which must exist and allow pods on the host's network. If empty, the first of watchNamespaces, else the release's.
+  # The namespace of the SerfCluster, which must exist and allow host-network pods. Defaults to the first of watchNamespaces, or else the release's namespace.
   namespace: ""
-  # Its spec; `kubectl explain serfcluster.spec` lists the fields. If empty, a cluster of all Linux nodes.
+  # The spec of the SerfCluster. `kubectl explain serfcluster.spec` lists the fields. If empty, agents run on all Linux nodes.
   spec: {}

@@ -1,6 +1,6 @@
-# Shows Argo CD when Kserf's resources are healthy:
-#   kubectl --namespace argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
-# If argocd-cm has a key resource.customizations already, add the lines below that key to it instead.
+# Health checks for Kserf's resources in Argo CD. To install them:
+# kubectl --namespace argocd patch configmap argocd-cm --patch-file deploy/argocd/argocd-cm.yaml
+# If argocd-cm already has the key resource.customizations, add these entries to that key instead.
 data:
   resource.customizations: |
     kserf.io/*:

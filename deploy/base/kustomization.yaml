@@ -1,4 +1,4 @@
-# The operator and its custom resources: kubectl apply -k deploy/base
+# The operator and its CRDs: kubectl apply -k deploy/base
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

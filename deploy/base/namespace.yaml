@@ -4,5 +4,5 @@ metadata:
   name: kserf-system
   labels:
     app.kubernetes.io/part-of: kserf
-    # Agents use their node's network, which the stricter levels refuse.
+    # Agents use the host network, which the stricter levels reject.
     pod-security.kubernetes.io/enforce: privileged

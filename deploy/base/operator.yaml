@@ -1,4 +1,4 @@
-# Generated from charts/kserf by KustomizeFilesTest. Do not edit.
+# Generated from charts/kserf by KustomizeFilesTest.
 ---
 apiVersion: v1
 kind: ServiceAccount

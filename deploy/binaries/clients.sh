@@ -1,40 +1,24 @@
-# Part of fetch: third-party clients for Serf's RPC, in Python and JavaScript, from the versions and checksums pinned here.
-# shellcheck shell=bash disable=SC2154 # fetch's variables
+# Part of fetch: third-party Python and JavaScript clients for Serf's RPC, with pinned versions and checksums.
+# shellcheck shell=bash disable=SC2154 # the variables are defined in fetch
 
-# client LANGUAGE TOOL FILE...: installs the packages that these files of LANGUAGE-client pin into the cache.
+# client LANGUAGE TOOL FILE...: installs the packages that these files pin into the cache.
 client() {
-  local language=$1 tool=$2 home pins began=$SECONDS
+  local language=$1 tool=$2 entry
   shift 2
-  why=
   open_cache || return 1
-  pins=$(cd "$here/$language-client" && cat "$@" | short_sum) || return 1
-  home=$cache/$language-client-$pins-$platform
-  if [[ -d $home ]]; then
-    say "$language-client: from cache $home"
-  elif ! command -v "$tool" >/dev/null; then
-    say "$language-client: unavailable: there is no $tool on the PATH. Install $language with $tool"
-    return 1
-  elif ! begin "$language-client"; then
-    say "$language-client: unavailable: $why"
-    return 1
-  elif [[ ! -d $home ]]; then
-    say "$language-client: installing into the cache with $tool"
-    if ! attempt "$language-client" "install_${language}_client" || ! keep "$home"; then
-      say "$language-client: unavailable: ${why:-$tool failed ($(last_line))}"
-      return 1
-    fi
-    say "$language-client: ready after $(format_seconds $((SECONDS - began)))"
-  fi
-  echo "$language-client=$home"
+  entry=$cache/$language-client-$(cache_key "$@")-$platform
+  cached "$language-client" "$entry" . install_client "$language" "$tool" ||
+    unavailable "$language-client" "It needs $language with $tool, and a network connection" || return 1
+  echo "$language-client=$entry"
 }
 
-short_sum() {
-  local sum
-  sum=$({ sha256sum || shasum -a 256; } 2>/dev/null) || return 1
-  echo "${sum:0:12}"
+install_client() {
+  command -v "$2" >/dev/null || because "there is no $2 on the PATH" || return 1
+  say "$1-client: installing into the cache with $2"
+  attempt "$1-client" "install_$1_client" || because "$2 failed ($(last_line))"
 }
 
-# Installs only the pinned packages: pip resolves no dependencies, and the build tools for the sources come from the wheels.
+# Installs only the pinned packages: pip resolves no dependencies, and the wheels provide the build tools for the sources.
 install_python_client() {
   local pip=(python3 -m pip install --quiet --no-deps --require-hashes --no-compile --target "$work/out")
   "${pip[@]}" --only-binary :all: -r "$here/python-client/wheels.txt" &&

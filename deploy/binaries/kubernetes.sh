@@ -1,33 +1,37 @@
-# Part of fetch: etcd, kubectl and the control plane. Ready binaries come first, because compiling takes many minutes.
-# shellcheck shell=bash disable=SC2154 # fetch's variables
+# Part of fetch: the control plane and the node programs. Prebuilt binaries are preferred, because compiling takes many minutes.
+# shellcheck shell=bash disable=SC2154 # the variables are defined in fetch
+
+readonly CONTROL_PLANE=(etcd kube-apiserver kubectl kube-controller-manager kube-scheduler)
 
 kubernetes() {
   local home missing
-  why=
   if [[ -n ${KUBEBUILDER_ASSETS:-} ]]; then
     home=$(absolute "$KUBEBUILDER_ASSETS")
-    # shellcheck disable=SC2086 # the set is a list of words
-    missing=$(lacking "$home" $KUBERNETES_SET)
+    missing=$(lacking "$home" "${CONTROL_PLANE[@]}")
     if [[ -n $missing ]]; then
-      say "kubernetes: KUBEBUILDER_ASSETS=$KUBEBUILDER_ASSETS lacks $missing: add them, or unset KUBEBUILDER_ASSETS to get them all"
+      say "kubernetes: KUBEBUILDER_ASSETS=$KUBEBUILDER_ASSETS lacks $missing: add them, or unset KUBEBUILDER_ASSETS"
       return 1
     fi
     say "kubernetes: from KUBEBUILDER_ASSETS, $home"
-    echo "kubernetes=$home"
-    return 0
-  fi
-  open_cache || return 1
-  # shellcheck disable=SC2086 # the set is a list of words
-  if ! find_release kubernetes $KUBERNETES_SET && ! fill_kubernetes; then
-    say "kubernetes: unavailable: $why. $(kubernetes_advice), or set KUBEBUILDER_ASSETS to a folder with ${KUBERNETES_SET// /, }"
-    return 1
+  else
+    open_cache || return 1
+    cached_release kubernetes get_control_plane "${CONTROL_PLANE[@]}" ||
+      unavailable kubernetes "$(kubernetes_advice), or set KUBEBUILDER_ASSETS to a directory with ${CONTROL_PLANE[*]}" || return 1
   fi
   echo "kubernetes=$home"
 }
 
+kubelet() {
+  local home
+  open_cache || return 1
+  cached_release kubelet get_node_programs kubelet kube-proxy containerd runc ||
+    unavailable kubelet "It needs Linux with apt-get and libseccomp2, and one of dl.k8s.io, micromamba or Go 1.$GO_AT_LEAST or newer" || return 1
+  echo "kubelet=$home"
+}
+
 kubernetes_advice() {
   if [[ -n ${KSERF_BINARIES_FROM:-} ]]; then
-    advice
+    go_advice
   elif [[ $why == *"cannot be downloaded"* ]]; then
     echo "Check the network connection and https_proxy"
   else
@@ -35,7 +39,31 @@ kubernetes_advice() {
   fi
 }
 
-# find_release THING PROGRAM...: sets the caller's $home to the cached directory that has these programs, of the newer version if there are two.
+# lacking DIR NAME...: prints the names that are not programs in DIR, separated by commas.
+lacking() {
+  local directory=$1 name missing=
+  shift
+  for name in "$@"; do
+    is_program "$directory/$name" || missing=${missing:+$missing, }$name
+  done
+  printf '%s\n' "$missing"
+}
+
+# cached_release NAME COMMAND PROGRAM...: sets the caller's $home to a cache entry with these programs.
+# If there is none, COMMAND must fill $work/out and set $version.
+cached_release() {
+  local name=$1 command=$2 version began=$SECONDS
+  shift 2
+  find_release "$name" "$@" && return 0
+  begin "$name" || return 1
+  # Another run may have filled the cache while this run waited for the lock.
+  find_release "$name" "$@" && return 0
+  "$command" || return 1
+  home=$cache/$name-$version-$platform
+  keep "$home" && say "$name $version: ready after $((SECONDS - began)) s"
+}
+
+# find_release NAME PROGRAM...: sets the caller's $home to the newest cache entry that has these programs.
 find_release() {
   local thing=$1 version
   shift
@@ -49,119 +77,105 @@ find_release() {
   return 1
 }
 
-# fill_kubernetes: sets the caller's $home. Checks the cache again after it has the lock, as another run may have filled it.
-fill_kubernetes() {
-  local version=$KUBERNETES began=$SECONDS
-  begin kubernetes || return 1
-  # shellcheck disable=SC2086 # the set is a list of words
-  find_release kubernetes $KUBERNETES_SET && return 0
-  if source_allowed download && download_kubernetes && kubernetes_runs "$KUBERNETES" "$ETCD"; then
-    :
-  elif source_allowed conda && conda_kubernetes && kubernetes_runs "$CONDA_KUBERNETES" "$CONDA_ETCD"; then
-    version=$CONDA_KUBERNETES
-  else
-    source_allowed go && has_go && build_kubernetes && kubernetes_runs "$KUBERNETES" "$ETCD" || return 1
-  fi
-  home=$cache/kubernetes-$version-$platform
-  keep "$home" || return 1
-  say "kubernetes $version: ready after $(format_seconds $((SECONDS - began)))"
+get_control_plane() {
+  get_programs "kubernetes-server=${CONDA_KUBERNETES#v} kubernetes-client=${CONDA_KUBERNETES#v} etcd=${CONDA_ETCD#v}" "${CONTROL_PLANE[@]}"
 }
 
-conda_kubernetes() {
-  from_conda_forge "kubernetes $CONDA_KUBERNETES" "$KUBERNETES_SET" \
-    "kubernetes-server=${CONDA_KUBERNETES#v}" "kubernetes-client=${CONDA_KUBERNETES#v}" "etcd=${CONDA_ETCD#v}"
+get_node_programs() { unpack_containerd && get_programs "kubernetes-node=${CONDA_KUBERNETES#v}" kubelet kube-proxy; }
+
+# get_programs CONDA_PACKAGES PROGRAM...: tries each source, and sets the caller's $version.
+# The control plane and the nodes try the same order, because a kubelet must not be newer than its API server.
+get_programs() {
+  local packages=$1
+  shift
+  version=$KUBERNETES
+  source_allowed download && download_programs "$@" && programs_run "$ETCD" "$@" && return 0
+  version=$CONDA_KUBERNETES
+  source_allowed conda && from_conda_forge "$packages" "$@" && programs_run "$CONDA_ETCD" "$@" && return 0
+  version=$KUBERNETES
+  build_programs "$@" && programs_run "$ETCD" "$@"
 }
 
-# from_conda_forge WHAT PROGRAMS PACKAGE...: copies the programs from a temporary environment to $work/out.
+# programs_run ETCD_VERSION PROGRAM...
+programs_run() {
+  local name
+  for name in "${@:2}"; do
+    case $name in
+      etcd) runs "$work/out/etcd" "${1#v}" --version ;;
+      kubectl) runs "$work/out/kubectl" "$version" version --client ;;
+      *) runs "$work/out/$name" "$version" --version ;;
+    esac || return 1
+  done
+}
+
+download_programs() {
+  local name url
+  [[ $platform == linux-* ]] || because "Kubernetes publishes its server programs for Linux only" || return 1
+  command -v curl >/dev/null || because "curl is not installed, so nothing can be downloaded" || return 1
+  say "kubernetes $KUBERNETES: downloading the official binaries: $*"
+  for name in "$@"; do
+    if [[ $name == etcd ]]; then
+      download_etcd
+    else
+      url=https://dl.k8s.io/release/$KUBERNETES/bin/${platform/-//}/$name
+      download_verified "$url" "$url.sha256" "$work/out/$name" && chmod +x "$work/out/$name"
+    fi || return 1
+  done
+}
+
+download_etcd() {
+  local archive=etcd-$ETCD-$platform release=https://github.com/etcd-io/etcd/releases/download/$ETCD
+  download_verified "$release/$archive.tar.gz" "$release/SHA256SUMS" "$work/$archive.tar.gz" || return 1
+  { tar -xzf "$work/$archive.tar.gz" -C "$work" "$archive/etcd" && mv "$work/$archive/etcd" "$work/out/etcd"; } ||
+    because "$archive.tar.gz contains no etcd"
+}
+
+# download_verified URL SUMS_URL FILE: SUMS_URL holds either a single SHA-256 sum, or lines of a sum and a file name.
+download_verified() {
+  local file=${3##*/} sum name published='' found
+  download "$2" "$work/sums" && download "$1" "$3" || return 1
+  while read -r sum name || [[ -n $sum ]]; do
+    if [[ -n $sum && ${name:-$file} == "$file" ]]; then published=$sum; fi
+  done <"$work/sums"
+  found=$(sha256 <"$3") || return 1
+  [[ $found == "$published" ]] || because "$file has the SHA-256 sum $found, but the published one is ${published:-missing}"
+}
+
+# download URL FILE
+download() {
+  attempt "${1##*/}" curl -fsSL --retry 2 --retry-max-time 5 --connect-timeout 5 --speed-limit 1000 --speed-time 30 -o "$2" "$1" ||
+    because "$1 cannot be downloaded ($(last_line))"
+}
+
+# from_conda_forge PACKAGES PROGRAM...: installs the packages into a temporary environment, and copies the programs to $work/out.
 from_conda_forge() {
-  local what=$1 programs=$2 conda name
-  shift 2
-  if ! conda=$(type -P micromamba || type -P mamba || type -P conda); then
-    why=$(add_reason "micromamba, mamba and conda are not installed")
-    return 1
-  fi
-  say "$what: getting conda-forge's packages with ${conda##*/}"
-  # The settings keep the packages in $work, and limit the wait for a channel that cannot be reached.
-  if ! attempt "$what" env CONDA_PKGS_DIRS="$work/packages" {CONDA,MAMBA}_REGISTER_ENVS=false \
+  local packages=$1 conda name
+  shift
+  conda=$(type -P micromamba || type -P mamba || type -P conda) || because "micromamba, mamba and conda are not installed" || return 1
+  say "kubernetes $CONDA_KUBERNETES: getting conda-forge's packages with ${conda##*/}"
+  # These settings keep the packages in $work, and limit the wait for an unreachable channel.
+  # shellcheck disable=SC2086 # $packages is a list of words
+  attempt conda-forge env CONDA_PKGS_DIRS="$work/packages" {CONDA,MAMBA}_REGISTER_ENVS=false \
     {CONDA,MAMBA}_REMOTE_CONNECT_TIMEOUT_SECS=5 {CONDA,MAMBA}_REMOTE_MAX_RETRIES=1 \
-    "$conda" create --yes --quiet --prefix "$work/environment" --override-channels --channel conda-forge "$@"; then
-    why=$(add_reason "${conda##*/} cannot get $* from conda-forge")
-    return 1
+    "$conda" create --yes --quiet --prefix "$work/environment" --override-channels --channel conda-forge $packages ||
+    because "${conda##*/} cannot get $packages from conda-forge" || return 1
+  for name in "$@"; do
+    cp "$work/environment/bin/$name" "$work/out/" || because "conda-forge's packages contain no $name" || return 1
+  done
+}
+
+build_programs() {
+  if [[ $1 == etcd ]]; then
+    go_build "etcd $ETCD" etcd '' "$work/out/etcd" go.etcd.io/etcd/server/v3 || return 1
+    shift
   fi
-  for name in $programs; do
-    cp "$work/environment/bin/$name" "$work/out/" || { why=$(add_reason "conda-forge's packages contain no $name") && return 1; }
-  done
+  go_build "$* (up to 10 minutes on 2 cores)" kubernetes "$(kubernetes_stamp)" "$work/out/" "${@/#/k8s.io/kubernetes/cmd/}"
 }
 
-build_kubernetes() {
-  local name packages=''
-  say "kubernetes $KUBERNETES: building with Go: first etcd $ETCD (about half a minute) …"
-  go_build "etcd $ETCD" etcd '' "$work/out/etcd" go.etcd.io/etcd/server/v3 || return 1
-  for name in $BUILT_FROM_KUBERNETES; do
-    packages="$packages k8s.io/kubernetes/cmd/$name"
-  done
-  say "kubernetes $KUBERNETES: … now ${BUILT_FROM_KUBERNETES// /, } (5 to 10 minutes on 2 cores, the first time)"
-  # shellcheck disable=SC2086 # packages is a list of words
-  go_build "kubernetes $KUBERNETES" kubernetes "$(kubernetes_stamp)" "$work/out/" $packages
-}
-
-# Clients parse the version that the server reports, and fail on an unstamped one.
+# Prints the linker flags that set the version. Clients parse the server's version, and fail if it is not set.
 kubernetes_stamp() {
   local stamp=k8s.io/component-base/version version=${KUBERNETES#v} minor
   minor=${version#*.}
   printf '%s ' "-X $stamp.gitVersion=$KUBERNETES" "-X $stamp.gitMajor=${version%%.*}" "-X $stamp.gitMinor=${minor%%.*}" \
     "-X $stamp.gitTreeState=clean" "-X k8s.io/client-go/pkg/version.gitVersion=$KUBERNETES"
-}
-
-can_download_kubernetes() {
-  if [[ $platform != linux-* ]]; then
-    why=$(add_reason "Kubernetes publishes its server programs for Linux only")
-    return 1
-  fi
-  if ! command -v curl >/dev/null; then
-    why=$(add_reason "curl is not installed, so nothing can be downloaded")
-    return 1
-  fi
-}
-
-download_kubernetes() {
-  local name sum archive=etcd-$ETCD-$platform
-  can_download_kubernetes || return 1
-  say "kubernetes $KUBERNETES: downloading the official binaries (about 350 MB)"
-  for name in $BUILT_FROM_KUBERNETES; do
-    download_from_kubernetes "$name" || return 1
-  done
-  local release=https://github.com/etcd-io/etcd/releases/download/$ETCD line
-  download etcd "$release/SHA256SUMS" "$work/sums" && download etcd "$release/$archive.tar.gz" "$work/$archive.tar.gz" || return 1
-  sum=
-  while IFS= read -r line; do
-    [[ $line != *" $archive.tar.gz" ]] || sum=${line%% *}
-  done <"$work/sums"
-  verify_sum "$work/$archive.tar.gz" "$sum" || return 1
-  if ! tar -xzf "$work/$archive.tar.gz" -C "$work" "$archive/etcd" || ! mv "$work/$archive/etcd" "$work/out/etcd"; then
-    why=$(add_reason "$archive.tar.gz contains no etcd")
-    return 1
-  fi
-}
-
-# download_from_kubernetes NAME: a program of the release.
-download_from_kubernetes() {
-  local name=$1 sum url
-  url=https://dl.k8s.io/release/$KUBERNETES/bin/${platform/-//}/$name
-  download "$name" "$url.sha256" "$work/sum" && download "$name" "$url" "$work/out/$name" || return 1
-  read -r sum _ <"$work/sum" || true
-  verify_sum "$work/out/$name" "$sum" && chmod +x "$work/out/$name"
-}
-
-# kubernetes_runs VERSION ETCD_VERSION
-kubernetes_runs() {
-  local version=$1 etcd=$2 name
-  runs "$work/out/etcd" "${etcd#v}" --version || return 1
-  for name in $BUILT_FROM_KUBERNETES; do
-    if [[ $name == kubectl ]]; then
-      runs "$work/out/$name" "$version" version --client || return 1
-    else
-      runs "$work/out/$name" "$version" --version || return 1
-    fi
-  done
 }

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kserf-binaries</artifactId>
-  <name>Kserf: binaries of others, for tests</name>
+  <name>Kserf: third-party programs for tests</name>
 
   <dependencies>
     <dependency>

@@ -13,18 +13,18 @@
   <name>Kserf: container images</name>
 
   <properties>
-    <!-- Leaves the images out, which take a few minutes. -->
+    <!-- Skips building the images, which takes a few minutes. -->
     <images.skip>false</images.skip>
-    <!-- Where deploy/publish pushes them. -->
+    <!-- The registry to which deploy/publish pushes the images. -->
     <images.registry>ghcr.io/kserf</images.registry>
     <!-- Whether the agent's image has the native executable instead of Java. -->
     <images.native>false</images.native>
-    <!-- Tried where they are installed, too: the profile e2e skips the tests of all others. -->
+    <!-- These tests also run with the e2e profile, which skips other modules' tests. -->
     <skipTests>false</skipTests>
   </properties>
 
   <dependencies>
-    <!-- It has to be built first: for the contents of its image, and for tests of the kubectl plugin. -->
+    <!-- The agent must be built first, for its image and for the kubectl plugin tests. -->
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-app</artifactId>
@@ -117,7 +117,7 @@
         </property>
       </activation>
       <dependencies>
-        <!-- It has to be built first. -->
+        <!-- The operator must be built first. -->
         <dependency>
           <groupId>io.kserf</groupId>
           <artifactId>kserf-operator</artifactId>

@@ -1,4 +1,4 @@
-# What the playground adds to deploy/samples/serfcluster.yaml: a script that answers the query of deploy/samples/serfquery.yaml.
+# The playground's patch for deploy/samples/serfcluster.yaml: a script that answers the query in deploy/samples/serfquery.yaml.
 # The stock image has no shell for scripts, so in a real cluster a SerfHandler answers queries (docs/send-an-event.md).
 spec:
   agent:

@@ -1,4 +1,4 @@
-# What the playground applies: the custom resources and the operator's rights. The operator itself runs as a local process.
+# The playground installs the CRDs and the operator's permissions. The operator itself runs as a local process.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

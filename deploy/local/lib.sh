@@ -6,7 +6,7 @@ ROOT=$(cd "$HERE/../.." && pwd)
 RUN=${KSERF_PLAYGROUND:-$HERE/run}
 NETWORK=${KSERF_PLAYGROUND_NETWORK:-127.0.10}
 
-# The address of machine number $1, with port $2 if there is one.
+# Prints the address of machine number $1, with the optional port $2.
 address() {
   local ip=$NETWORK.$1
   case $NETWORK in *:) ip=$NETWORK$1 ;; esac
@@ -15,8 +15,8 @@ address() {
 }
 
 NODES=("node-1=$(address 1)" "node-2=$(address 2)" "node-3=$(address 3)")
-# Pods get the addresses .100 to .249 of the nodes' network. IPv6 has only one loopback address, so there they get IPv4 addresses, from a network
-# that depends on the playground's.
+# Pods get the addresses .100 to .249 of the nodes' network. IPv6 has only one loopback address, so with IPv6 nodes, pods get IPv4 addresses
+# from a network that is derived from the playground's network.
 POD_NETWORK=$NETWORK
 case $NETWORK in 127.*) ;; *) POD_NETWORK=127.6.$(($(cksum <<<"$NETWORK" | cut -d' ' -f1) % 256)) ;; esac
 NAMESPACE=kserf-system
@@ -32,7 +32,7 @@ die() {
 # Whether a process listens on $1 (address) at $2 (port).
 listens() { (exec 3<>"/dev/tcp/$1/$2") 2>/dev/null; }
 
-# A port of 127.0.0.1 that is free, from $1 upwards.
+# Prints the first free port on 127.0.0.1, starting from $1.
 free_port() {
   local port=$1
   while listens 127.0.0.1 "$port"; do port=$((port + 1)); done
@@ -41,7 +41,7 @@ free_port() {
 
 kubectl() { "$RUN/bin/kubectl" --kubeconfig "$RUN/kubeconfig" "$@"; }
 
-# The command line of process $1; nothing if it does not run. Slim images have no ps, and macOS has no /proc.
+# Prints the command line of process $1, if it is running. Slim images have no ps, and macOS has no /proc.
 command_line() {
   if [ -r "/proc/$1/cmdline" ]; then
     tr '\0' ' ' <"/proc/$1/cmdline"
@@ -50,7 +50,7 @@ command_line() {
   fi
 }
 
-# The process id in file $1 if that process runs and its command line contains $2, else nothing.
+# Prints the pid in file $1, if that process is running and its command line contains $2.
 running_pid() {
   local pid
   [ -r "$1" ] || return 0
@@ -60,7 +60,7 @@ running_pid() {
   fi
 }
 
-# The process id in file $1 of kubelet/pids if that container runs, else nothing.
+# Prints the pid in file $1 of kubelet/pids, if that container is running.
 container_pid() { [ ! -s "$1" ] || running_pid "$1" "$(cut -d' ' -f3- "$1")"; }
 
 # Whether pid files of a playground are left.
@@ -89,7 +89,7 @@ turn_off() {
 
 turn_on() { rm -f "$RUN/kubelet/off/$1"; }
 
-# Ends the playground and returns when nothing of it is left.
+# Stops the playground, and waits until all its processes have exited.
 stop_playground() {
   local pid waited=0
   pid=$(supervisor_pid)
@@ -104,7 +104,7 @@ stop_playground() {
   end_left_overs
 }
 
-# Ends the processes that are left if the supervisor was killed. Each pid file also contains the command, as ids are reused.
+# Stops the processes that a killed supervisor left behind. Each pid file also contains the command, because pids are reused.
 end_left_overs() {
   local file pid
   for file in "$RUN"/pids/*; do
@@ -121,7 +121,7 @@ end_left_overs() {
   done
 }
 
-# SIGTERM to process $1, called $2; SIGKILL when it is still there after 15 s.
+# Sends SIGTERM to process $1, whose name is $2, and SIGKILL if it is still running after 15 s.
 end_process() {
   local tries=0
   kill -TERM "$1" 2>/dev/null || return 0

@@ -1,4 +1,4 @@
-# Generated from charts/kserf by KustomizeFilesTest. Do not edit.
+# Generated from charts/kserf by KustomizeFilesTest.
 # An operator that manages only its own namespace: kubectl apply -k deploy/namespaced
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

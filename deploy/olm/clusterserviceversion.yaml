@@ -19,7 +19,7 @@ spec:
 
         kubectl label namespace kserf-system pod-security.kubernetes.io/enforce=privileged
 
-    Further resources send events and queries to the members, make members the endpoints of a Service, and heal nodes whose member has failed.
+    Other resources send events and queries to the members, make members the endpoints of a Service, and heal nodes whose member has failed.
   keywords: [serf, gossip, membership, failure-detection]
   maturity: alpha
   minKubeVersion: 1.31.0

@@ -1,4 +1,4 @@
-# A setting for many members at once: the event carries what is in the ConfigMap to those with a tag, and its status shows how many
+# Sends a setting to many members: the event carries the ConfigMap's data to the members with a tag, and its status shows how many
 # have acknowledged it. Handlers of "user:config-update" apply it. For the next change give the event another name.
 apiVersion: v1
 kind: ConfigMap

@@ -1,5 +1,5 @@
-# A cluster of every Linux node, with keys that the operator makes, keeps, and changes every 30 days while the agents run.
-# docs/keys.md says how to change the key now.
+# A cluster of every Linux node, with keys that the operator generates, stores, and rotates every 30 days while the agents run.
+# docs/keys.md explains how to rotate the key on demand.
 apiVersion: kserf.io/v1alpha1
 kind: SerfCluster
 metadata:

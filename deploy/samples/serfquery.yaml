@@ -1,4 +1,4 @@
-# One question to the members that carry a tag, with their answers in its status. It is asked once: to ask again, delete
+# Queries the members that have a tag, and shows their responses in status. The query is sent once: to repeat it, delete
 # it and apply this file again. Answers come from the query handlers of the members.
 apiVersion: kserf.io/v1alpha1
 kind: SerfQuery

@@ -1,5 +1,5 @@
-# The members with a tag as the endpoints of Service web, which is created if it does not exist. Members that fail leave it within a
-# second or so of their failure being known, and members that leave get no new connections.
+# The members with a tag as the endpoints of Service web, which is created if it does not exist. A failed member is removed about a
+# second after its failure is detected, and members that leave get no new connections.
 apiVersion: kserf.io/v1alpha1
 kind: SerfService
 metadata:

@@ -31,7 +31,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Tests run one at a time, as Maven builds another module beside them. -->
+        <!-- Tests run one at a time, because Maven builds another module in parallel. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
@@ -58,7 +58,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- For bin/kserf-sim. -->
+        <!-- Writes the class path for agent/bin/kserf-sim. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>${dependency-plugin.version}</version>

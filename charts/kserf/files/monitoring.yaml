@@ -1,4 +1,4 @@
-# For the Prometheus Operator. AlertsTest tries the rules; docs/metrics.md says what to do about each alert.
+# Resources for the Prometheus Operator. AlertsTest tests the rules, and docs/metrics.md explains how to respond to each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -37,17 +37,17 @@ spec:
           expr: max by (job) (increase(serf_agent_member_flap_total[30m])) > 3
           labels: {severity: warning}
           annotations:
-            summary: "Members of {{ $labels.job }} fail and return again and again"
+            summary: "Members of {{ $labels.job }} repeatedly fail and recover"
         - alert: SerfAgentDropsPackets
           expr: sum by (job, pod, reason) (increase(serf_agent_memberlist_dropped_total{reason!="misdirected"}[15m])) > 20
           labels: {severity: warning}
           annotations:
-            summary: "Agent {{ $labels.pod }} drops packets of others: {{ $labels.reason }}"
+            summary: "Agent {{ $labels.pod }} drops packets from other members: {{ $labels.reason }}"
         - alert: SerfAgentOverloaded
           expr: min_over_time(serf_agent_memberlist_health_score[10m]) > 0
           labels: {severity: warning}
           annotations:
-            summary: "Agent {{ $labels.pod }} has answered or received too late for 10 minutes"
+            summary: "Agent {{ $labels.pod }} has been slow to answer or receive probes for 10 minutes"
         - alert: KserfOperatorMissing
           expr: absent(serf_operator_leader == 1)
           for: 5m

@@ -1,6 +1,6 @@
 {{/*
-An error if another operator of the cluster, found by its ClusterRoleBinding, manages the same SerfClusters: each would revert the
-other's changes. If both name the same namespace, Helm itself reports the Role there.
+Renders an error message if another operator, found by its ClusterRoleBinding, manages the same SerfClusters, because each would
+revert the other's changes. If both list the same namespace, Helm itself reports the conflicting Role.
 */}}
 {{- define "kserf.conflicts" -}}
 {{- if .Capabilities.APIVersions.Has "v1/Namespace" }}

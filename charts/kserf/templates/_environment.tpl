@@ -1,4 +1,4 @@
-{{/* The operator's environment. A single one leads by its Lease, too: while it is replaced there are two. */}}
+{{/* The operator's environment. Even a single replica needs leader election, because two pods run during a rollout. */}}
 {{- define "kserf.environment" -}}
 - name: KSERF_LEADER_ELECTION
   value: "true"

@@ -1,4 +1,4 @@
-{{/* Labels of all that the release holds. */}}
+{{/* The labels of all objects in the release. */}}
 {{- define "kserf.labels" -}}
 app.kubernetes.io/part-of: kserf
 app.kubernetes.io/managed-by: {{ .Release.Service }}
@@ -21,8 +21,8 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 
 {{/*
-What is added to names outside of the release's own namespace, where another release may have put the same. Nothing in
-kserf-system, so that the objects are called as in the docs. In helm lint there may be no namespace.
+The suffix for objects outside the release's namespace, whose names could collide with another release. It is empty in
+kserf-system, so that the names match the docs. Under helm lint, the namespace may be unset.
 */}}
 {{- define "kserf.suffix" -}}
 {{- with .Release.Namespace }}{{ if ne . "kserf-system" }}-{{ . }}{{ end }}{{ end }}
@@ -34,8 +34,8 @@ kserf-system, so that the objects are called as in the docs. In helm lint there 
 {{- end }}
 
 {{/*
-The Pod Security level that the first SerfCluster's namespace enforces, if agents cannot run there. Empty where the chart is
-rendered without a cluster: only a real one names its kinds.
+The Pod Security level that the first SerfCluster's namespace enforces, if agents cannot run there. It is empty when the chart is
+rendered offline, because only a real API server lists its kinds.
 */}}
 {{- define "kserf.refusesAgents" -}}
 {{- if .Capabilities.APIVersions.Has "v1/Namespace" }}

@@ -1,9 +1,9 @@
 {{/*
-The objects of a file below files/roles, which is generated for kserf-system, as this release needs them.
+Renders a file in files/roles, which is generated for kserf-system, with the names and namespaces of this release.
   root       the chart's context
-  file       its name
-  namespace  what takes the place of kserf-system where the objects are
-  without    a name: cluster-wide objects that are called so are left out
+  file       the file name
+  namespace  the namespace that replaces kserf-system in the objects' metadata
+  without    cluster-scoped objects with this name are omitted
 */}}
 {{- define "kserf.roles" -}}
 {{- $root := .root }}

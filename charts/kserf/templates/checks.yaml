@@ -1,6 +1,6 @@
 {{- /* Rejects values that cannot work and that a schema cannot check. Renders nothing. */}}
 {{- $instead := dict
-  "KSERF_WATCH_NAMESPACES" "set watchNamespaces, from which the roles follow too"
+  "KSERF_WATCH_NAMESPACES" "set watchNamespaces, which also determines the roles"
   "KSERF_AGENT_IMAGE" "set agent.image"
   "KSERF_LEADER_ELECTION" "leave it out: the chart's operators always elect a leader"
   "KSERF_NAMESPACE" "leave it out: it is the release's namespace"
@@ -34,7 +34,7 @@
 {{- if .Values.cluster.create }}
 {{- $namespace := include "kserf.clusterNamespace" . }}
 {{- if and .Values.watchNamespaces (not (has $namespace .Values.watchNamespaces)) }}
-{{- fail (printf "the operator would not look after SerfCluster %s in namespace %s: add %s to watchNamespaces, or set cluster.namespace to one of %s" .Values.cluster.name $namespace $namespace (join ", " .Values.watchNamespaces)) }}
+{{- fail (printf "the operator would not manage SerfCluster %s in namespace %s: add %s to watchNamespaces, or set cluster.namespace to one of %s" .Values.cluster.name $namespace $namespace (join ", " .Values.watchNamespaces)) }}
 {{- end }}
 {{- with include "kserf.refusesAgents" . }}
 {{- fail (printf "namespace %s enforces Pod Security level %s, which refuses agents as they use the host's network: kubectl label namespace %s pod-security.kubernetes.io/enforce=privileged --overwrite, or set cluster.namespace to another" $namespace . $namespace) }}

@@ -11,9 +11,9 @@ metadata:
   labels:
     app.kubernetes.io/part-of: kserf
   annotations:
-    # A hook, as Helm cannot make an object whose kind comes with the same release.
+    # This is a hook, because Helm cannot create an object whose CRD is installed by the same release.
     helm.sh/hook: post-install,post-upgrade
-    # Without a policy Helm would first delete a SerfCluster of this name, and its cluster with it.
+    # With the default policy, Helm would first delete an existing SerfCluster of this name, and all its agents.
     helm.sh/hook-delete-policy: hook-failed
 spec: {{- toYaml .Values.cluster.spec | nindent 2 }}
 {{- end }}

@@ -1,4 +1,4 @@
-{{- /* Templates and not the folder crds, which Helm never upgrades; kept, since deleting one deletes every cluster. */}}
+{{- /* The CRDs are templates, because Helm never upgrades the crds directory. They are kept on uninstall, because deleting a CRD deletes all its resources. */}}
 {{- if .Values.crds.install }}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
 ---

@@ -10,7 +10,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>kserf-playground-kubelet</artifactId>
-  <name>Kserf: the playground's stand-in for the kubelet</name>
+  <name>Kserf: the playground's kubelet stand-in</name>
 
   <dependencies>
     <dependency>

@@ -1,4 +1,4 @@
-# Input for promtool test rules: for each alert a series that fires it, and a moment before at which it is silent.
+# Input for promtool test rules. Each alert has a series that fires it, and an earlier time at which it must not fire.
 rule_files: [rules.yaml]
 evaluation_interval: 1m
 tests:
@@ -34,19 +34,19 @@ tests:
         alertname: SerfMembersFlap
         exp_alerts:
           - exp_labels: {severity: warning, job: a/fleet-agent}
-            exp_annotations: {summary: Members of a/fleet-agent fail and return again and again}
+            exp_annotations: {summary: Members of a/fleet-agent repeatedly fail and recover}
       - {eval_time: 9m, alertname: SerfAgentDropsPackets}
       - eval_time: 25m
         alertname: SerfAgentDropsPackets
         exp_alerts:
           - exp_labels: {severity: warning, job: a/fleet-agent, pod: p1, reason: undecryptable}
-            exp_annotations: {summary: "Agent p1 drops packets of others: undecryptable"}
+            exp_annotations: {summary: "Agent p1 drops packets from other members: undecryptable"}
       - {eval_time: 9m, alertname: SerfAgentOverloaded}
       - eval_time: 25m
         alertname: SerfAgentOverloaded
         exp_alerts:
           - exp_labels: {severity: warning, job: a/fleet-agent, pod: p1}
-            exp_annotations: {summary: Agent p1 has answered or received too late for 10 minutes}
+            exp_annotations: {summary: Agent p1 has been slow to answer or receive probes for 10 minutes}
       - {eval_time: 9m, alertname: KserfOperatorMissing}
       - eval_time: 25m
         alertname: KserfOperatorMissing

@@ -15,9 +15,7 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Evaluates the chart's alert rules with Prometheus's promtool.
- */
+/** Evaluates the chart's alert rules with Prometheus's promtool. */
 class AlertsTest {
   private static final Path CASES = Repository.path("charts/src/test/resources/alerts.yaml");
 
@@ -54,9 +52,7 @@ class AlertsTest {
     assertThat(Files.readString(Repository.path("docs/metrics.md"))).contains(alerts);
   }
 
-  /**
- * Other tests compare that page with the metrics that agents and operators serve.
- */
+  /** Other tests compare that page with the metrics that agents and operators serve. */
   @Test
   void theirMetricsAreThoseOfTheGuide() throws IOException {
     var metrics =

@@ -17,17 +17,15 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/**
- * A real, empty Kubernetes API server with its etcd, on loopback.
- */
+/** A real, empty Kubernetes API server with its etcd, on loopback. */
 final class ChartApiServer implements AutoCloseable {
   private final Path binaries = FetchedBinary.KUBERNETES.orSkip();
   private final Path folder;
   private final List<Process> processes = new ArrayList<>();
 
   /**
- * @param folder an empty directory for the server's state
- */
+   * @param folder an empty directory for the server's state
+   */
   ChartApiServer(Path folder) {
     this.folder = folder;
     int port = FreePorts.free();
@@ -44,25 +42,19 @@ final class ChartApiServer implements AutoCloseable {
     }
   }
 
-  /**
- * A kubeconfig with all permissions.
- */
+  /** A kubeconfig with all permissions. */
   Path kubeconfig() {
     return folder.resolve("kubeconfig");
   }
 
-  /**
- * Runs kubectl, which must succeed, and returns its output.
- */
+  /** Runs kubectl, which must succeed, and returns its output. */
   String kubectl(String... args) {
     var result = run("", args);
     assertThat(result.exit()).as(result.text()).isZero();
     return result.text();
   }
 
-  /**
- * The exit code and output of kubectl.
- */
+  /** The exit code and output of kubectl. */
   record Result(int exit, String text) {}
 
   Result run(String input, String... args) {

@@ -9,9 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks the objects that the chart renders from its values.
- */
+/** Checks the objects that the chart renders from its values. */
 class ChartTest {
   private static final String OPERATOR = "Deployment kserf-system/kserf-operator";
 

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks the Grafana dashboards. PlaygroundIT checks that their queries return data.
- */
+/** Checks the Grafana dashboards. PlaygroundIT checks that their queries return data. */
 class DashboardsTest {
   private static final Path FOLDER = Rendered.CHART.resolve("files/dashboards");
 

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks the chart with Helm 4. The other tests use Helm 3.
- */
+/** Checks the chart with Helm 4. The other tests use Helm 3. */
 class Helm4Test {
   @Test
   void helm4MakesTheSameOfTheChart() throws IOException, InterruptedException {

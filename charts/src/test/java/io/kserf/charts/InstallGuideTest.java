@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Checks that the commands in docs/install.md use valid chart values and existing files.
- */
+/** Checks that the commands in docs/install.md use valid chart values and existing files. */
 class InstallGuideTest {
   private static final Pattern VALUE = Pattern.compile("--set '?([A-Za-z.]+)=([^ '`]+)");
   private static final Pattern FILE =

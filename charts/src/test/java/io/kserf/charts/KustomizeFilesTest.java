@@ -24,8 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *     -Dkserf.charts.write=true</pre>
  */
 class KustomizeFilesTest {
-  private static final String HEADER =
-      "# Generated from charts/kserf by KustomizeFilesTest. Do not edit.\n";
+  private static final String HEADER = "# Generated from charts/kserf by KustomizeFilesTest.\n";
   private static final String DEPLOYMENT = "Deployment kserf-system/kserf-operator";
   private static final String ENVIRONMENT = "/spec/template/spec/containers/0/env";
   private static final List<String> HELM_LABELS =

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 
 /**
  * The Kubernetes objects in a stream of YAML documents.
+ *
  * @param byName sorted by {@code Kind namespace/name}
  */
 record ManifestObjects(TreeMap<String, JsonNode> byName) {

@@ -9,9 +9,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Validates the samples in docs/works-with.md against the CRDs of the tools that they are for.
- */
+/** Validates the samples in docs/works-with.md against the CRDs of the tools that they are for. */
 class OtherToolsIT {
   @TempDir private Path folder;
 

@@ -8,7 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Checks that invalid values are rejected before anything is installed, with a message that explains the fix.
+ * Checks that invalid values are rejected before anything is installed, with a message that
+ * explains the fix.
  */
 class RefusedValuesTest {
   @ParameterizedTest
@@ -26,7 +27,7 @@ class RefusedValuesTest {
           watchNamespaces            | team-a      | want array
           cluster.name               | Fleet       | does not match pattern
           healing                    | true        | want object
-          operator.env.KSERF_WATCH_NAMESPACES | team-a | set watchNamespaces, from which the roles follow too
+          operator.env.KSERF_WATCH_NAMESPACES | team-a | set watchNamespaces, which also determines the roles
           operator.env.KSERF_AGENT_IMAGE      | kserf  | set agent.image
           operator.env.PROXY.value   | x           | missing property 'valueFrom'
           commonLabels.app\\.kubernetes\\.io/name | x   | is set by the chart: choose another

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the lifecycle of a release on a real API server, with one test per stage. The namespace kserf-system enforces the strictest Pod Security level, so SerfClusters use another namespace.
+ * Follows the lifecycle of a release on a real API server, with one test per stage. The namespace
+ * kserf-system enforces the strictest Pod Security level, so SerfClusters use another namespace.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReleaseIT {

@@ -5,9 +5,7 @@ import io.kserf.binaries.Repository;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * Renders the chart like {@code helm template}, for a release named kserf.
- */
+/** Renders the chart like {@code helm template}, for a release named kserf. */
 final class Rendered {
   static final Path CHART = Repository.path("charts/kserf");
 

@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Builds a table from the comments in values.yaml. The comment directly above a value describes that value.
+ * Builds a table from the comments in values.yaml. The comment directly above a value describes
+ * that value.
  */
 final class ValuesTable {
   private static final Pattern KEY = Pattern.compile("( *)([A-Za-z_]+):.*");
 
   /**
- * @param path the value's name for {@code --set}
- */
+   * @param path the value's name for {@code --set}
+   */
   record Row(String path, String preset, String description) {}
 
   private ValuesTable() {}

@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the README and values.schema.json match values.yaml. To regenerate the README's
- * table from the comments in values.yaml:
+ * Checks that the README and values.schema.json match values.yaml. To regenerate the README's table
+ * from the comments in values.yaml:
  *
  * <pre>
  * ./mvnw -q -pl charts -am test -Dtest=ValuesTest -Dsurefire.failIfNoSpecifiedTests=false

@@ -1,6 +1,4 @@
-/**
- * Tests of the Helm chart, with Helm itself and a real API server.
- */
+/** Tests of the Helm chart, with Helm itself and a real API server. */
 @NullMarked
 package io.kserf.charts;
 

@@ -12,15 +12,14 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 
-/**
- * Headless Chromium, for tests of web pages.
- */
+/** Headless Chromium, for tests of web pages. */
 public final class Browser {
   private Browser() {}
 
   /**
- * Starts the browser. If it is unavailable, skips the calling test like {@link FetchedBinary#orSkip}.
- */
+   * Starts the browser. If it is unavailable, skips the calling test like {@link
+   * FetchedBinary#orSkip}.
+   */
   public static ChromeDriver openOrSkip() {
     Path driver = FetchedBinary.CHROMEDRIVER.orSkip();
     var options = new ChromeOptions();
@@ -36,13 +35,16 @@ public final class Browser {
   }
 
   /**
- * Saves a screenshot in docs if the system property {@code kserf.ui.write} is set, and otherwise in the module's build directory.
- * @param name a file name that ends in {@code .webp}
- */
+   * Saves a screenshot in docs if the system property {@code kserf.ui.write} is set, and otherwise
+   * in the module's build directory.
+   *
+   * @param name a file name that ends in {@code .webp}
+   */
   public static void writePicture(ChromeDriver browser, String name) {
     var webp = Map.<String, Object>of("format", "webp", "quality", 80);
     var answer = browser.executeCdpCommand("Page.captureScreenshot", webp);
-    var directory = Boolean.getBoolean("kserf.ui.write") ? Repository.path("docs") : Path.of("target");
+    var directory =
+        Boolean.getBoolean("kserf.ui.write") ? Repository.path("docs") : Path.of("target");
     try {
       Files.write(directory.resolve(name), Base64.getDecoder().decode((String) answer.get("data")));
     } catch (IOException e) {
@@ -51,8 +53,9 @@ public final class Browser {
   }
 
   /**
- * Returns the text of all matching elements. They are read in one step, because the page may change.
- */
+   * Returns the text of all matching elements. They are read in one step, because the page may
+   * change.
+   */
   @SuppressWarnings("unchecked")
   public static List<String> texts(ChromeDriver browser, String selector) {
     var script =

@@ -6,51 +6,34 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * The programs that {@code deploy/binaries/fetch} provides.
- */
+/** The programs that {@code deploy/binaries/fetch} provides. */
 public enum FetchedBinary {
-  /**
- * The directory with etcd, kube-apiserver, kubectl and other Kubernetes programs.
- */
+  /** The directory with etcd, kube-apiserver, kubectl and other Kubernetes programs. */
   KUBERNETES("kubernetes"),
-  /**
- * HashiCorp's serf, in the version that Kserf is compared with.
- */
+  /** HashiCorp's serf, in the version that Kserf is compared with. */
   SERF("serf"),
-  /**
- * The oldest serf version that is still in use. Only Debian packages it.
- */
+  /** The oldest serf version that is still in use. Only Debian packages it. */
   SERF_0_9("serf-0.9"),
-  /**
- * A directory for {@code PYTHONPATH} that holds third-party RPC clients.
- */
+  /** A directory for {@code PYTHONPATH} that holds third-party RPC clients. */
   PYTHON_CLIENT("python-client"),
-  /**
- * The directory whose {@code node_modules} holds a third-party RPC client for Node.js.
- */
+  /** The directory whose {@code node_modules} holds a third-party RPC client for Node.js. */
   NODE_CLIENT("node-client"),
   /** A terminal for programs under test. */
   TMUX("tmux"),
   ZSH("zsh"),
   FISH("fish"),
-  /**
- * Prometheus. Its rule tester, {@code promtool}, is in the same directory.
- */
+  /** Prometheus. Its rule tester, {@code promtool}, is in the same directory. */
   PROMETHEUS("prometheus"),
-  /**
- * The driver for {@code chromium}, which is in the same directory.
- */
+  /** The driver for {@code chromium}, which is in the same directory. */
   CHROMEDRIVER("chromedriver"),
   /** Helm 4. */
   HELM("helm"),
-  /**
- * Configures the firewall of a network namespace.
- */
+  /** Configures the firewall of a network namespace. */
   NFT("nft"),
   /**
- * The root file system of a fresh Debian installation with curl and systemd. The nginx packages are in {@code var/cache/apt/archives}.
- */
+   * The root file system of a fresh Debian installation with curl and systemd. The nginx packages
+   * are in {@code var/cache/apt/archives}.
+   */
   NEW_DEBIAN("new-debian");
 
   private final String word;
@@ -60,8 +43,10 @@ public enum FetchedBinary {
   }
 
   /**
- * Returns the program's path. The first call may take minutes. If the program is unavailable, the calling test is skipped. With {@code CI=true} the test fails instead, except for programs that only Debian provides: {@link #SERF_0_9}, {@link #ZSH} and {@link #FISH}.
- */
+   * Returns the program's path. The first call may take minutes. If the program is unavailable, the
+   * calling test is skipped. With {@code CI=true} the test fails instead, except for programs that
+   * only Debian provides: {@link #SERF_0_9}, {@link #ZSH} and {@link #FISH}.
+   */
   public Path orSkip() {
     return find()
         .orElseThrow(
@@ -75,8 +60,8 @@ public enum FetchedBinary {
   }
 
   /**
- * Returns the program's path, or nothing if it is unavailable. The first call may take minutes.
- */
+   * Returns the program's path, or nothing if it is unavailable. The first call may take minutes.
+   */
   public Optional<Path> find() {
     var fetch = Repository.path("deploy/binaries/fetch").toString();
     try {

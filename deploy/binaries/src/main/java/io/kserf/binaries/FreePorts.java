@@ -12,7 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Allocates loopback ports for servers. The ports are below the kernel's ephemeral range (from 32768 on Linux), so that an outgoing connection cannot take the port of a server that is starting or restarting.
+ * Allocates loopback ports for servers. The ports are below the kernel's ephemeral range (from
+ * 32768 on Linux), so that an outgoing connection cannot take the port of a server that is starting
+ * or restarting.
  */
 public final class FreePorts {
   private static final int FIRST = 20_000;
@@ -21,8 +23,9 @@ public final class FreePorts {
   private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
   /**
- * A file with one byte per port. A process locks the byte of each port that it allocates, until it exits.
- */
+   * A file with one byte per port. A process locks the byte of each port that it allocates, until
+   * it exits.
+   */
   private static final FileChannel LOCKS = openLocks();
 
   private FreePorts() {}
@@ -39,9 +42,7 @@ public final class FreePorts {
     }
   }
 
-  /**
- * Returns a port that is free now and that no other caller gets, even in another process.
- */
+  /** Returns a port that is free now and that no other caller gets, even in another process. */
   public static int free() {
     while (true) {
       int port = ThreadLocalRandom.current().nextInt(FIRST, END);
@@ -51,9 +52,7 @@ public final class FreePorts {
     }
   }
 
-  /**
- * Reserves the port, and returns false if another process has reserved it.
- */
+  /** Reserves the port, and returns false if another process has reserved it. */
   private static boolean lock(int port) {
     try {
       return LOCKS.tryLock(port, 1, false) != null;

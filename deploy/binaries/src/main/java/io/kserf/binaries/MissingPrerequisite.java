@@ -7,10 +7,12 @@ public final class MissingPrerequisite {
   private MissingPrerequisite() {}
 
   /**
- * Skips the calling test and prints what is missing. With {@code CI=true} the test fails instead, because CI must run every test.
- * @param what what is missing, and how to get it
- * @return never returns normally
- */
+   * Skips the calling test and prints what is missing. With {@code CI=true} the test fails instead,
+   * because CI must run every test.
+   *
+   * @param what what is missing, and how to get it
+   * @return never returns normally
+   */
   public static AssertionError skipOrFail(String what) {
     if ("true".equals(System.getenv("CI"))) {
       throw new AssertionError(what);
@@ -19,9 +21,11 @@ public final class MissingPrerequisite {
   }
 
   /**
- * Skips the calling test, even in CI, and prints what is missing. Use this for prerequisites that some machines cannot have.
- * @return never returns normally
- */
+   * Skips the calling test, even in CI, and prints what is missing. Use this for prerequisites that
+   * some machines cannot have.
+   *
+   * @return never returns normally
+   */
   public static AssertionError skip(String what) {
     System.err.println("==> SKIPPED: " + what);
     return Assumptions.abort(what);

@@ -12,19 +12,16 @@ import java.util.Objects;
 public final class Repository {
   private Repository() {}
 
-  /**
- * The absolute path of the root directory.
- */
+  /** The absolute path of the root directory. */
   public static Path root() {
     String directory = System.getProperty("kserf.root");
     Objects.requireNonNull(
-        directory, "run the test with ./mvnw, or set -Dkserf.root to the repository's root directory");
+        directory,
+        "run the test with ./mvnw, or set -Dkserf.root to the repository's root directory");
     return Path.of(directory).toAbsolutePath();
   }
 
-  /**
- * The absolute path of a file or directory, such as {@code docs/metrics.md}.
- */
+  /** The absolute path of a file or directory, such as {@code docs/metrics.md}. */
   public static Path path(String file) {
     return root().resolve(file);
   }

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The cluster on which Kserf is installed: {@code -De2e=namespaces}, {@code k3s} or {@code kubeconfig}. A test is skipped if the cluster lacks a capability that it needs.
+ * The cluster on which Kserf is installed: {@code -De2e=namespaces}, {@code k3s} or {@code
+ * kubeconfig}. A test is skipped if the cluster lacks a capability that it needs.
  */
 interface Cluster extends AutoCloseable {
   /** Starts the cluster that {@code -De2e} names. Skips the calling test if that is impossible. */
@@ -31,14 +32,13 @@ interface Cluster extends AutoCloseable {
   }
 
   /**
- * Makes Kserf's images and chart available to the nodes.
- * @return the arguments that follow {@code helm install kserf}
- */
+   * Makes Kserf's images and chart available to the nodes.
+   *
+   * @return the arguments that follow {@code helm install kserf}
+   */
   List<String> publish();
 
-  /**
- * Runs containerd's client on a node.
- */
+  /** Runs containerd's client on a node. */
   default void ctr(String node, String... words) {
     throw cannot("its nodes' containerd is out of reach");
   }
@@ -52,8 +52,9 @@ interface Cluster extends AutoCloseable {
   }
 
   /**
- * The leader nodes of etcd, kube-controller-manager and kube-scheduler, keyed by component. Empty if the control plane does not run on the nodes.
- */
+   * The leader nodes of etcd, kube-controller-manager and kube-scheduler, keyed by component. Empty
+   * if the control plane does not run on the nodes.
+   */
   default Map<String, String> leaders() {
     throw cannot("its control plane is out of reach");
   }
@@ -82,9 +83,10 @@ interface Cluster extends AutoCloseable {
   }
 
   /**
- * Makes a node's firewall drop exactly these incoming packets.
- * @param packets matches in {@code nft} syntax; with none, the firewall accepts everything
- */
+   * Makes a node's firewall drop exactly these incoming packets.
+   *
+   * @param packets matches in {@code nft} syntax; with none, the firewall accepts everything
+   */
   default void drop(String node, String... packets) {
     throw cannot("its nodes' firewalls are out of reach");
   }
@@ -99,9 +101,7 @@ interface Cluster extends AutoCloseable {
     throw cannot("its pod network is out of reach");
   }
 
-  /**
- * Skips the test if pods cannot use disks from the {@code kserf.test/disk} driver.
- */
+  /** Skips the test if pods cannot use disks from the {@code kserf.test/disk} driver. */
   default void requireDisks() {
     throw cannot("it has no disks for tests");
   }
@@ -112,9 +112,10 @@ interface Cluster extends AutoCloseable {
   }
 
   /**
- * Starts a program on the nodes' network, but outside every node.
- * @param log receives the program's output
- */
+   * Starts a program on the nodes' network, but outside every node.
+   *
+   * @param log receives the program's output
+   */
   default Process startOutside(Path log, List<String> command) {
     throw cannot("its network is out of reach");
   }
@@ -124,9 +125,7 @@ interface Cluster extends AutoCloseable {
     throw cannot("its network is out of reach");
   }
 
-  /**
- * The path of {@code deploy/e2e/helper}, for use with {@link #startOn}.
- */
+  /** The path of {@code deploy/e2e/helper}, for use with {@link #startOn}. */
   default Path helper() {
     throw cannot("its network is out of reach");
   }
@@ -136,23 +135,17 @@ interface Cluster extends AutoCloseable {
     throw cannot("its network is out of reach");
   }
 
-  /**
- * Adds a site with two machines, whose link to the nodes is slow and lossy.
- */
+  /** Adds a site with two machines, whose link to the nodes is slow and lossy. */
   default void addSite() {
     throw cannot("its network is out of reach");
   }
 
-  /**
- * Starts a program at that site, like {@link #startOutside}.
- */
+  /** Starts a program at that site, like {@link #startOutside}. */
   default Process startInSite(Path log, List<String> command) {
     throw cannot("its network is out of reach");
   }
 
-  /**
- * Cuts or restores the site's link.
- */
+  /** Cuts or restores the site's link. */
   default void cutSite(boolean isCut) {
     throw cannot("its network is out of reach");
   }

@@ -17,15 +17,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures how soon the pods of a dead control plane node leave the EndpointSlices, first with Kubernetes alone and then with Kserf on the same cluster. Run it with {@code kserf-bench control-plane}.
+ * Measures how soon the pods of a dead control plane node leave the EndpointSlices, first with
+ * Kubernetes alone and then with Kserf on the same cluster. Run it with {@code kserf-bench
+ * control-plane}.
  */
 final class ControlPlaneBenchmark {
   private static final int CUTS = Integer.getInteger("control-plane.cuts", 10);
   private static final int BASELINE_CUTS = Integer.getInteger("control-plane.baseline", 5);
 
   /**
- * The components that the dead node leads: etcd, the controller-manager, the scheduler or the operators.
- */
+   * The components that the dead node leads: etcd, the controller-manager, the scheduler or the
+   * operators.
+   */
   private enum Role {
     NOTHING("nothing", 0.1),
     EVERYTHING("everything", 0.08);
@@ -141,8 +144,9 @@ final class ControlPlaneBenchmark {
   }
 
   /**
- * Returns the node to power off next. It is never the previous node, because no operator is connected to that node's new API server yet.
- */
+   * Returns the node to power off next. It is never the previous node, because no operator is
+   * connected to that node's new API server yet.
+   */
   private String assignRole(Role role) {
     var operatorLeader = fleet.leaseHolders().get(Fleet.OPERATOR);
     var candidate =

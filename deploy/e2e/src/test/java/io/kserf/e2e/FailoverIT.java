@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The pods of a StatefulSet move to another node when their node loses power, one of them with its disk. Kubernetes alone never moves them. The lost node also runs the leading operator.
+ * The pods of a StatefulSet move to another node when their node loses power, one of them with its
+ * disk. Kubernetes alone never moves them. The lost node also runs the leading operator.
  */
 @ExtendWith(OnCluster.class)
 @Order(6)
@@ -51,9 +52,7 @@ final class FailoverIT {
                 && !disks().isEmpty());
   }
 
-  /**
- * The volume is deleted only after its claim, and the claim only after the pod.
- */
+  /** The volume is deleted only after its claim, and the claim only after the pod. */
   @AfterEach
   void deleteAll() {
     fleet.kubectl("delete", "--ignore-not-found", "--wait=false", "-f", RESOURCES.toString());
@@ -104,9 +103,7 @@ final class FailoverIT {
         && !pod.getSpec().getNodeName().equals(node);
   }
 
-  /**
- * The program that uses the disk exits if a line that it wrote is missing.
- */
+  /** The program that uses the disk exits if a line that it wrote is missing. */
   private boolean isReadyElsewhere(String pod) {
     return fleet.nodes().stream()
         .filter(other -> !other.equals(node))

@@ -10,9 +10,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * When a host's firewall blocks gossip, the SerfCluster names the node and the port to open.
- */
+/** When a host's firewall blocks gossip, the SerfCluster names the node and the port to open. */
 @ExtendWith(OnCluster.class)
 @Order(10)
 final class FirewallIT {
@@ -63,9 +61,7 @@ final class FirewallIT {
     return degraded().filter(condition -> condition.reason().equals(reason)).isPresent();
   }
 
-  /**
- * The message of the Degraded condition, or an empty string if the cluster is healthy.
- */
+  /** The message of the Degraded condition, or an empty string if the cluster is healthy. */
   private String degradedMessage() {
     return degraded().map(Condition::message).orElse("");
   }

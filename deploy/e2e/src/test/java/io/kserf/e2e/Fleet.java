@@ -108,9 +108,7 @@ final class Fleet implements AutoCloseable {
     return members().alive() >= nodes.size() && nodes.stream().noneMatch(this::isUnhealthy);
   }
 
-  /**
- * Whether all agents are alive, and none is still starting or receiving keys.
- */
+  /** Whether all agents are alive, and none is still starting or receiving keys. */
   boolean isSettled() {
     var status = status();
     return isWhole()
@@ -144,9 +142,7 @@ final class Fleet implements AutoCloseable {
     return Boolean.TRUE.equals(api.nodes().withName(node).get().getSpec().getUnschedulable());
   }
 
-  /**
- * The nodes that receive connections to a Service.
- */
+  /** The nodes that receive connections to a Service. */
   List<String> endpoints(String service) {
     return endpointSlices(service).list().getItems().stream().flatMap(Fleet::readyNodes).toList();
   }
@@ -201,9 +197,7 @@ final class Fleet implements AutoCloseable {
         .getItems();
   }
 
-  /**
- * The IDs of the operators' running containers. An operator that restarts gets a new ID.
- */
+  /** The IDs of the operators' running containers. An operator that restarts gets a new ID. */
   List<String> operatorContainersExceptOn(String node) {
     return operators().stream()
         .filter(pod -> !node.equals(pod.getSpec().getNodeName()))
@@ -213,9 +207,7 @@ final class Fleet implements AutoCloseable {
         .toList();
   }
 
-  /**
- * The leader node of etcd and of each component in {@link #leaseHolders}.
- */
+  /** The leader node of etcd and of each component in {@link #leaseHolders}. */
   Map<String, String> leaders() {
     var leaders = new TreeMap<>(cluster.leaders());
     leaders.putAll(leaseHolders());
@@ -310,8 +302,9 @@ final class Fleet implements AutoCloseable {
   }
 
   /**
- * Runs kubectl and returns its output. It uses Kserf's namespace, unless the command selects all namespaces.
- */
+   * Runs kubectl and returns its output. It uses Kserf's namespace, unless the command selects all
+   * namespaces.
+   */
   String kubectl(String... words) {
     var command = new ArrayList<>(List.of(words));
     if (!command.contains("--all-namespaces")) {

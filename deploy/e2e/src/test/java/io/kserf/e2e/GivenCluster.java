@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An existing cluster, selected by {@code -De2e.kubeconfig} or else {@code KUBECONFIG}. Its nodes pull the images that {@code -De2e.registry} and {@code -De2e.tag} specify.
+ * An existing cluster, selected by {@code -De2e.kubeconfig} or else {@code KUBECONFIG}. Its nodes
+ * pull the images that {@code -De2e.registry} and {@code -De2e.tag} specify.
  */
 final class GivenCluster implements Cluster {
   private final Path kubeconfig;

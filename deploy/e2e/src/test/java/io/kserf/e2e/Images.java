@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The images from this build, or the images that {@code -De2e.registry} and {@code -De2e.tag} specify.
+ * The images from this build, or the images that {@code -De2e.registry} and {@code -De2e.tag}
+ * specify.
  */
 final class Images {
   static final String TAG = System.getProperty("e2e.tag");
@@ -20,8 +21,9 @@ final class Images {
   private Images() {}
 
   /**
- * The arguments for {@code helm install kserf} that select this checkout's chart and the images in {@code -De2e.registry}.
- */
+   * The arguments for {@code helm install kserf} that select this checkout's chart and the images
+   * in {@code -De2e.registry}.
+   */
   static List<String> chart() {
     return List.of(
         Repository.path("charts/kserf").toString(),

@@ -25,7 +25,8 @@ import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
 /**
- * k3s in Docker containers: a server without a kubelet, and one container per node. Nodes can lose power or their link, but the control plane cannot.
+ * k3s in Docker containers: a server without a kubelet, and one container per node. Nodes can lose
+ * power or their link, but the control plane cannot.
  */
 final class K3sCluster implements Cluster {
   private static final DockerImageName IMAGE = DockerImageName.parse("rancher/k3s:v1.35.4-k3s1");
@@ -86,9 +87,7 @@ final class K3sCluster implements Cluster {
     }
   }
 
-  /**
- * A running container does not mean that its kubelet and containerd are ready.
- */
+  /** A running container does not mean that its kubelet and containerd are ready. */
   private void awaitReady(String node) {
     await(node + " is Ready")
         .atMost(NODE_START)
@@ -156,8 +155,9 @@ final class K3sCluster implements Cluster {
   }
 
   /**
- * The link is cut first, because otherwise the kernel would close the connections of the killed processes.
- */
+   * The link is cut first, because otherwise the kernel would close the connections of the killed
+   * processes.
+   */
   @Override
   public void cutPower(String node) {
     disconnect(node);
@@ -181,8 +181,9 @@ final class K3sCluster implements Cluster {
   }
 
   /**
- * The interface is kept, because without it the kernel would permanently delete the node's pod network.
- */
+   * The interface is kept, because without it the kernel would permanently delete the node's pod
+   * network.
+   */
   @Override
   public void unplug(String node) {
     dropPackets(node, "--insert");

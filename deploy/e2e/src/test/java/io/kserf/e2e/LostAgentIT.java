@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * An agent stops while its node keeps running. Kubernetes starts a new agent, which rejoins the cluster.
+ * An agent stops while its node keeps running. Kubernetes starts a new agent, which rejoins the
+ * cluster.
  */
 @ExtendWith(OnCluster.class)
 @Order(4)
@@ -53,9 +54,7 @@ final class LostAgentIT {
     assertThat(uid(successor())).isEqualTo(uid(lost));
   }
 
-  /**
- * The node's current pod, which is the lost pod until a replacement exists.
- */
+  /** The node's current pod, which is the lost pod until a replacement exists. */
   private Pod successor() {
     return fleet.agents().stream()
         .filter(pod -> node().equals(pod.getSpec().getNodeName()))

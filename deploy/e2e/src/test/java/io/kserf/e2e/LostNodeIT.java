@@ -28,9 +28,7 @@ final class LostNodeIT {
     this.fleet = fleet;
   }
 
-  /**
- * The samples are applied with shorter times, so that this test does not wait for minutes.
- */
+  /** The samples are applied with shorter times, so that this test does not wait for minutes. */
   @BeforeEach
   void anApplicationAndAPolicy() {
     fleet.apply("serfhealingpolicy.yaml");
@@ -66,8 +64,9 @@ final class LostNodeIT {
   }
 
   /**
- * The worst case: etcd, the controller-manager, the scheduler and the operators all need a new leader.
- */
+   * The worst case: etcd, the controller-manager, the scheduler and the operators all need a new
+   * leader.
+   */
   @Test
   @Order(1)
   void theNodeThatLeadsEverythingLosesItsPower() {

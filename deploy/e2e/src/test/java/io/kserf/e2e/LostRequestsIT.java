@@ -21,7 +21,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Counts the requests that a Service's client loses when a node fails, with and without Kserf. The client runs on a healthy node, and kube-proxy routes its requests.
+ * Counts the requests that a Service's client loses when a node fails, with and without Kserf. The
+ * client runs on a healthy node, and kube-proxy routes its requests.
  */
 @ExtendWith(OnCluster.class)
 @Order(7)
@@ -32,8 +33,9 @@ final class LostRequestsIT {
   private final Fleet fleet;
 
   /**
- * The node that fails. It leads no component, so that the runs with and without Kserf are comparable.
- */
+   * The node that fails. It leads no component, so that the runs with and without Kserf are
+   * comparable.
+   */
   private String node;
 
   private String clientNode;
@@ -129,9 +131,7 @@ final class LostRequestsIT {
     return lost;
   }
 
-  /**
- * Applies the fault, and waits until kube-proxy stops sending requests to the node.
- */
+  /** Applies the fault, and waits until kube-proxy stops sending requests to the node. */
   private void lose(Consumer<String> cut, Consumer<String> restore) {
     cut.accept(node);
     try {

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The cluster that {@code deploy/e2e/cluster} runs: a stacked control plane and kubelets in Linux namespaces on this machine.
+ * The cluster that {@code deploy/e2e/cluster} runs: a stacked control plane and kubelets in Linux
+ * namespaces on this machine.
  */
 final class NamespaceCluster implements Cluster {
   private static final Path FOLDER = Repository.path("deploy/e2e");
@@ -64,17 +65,15 @@ final class NamespaceCluster implements Cluster {
     return STATE.resolve("kubeconfig");
   }
 
-  /**
- * These kubelets update mounted Secrets sooner than by default. See deploy/e2e/node.
- */
+  /** These kubelets update mounted Secrets sooner than by default. See deploy/e2e/node. */
   @Override
   public Map<String, Object> values() {
     return Map.of("operator.env.KSERF_MOUNT_DELAY", "20s");
   }
 
   /**
- * Publishes like a release, but to the cluster's own registry, from which nodes pull all images.
- */
+   * Publishes like a release, but to the cluster's own registry, from which nodes pull all images.
+   */
   @Override
   public List<String> publish() {
     var publish = Repository.path("deploy/publish").toString();
@@ -169,9 +168,7 @@ final class NamespaceCluster implements Cluster {
     return STATE.resolve("helper");
   }
 
-  /**
- * The program runs in the network namespace of the switch that connects the nodes.
- */
+  /** The program runs in the network namespace of the switch that connects the nodes. */
   @Override
   public Process startOutside(Path log, List<String> command) {
     return startIn("switch", log, command);
@@ -222,9 +219,7 @@ final class NamespaceCluster implements Cluster {
     return run(process(List.of(words)));
   }
 
-  /**
- * Returns the program's stdout. Progress and errors go to the test's output.
- */
+  /** Returns the program's stdout. Progress and errors go to the test's output. */
   private static String run(ProcessBuilder command) {
     try {
       var running = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();

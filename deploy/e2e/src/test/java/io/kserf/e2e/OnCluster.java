@@ -8,7 +8,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Installs Kserf before the first test, and passes the same {@link Fleet} to all tests. They run in the order in which a user would try things, and each test must leave every agent alive.
+ * Installs Kserf before the first test, and passes the same {@link Fleet} to all tests. They run in
+ * the order in which a user would try things, and each test must leave every agent alive.
  */
 final class OnCluster implements BeforeAllCallback, ParameterResolver {
   @Override
@@ -27,9 +28,7 @@ final class OnCluster implements BeforeAllCallback, ParameterResolver {
     return store(context).get(Fleet.class, Fleet.class);
   }
 
-  /**
- * JUnit closes the store's content after the last test.
- */
+  /** JUnit closes the store's content after the last test. */
   private static Store store(ExtensionContext context) {
     return context.getRoot().getStore(Namespace.create(OnCluster.class));
   }

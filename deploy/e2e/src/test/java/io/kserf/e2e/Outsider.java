@@ -39,9 +39,7 @@ final class Outsider implements AutoCloseable {
     agent = fleet.cluster.startOutside(folder.resolve("agent.log"), command);
   }
 
-  /**
- * Joins the cluster, and waits until the SerfCluster's status shows the member.
- */
+  /** Joins the cluster, and waits until the SerfCluster's status shows the member. */
   static Outsider join(Fleet fleet, Path folder, String... flags) {
     var outsider = new Outsider(fleet, folder, List.of(flags));
     fleet.times.until("HashiCorp's serf joins from outside", outsider::isAlive);

@@ -97,9 +97,7 @@ final class PluginIT {
     return new String(Base64.getDecoder().decode(data.get(key)), StandardCharsets.UTF_8);
   }
 
-  /**
- * A kubeconfig for a user who has only that group's permissions.
- */
+  /** A kubeconfig for a user who has only that group's permissions. */
   private Path memberOf(String group) throws IOException {
     var yaml = new ObjectMapper(new YAMLFactory());
     var config = yaml.readTree(fleet.cluster.kubeconfig().toFile());

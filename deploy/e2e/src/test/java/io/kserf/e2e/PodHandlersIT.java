@@ -139,8 +139,8 @@ final class PodHandlersIT {
   }
 
   /**
- * Replaces the pod with a pod that has the same address and port, but that no handler selects.
- */
+   * Replaces the pod with a pod that has the same address and port, but that no handler selects.
+   */
   private Pod takeOverTheAddressOf(Pod pod) {
     var address = pod.getStatus().getPodIP();
     shop("delete", "pod", name(pod));
@@ -236,9 +236,7 @@ final class PodHandlersIT {
     return fleet.api.resource(pod).waitUntilReady(2, TimeUnit.MINUTES);
   }
 
-  /**
- * Writes this object to a file, and returns the file's name.
- */
+  /** Writes this object to a file, and returns the file's name. */
   private String manifest(String kind, String name, String spec) throws IOException {
     var text =
         """

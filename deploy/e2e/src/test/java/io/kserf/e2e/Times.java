@@ -10,9 +10,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 
-/**
- * Collects durations in a table that is printed after the last test.
- */
+/** Collects durations in a table that is printed after the last test. */
 final class Times {
   /** With kubelets that update Secrets slowly, a key rotation takes five minutes. */
   private static final Duration DEADLINE = Duration.ofMinutes(8);
@@ -37,16 +35,15 @@ final class Times {
   }
 
   /**
- * Starts measuring.
- * @param what the event that has just happened
- */
+   * Starts measuring.
+   *
+   * @param what the event that has just happened
+   */
   Race after(String what) {
     return new Race(what);
   }
 
-  /**
- * Several conditions that are expected to become true, in any order.
- */
+  /** Several conditions that are expected to become true, in any order. */
   final class Race {
     private final String after;
     private final long began = System.nanoTime();

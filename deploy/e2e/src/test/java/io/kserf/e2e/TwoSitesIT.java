@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs all commands in docs/two-data-centres.md, and checks their output against the page.
- */
+/** Runs all commands in docs/two-data-centres.md, and checks their output against the page. */
 @ExtendWith(OnCluster.class)
 @Order(11)
 final class TwoSitesIT {

@@ -31,9 +31,7 @@ final class UninstallIT {
     assertThat(fleet.kubectl("get", "nodes", "--output=yaml")).doesNotContain("kserf.io", "Serf");
   }
 
-  /**
- * The remaining objects that are named after Kserf or the cluster, excluding Events.
- */
+  /** The remaining objects that are named after Kserf or the cluster, excluding Events. */
   private Stream<String> objects() {
     var kinds =
         fleet

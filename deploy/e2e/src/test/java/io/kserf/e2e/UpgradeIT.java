@@ -8,9 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Agents are upgraded to another image one at a time, and no agent is declared failed.
- */
+/** Agents are upgraded to another image one at a time, and no agent is declared failed. */
 @ExtendWith(OnCluster.class)
 @Order(8)
 final class UpgradeIT {

@@ -17,17 +17,20 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Prepares an application for an image by storing its jars uncompressed. An image layer is compressed as a whole, whereas a jar is compressed class by class. The layer therefore becomes a third smaller, and the JVM has nothing to inflate at startup. All entries get the same timestamp, so that builds are reproducible.
+ * Prepares an application for an image by storing its jars uncompressed. An image layer is
+ * compressed as a whole, whereas a jar is compressed class by class. The layer therefore becomes a
+ * third smaller, and the JVM has nothing to inflate at startup. All entries get the same timestamp,
+ * so that builds are reproducible.
  */
 final class Application {
-  /**
- * The earliest time that a zip file can store. Zip files have no time zone.
- */
+  /** The earliest time that a zip file can store. Zip files have no time zone. */
   private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
   /**
- * Build metadata, unused cipher tables, an unused compression library, and signatures. The JVM would verify the signatures at every start, and would leave signed classes out of the AOT cache.
- */
+   * Build metadata, unused cipher tables, an unused compression library, and signatures. The JVM
+   * would verify the signatures at every start, and would leave signed classes out of the AOT
+   * cache.
+   */
   private static final Pattern EXCLUDED =
       Pattern.compile(
           "^META-INF/(jandex\\.idx|maven/.*/pom\\.xml|[^/]+\\.(SF|RSA|DSA|EC))$"
@@ -37,9 +40,7 @@ final class Application {
 
   private Application() {}
 
-  /**
- * Copies the Quarkus build output, except for AOT caches, which are not valid in the image.
- */
+  /** Copies the Quarkus build output, except for AOT caches, which are not valid in the image. */
   static void copy(Path built, Path copy) throws IOException {
     try (var files = Files.walk(built)) {
       for (Path file : files.toList()) {
@@ -78,8 +79,9 @@ final class Application {
   }
 
   /**
- * Reads an entry. Digests are removed from the manifest, because they belong to the excluded signatures.
- */
+   * Reads an entry. Digests are removed from the manifest, because they belong to the excluded
+   * signatures.
+   */
   private static byte[] content(ZipFile jar, ZipEntry entry) throws IOException {
     try (var content = jar.getInputStream(entry)) {
       if (!entry.getName().equals(JarFile.MANIFEST_NAME)) {

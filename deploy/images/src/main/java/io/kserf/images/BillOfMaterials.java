@@ -16,7 +16,8 @@ import org.cyclonedx.model.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An image's software bill of materials in CycloneDX format: the distribution's packages, Java and the libraries. It has no timestamp or serial number, so it is reproducible.
+ * An image's software bill of materials in CycloneDX format: the distribution's packages, Java and
+ * the libraries. It has no timestamp or serial number, so it is reproducible.
  */
 final class BillOfMaterials {
   private final Bom bom = new Bom();
@@ -24,8 +25,9 @@ final class BillOfMaterials {
   private BillOfMaterials() {}
 
   /**
- * Reads the root file system that deploy/images/build-rootfs created, and Quarkus's list of dependencies.
- */
+   * Reads the root file system that deploy/images/build-rootfs created, and Quarkus's list of
+   * dependencies.
+   */
   static String of(ImageProgram program, String version, Path root, Path application)
       throws IOException, GeneratorException {
     var made = new BillOfMaterials();
@@ -66,8 +68,9 @@ final class BillOfMaterials {
   }
 
   /**
- * Quarkus lists {@code group:artifact:classifier:type:version}, including libraries that it later omits.
- */
+   * Quarkus lists {@code group:artifact:classifier:type:version}, including libraries that it later
+   * omits.
+   */
   private void addLibraries(Path application) throws IOException {
     List<String> files;
     try (Stream<Path> jars = Files.walk(application.resolve("lib"))) {

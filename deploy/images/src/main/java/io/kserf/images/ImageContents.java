@@ -19,9 +19,7 @@ public final class ImageContents {
   private final String registry = System.getProperty("images.registry");
   private final String version = System.getProperty("kserf.version");
 
-  /**
- * The path of the agent's native executable, or empty for a JVM image.
- */
+  /** The path of the agent's native executable, or empty for a JVM image. */
   private final String executable = System.getProperty("images.executable", "");
 
   private ImageContents() {}

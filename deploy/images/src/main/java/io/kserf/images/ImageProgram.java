@@ -1,15 +1,11 @@
 package io.kserf.images;
 
-/**
- * The programs that have an image.
- */
+/** The programs that have an image. */
 enum ImageProgram {
   AGENT("kserf", "agent/app"),
   OPERATOR("kserf-operator", "operator");
 
-  /**
- * The name of the program's launcher and of its image.
- */
+  /** The name of the program's launcher and of its image. */
   final String title;
 
   private final String module;
@@ -19,16 +15,12 @@ enum ImageProgram {
     this.module = module;
   }
 
-  /**
- * The name that deploy/images/build-rootfs expects.
- */
+  /** The name that deploy/images/build-rootfs expects. */
   String rootfsName() {
     return this == AGENT ? "agent" : "operator";
   }
 
-  /**
- * The Quarkus build output, relative to the repository root.
- */
+  /** The Quarkus build output, relative to the repository root. */
   String application() {
     return module + "/target/quarkus-app";
   }

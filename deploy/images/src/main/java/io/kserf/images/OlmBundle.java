@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Writes the registry+v1 bundle from which Operator Lifecycle Manager (OLM) installs the operator. The bundle's ClusterServiceVersion (CSV) holds the chart's Deployment and permissions, from which OLM creates the ServiceAccount, roles and bindings.
+ * Writes the registry+v1 bundle from which Operator Lifecycle Manager (OLM) installs the operator.
+ * The bundle's ClusterServiceVersion (CSV) holds the chart's Deployment and permissions, from which
+ * OLM creates the ServiceAccount, roles and bindings.
  */
 final class OlmBundle {
-  /**
- * The name of the bundle's image.
- */
+  /** The name of the bundle's image. */
   static final String TITLE = "kserf-operator-bundle";
 
   private static final String NAMESPACE = "kserf-system";
@@ -34,8 +34,8 @@ final class OlmBundle {
       List.of("app.kubernetes.io/instance", "app.kubernetes.io/managed-by", "helm.sh/chart");
 
   /**
- * These annotations go into the metadata directory. The Dockerfile repeats them as image labels.
- */
+   * These annotations go into the metadata directory. The Dockerfile repeats them as image labels.
+   */
   private static final Map<String, String> ANNOTATIONS =
       new TreeMap<>(
           Map.of(
@@ -52,15 +52,13 @@ final class OlmBundle {
   private final ObjectNode csv;
   private final ObjectNode spec;
 
-  /**
- * The chart's objects by kind and name, except those already moved into the CSV.
- */
+  /** The chart's objects by kind and name, except those already moved into the CSV. */
   private final Map<String, ObjectNode> objects = new TreeMap<>();
 
   /**
- * @param registry the registry that holds the images
- * @param version the images' tag and the bundle's version
- */
+   * @param registry the registry that holds the images
+   * @param version the images' tag and the bundle's version
+   */
   OlmBundle(Path repository, String registry, String version) throws IOException {
     this.repository = repository;
     this.registry = registry;
@@ -99,8 +97,9 @@ final class OlmBundle {
   }
 
   /**
- * Renders the chart for an operator that watches one namespace. Its namespaced permissions are then in Roles, which OLM grants in each namespace that the user selects.
- */
+   * Renders the chart for an operator that watches one namespace. Its namespaced permissions are
+   * then in Roles, which OLM grants in each namespace that the user selects.
+   */
   private void render() throws IOException {
     var text =
         new Helm(repository.resolve("charts/kserf"))

@@ -73,9 +73,7 @@ class ImagesIT {
     }
   }
 
-  /**
- * The size of the image as a registry stores it.
- */
+  /** The size of the image as a registry stores it. */
   private static long compressedSize(Path archive) throws IOException, InterruptedException {
     return Long.parseLong(ShellCommand.run("sh", "-c", "gzip <\"$0\" | wc -c", archive).strip());
   }
@@ -125,9 +123,7 @@ class ImagesIT {
     assertThatClassesComeFromTheAotCache();
   }
 
-  /**
- * A few classes, such as library lambdas and proxies, are generated at every start.
- */
+  /** A few classes, such as library lambdas and proxies, are generated at every start. */
   private void assertThatClassesComeFromTheAotCache() throws IOException {
     List<String> classes = Files.readAllLines(tmp.resolve("classes.log"));
     long recorded =

@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Uses krew to validate and install the output of deploy/release/krew-manifest.
- */
+/** Uses krew to validate and install the output of deploy/release/krew-manifest. */
 class KrewPluginIT {
   private static final Path SCRIPT = Repository.path("deploy/release/krew-manifest");
 

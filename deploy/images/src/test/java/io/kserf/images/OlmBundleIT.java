@@ -27,9 +27,7 @@ class OlmBundleIT {
             NO_EXAMPLE.formatted("SerfHealing"), NO_EXAMPLE.formatted("SerfMemberSlice"));
   }
 
-  /**
- * OLM rejects a bundle that contains kinds outside its allowlist.
- */
+  /** OLM rejects a bundle that contains kinds outside its allowlist. */
   @Test
   void itHoldsOnlyKindsThatOlmInstalls() throws Exception {
     var image = UnpackedImage.of(OlmBundle.TITLE, folder);
@@ -44,9 +42,7 @@ class OlmBundleIT {
     }
   }
 
-  /**
- * OLM writes the namespaces into a pod annotation.
- */
+  /** OLM writes the namespaces into a pod annotation. */
   @Test
   void theOperatorWatchesTheNamespacesThatOlmNames() throws Exception {
     var image = UnpackedImage.of(OlmBundle.TITLE, folder);

@@ -10,9 +10,7 @@ import java.util.stream.Stream;
 final class ShellCommand {
   private ShellCommand() {}
 
-  /**
- * Returns the program's stdout and stderr.
- */
+  /** Returns the program's stdout and stderr. */
   static String run(Object... words) throws IOException, InterruptedException {
     var command = Stream.of(words).map(Object::toString).toList();
     var process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -13,9 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * An unpacked image archive that can run without a container engine.
- */
+/** An unpacked image archive that can run without a container engine. */
 final class UnpackedImage {
 
   final Path archive;
@@ -66,10 +64,11 @@ final class UnpackedImage {
   }
 
   /**
- * Starts the image's entrypoint as the image's user, with a read-only root file system.
- * @param tmp the container's {@code /tmp}
- * @param javaOptions JVM options in addition to the image's own
- */
+   * Starts the image's entrypoint as the image's user, with a read-only root file system.
+   *
+   * @param tmp the container's {@code /tmp}
+   * @param javaOptions JVM options in addition to the image's own
+   */
   Process start(Path tmp, Path output, String javaOptions, String... words) throws IOException {
     var probe =
         new ProcessBuilder(
@@ -94,9 +93,7 @@ final class UnpackedImage {
     return process.start();
   }
 
-  /**
- * Runs the entrypoint until it exits, and returns its output.
- */
+  /** Runs the entrypoint until it exits, and returns its output. */
   String run(Path tmp, String... words) throws IOException, InterruptedException {
     Path output = Files.createTempFile("kserf-image", ".log");
     Process process = start(tmp, output, "", words);

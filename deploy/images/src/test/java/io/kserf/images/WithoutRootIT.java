@@ -8,7 +8,8 @@ import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that images and packages can be built without root, which a build as root would not reveal.
+ * Checks that images and packages can be built without root, which a build as root would not
+ * reveal.
  */
 class WithoutRootIT {
   private static final String AS_NOBODY =

@@ -17,12 +17,14 @@ import java.util.Optional;
 import org.awaitility.Awaitility;
 
 /**
- * A running, freshly installed Debian with Kserf's package file in its root directory. systemd is PID 1 of its namespaces, and its network reaches only its neighbours.
+ * A running, freshly installed Debian with Kserf's package file in its root directory. systemd is
+ * PID 1 of its namespaces, and its network reaches only its neighbours.
  */
 final class DebianMachine implements AutoCloseable {
   /**
- * Starts systemd in the root directory $1, as host $2 with the address $3. The caller's network namespace holds the bridge that connects the machines.
- */
+   * Starts systemd in the root directory $1, as host $2 with the address $3. The caller's network
+   * namespace holds the bridge that connects the machines.
+   */
   private static final String BOOT =
       """
       if ! ip link show switch >/dev/null 2>&1; then
@@ -65,9 +67,7 @@ final class DebianMachine implements AutoCloseable {
       find "sys/kserf-$$" -depth -type d -exec rmdir {} +
       """;
 
-  /**
- * Installs packages offline. Their dependencies are present, but not registered with dpkg.
- */
+  /** Installs packages offline. Their dependencies are present, but not registered with dpkg. */
   private static final String APT =
       """
       #!/bin/sh
@@ -104,9 +104,7 @@ final class DebianMachine implements AutoCloseable {
     return machine;
   }
 
-  /**
- * Starts another machine on this machine's network. It stops when this machine stops.
- */
+  /** Starts another machine on this machine's network. It stops when this machine stops. */
   DebianMachine startNeighbour(String name, String address)
       throws IOException, InterruptedException {
     List<String> network = List.of("nsenter", "--net", "--target", "" + boot.pid());
@@ -166,9 +164,7 @@ final class DebianMachine implements AutoCloseable {
         .until(() -> exec("systemctl is-active multi-user.target").exitCode() == 0);
   }
 
-  /**
- * Stops the machine immediately, without sending any packet.
- */
+  /** Stops the machine immediately, without sending any packet. */
   void cutPower() throws IOException, InterruptedException {
     String port = root.getFileName().toString();
     execute(List.of("nsenter", "--net", "--target", "" + boot.pid(), "ip", "link", "del", port));
@@ -176,9 +172,7 @@ final class DebianMachine implements AutoCloseable {
     boot.waitFor();
   }
 
-  /**
- * Starts the machine again with its existing files.
- */
+  /** Starts the machine again with its existing files. */
   void turnOn() throws IOException {
     boot = boot();
     awaitStart();
@@ -188,9 +182,7 @@ final class DebianMachine implements AutoCloseable {
     return root;
   }
 
-  /**
- * Runs a shell script that must succeed, and returns its stdout and stderr.
- */
+  /** Runs a shell script that must succeed, and returns its stdout and stderr. */
   String run(String script) throws IOException, InterruptedException {
     Result result = exec(script);
     if (result.exitCode() != 0) {
@@ -200,9 +192,7 @@ final class DebianMachine implements AutoCloseable {
     return result.output();
   }
 
-  /**
- * Runs a shell script in the root directory.
- */
+  /** Runs a shell script in the root directory. */
   Result exec(String script) throws IOException, InterruptedException {
     var command = new ArrayList<>(List.of("nsenter", "--all", "--target"));
     command.add(Long.toString(systemd().map(ProcessHandle::pid).orElse(0L)));
@@ -211,9 +201,7 @@ final class DebianMachine implements AutoCloseable {
     return execute(command);
   }
 
-  /**
- * systemd is the child of {@code unshare}, which is the child of the shell.
- */
+  /** systemd is the child of {@code unshare}, which is the child of the shell. */
   private Optional<ProcessHandle> systemd() {
     return boot.children().flatMap(ProcessHandle::children).findFirst();
   }
@@ -230,9 +218,7 @@ final class DebianMachine implements AutoCloseable {
     return new Result(process.waitFor(), output);
   }
 
-  /**
- * A script's exit code and output.
- */
+  /** A script's exit code and output. */
   record Result(int exitCode, String output) {}
 
   @Override

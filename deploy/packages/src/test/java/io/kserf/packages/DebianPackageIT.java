@@ -11,13 +11,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the Debian package on freshly installed machines.
- */
+/** Tests the Debian package on freshly installed machines. */
 class DebianPackageIT {
-  /**
- * Resembles the unit of Debian's serf package.
- */
+  /** Resembles the unit of Debian's serf package. */
   static final String SERF_UNIT =
       """
       [Service]
@@ -93,9 +89,7 @@ class DebianPackageIT {
     assertThat(minorVersion(needed)).isLessThanOrEqualTo(minorVersion(asked));
   }
 
-  /**
- * Extracts the minor version: 34 from a text that contains 2.34.
- */
+  /** Extracts the minor version: 34 from a text that contains 2.34. */
   private static int minorVersion(String text) {
     return Integer.parseInt(text.replaceFirst("(?s).*?2\\.(\\d+).*", "$1"));
   }
@@ -162,9 +156,7 @@ class DebianPackageIT {
     Awaitility.await().until(() -> machine.exec("serf members").exitCode() == 0);
   }
 
-  /**
- * The pid of a service's main process.
- */
+  /** The pid of a service's main process. */
   private String process(String service) throws IOException, InterruptedException {
     return machine.run("systemctl show --property=MainPID --value " + service).strip();
   }

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Follows docs/first-cluster.md on three machines, with all its commands. */
 class FirstClusterIT {
-  /**
- * Requests a page 20 times per second.
- */
+  /** Requests a page 20 times per second. */
   private static final String CLIENT =
       "systemd-run --property=StandardOutput=file:/answers --property=StandardError=file:/failures"
           + " curl -sSf --max-time 5 --rate 20/s 'http://10.0.0.1/?[1-100000]'";

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Moves a cluster of HashiCorp's serf to Kserf, with the commands of docs/packages.md. */
 class MoveFromSerfIT {
-  /**
- * The agent can find its cluster only through the snapshot.
- */
+  /** The agent can find its cluster only through the snapshot. */
   private static final String CONFIGURATION =
       """
       {"tags": {"role": "db"}, "keyring_file": "/etc/serf/keys",

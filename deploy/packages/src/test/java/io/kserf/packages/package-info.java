@@ -1,6 +1,4 @@
-/**
- * Tests that install the packages the way users do.
- */
+/** Tests that install the packages the way users do. */
 @NullMarked
 package io.kserf.packages;
 

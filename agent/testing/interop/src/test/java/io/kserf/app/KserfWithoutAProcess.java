@@ -7,17 +7,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs {@code kserf} commands, and agents that exit by themselves, in the test's JVM. Some tests run hundreds of them, and starting a JVM for each would take most of their time.
+ * Runs {@code kserf} commands, and agents that exit by themselves, in the test's JVM. Some tests
+ * run hundreds of them, and starting a JVM for each would take most of their time.
  */
 public final class KserfWithoutAProcess {
   private KserfWithoutAProcess() {}
 
   /**
- * Runs the program. An agent takes over this JVM's signal handlers and uses its environment.
- * @param words the arguments after the program's name
- * @param environment used only by commands
- * @return the exit code
- */
+   * Runs the program. An agent takes over this JVM's signal handlers and uses its environment.
+   *
+   * @param words the arguments after the program's name
+   * @param environment used only by commands
+   * @return the exit code
+   */
   public static int run(
       List<String> words, Map<String, String> environment, PrintStream out, PrintStream err) {
     return Kserf.runsAgent(words)

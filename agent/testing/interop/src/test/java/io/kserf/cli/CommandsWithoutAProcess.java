@@ -7,13 +7,9 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Runs Kserf's command line in the test's JVM.
- */
+/** Runs Kserf's command line in the test's JVM. */
 public final class CommandsWithoutAProcess {
-  /**
- * Represents output that is redirected to a file.
- */
+  /** Represents output that is redirected to a file. */
   private static final Terminal NONE =
       new Terminal() {
         @Override

@@ -4,6 +4,7 @@ import java.util.Map;
 
 /**
  * A member's name, address, tags and key.
+ *
  * @param encryptKey base64, or empty for an unencrypted cluster
  */
 record AgentIdentity(

@@ -15,12 +15,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A {@code serf agent} or {@code kserf agent} process, controlled through either program's command line.
+ * A {@code serf agent} or {@code kserf agent} process, controlled through either program's command
+ * line.
  */
 final class AgentPeer implements Peer {
-  /**
- * On a busy machine, a broadcast may take longer than the default 5 s.
- */
+  /** On a busy machine, a broadcast may take longer than the default 5 s. */
   static final Duration BROADCAST_TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -35,9 +34,9 @@ final class AgentPeer implements Peer {
   private BackgroundProcess program;
 
   /**
- * @param folder a private directory for the agent's log and its handlers' output
- * @param flags the agent's flags in addition to its identity; see {@link #underTest}
- */
+   * @param folder a private directory for the agent's log and its handlers' output
+   * @param flags the agent's flags in addition to its identity; see {@link #underTest}
+   */
   AgentPeer(AgentIdentity identity, Binary agent, Binary cli, Path folder, List<String> flags) {
     this.identity = identity;
     this.agent = agent;
@@ -91,9 +90,7 @@ final class AgentPeer implements Peer {
     return log().stream().filter(line -> line.contains("Serf agent running!")).count();
   }
 
-  /**
- * Runs a CLI command against this agent. The command must succeed.
- */
+  /** Runs a CLI command against this agent. The command must succeed. */
   String run(String command, String... arguments) {
     CommandRun.Result result = tryRun(command, arguments);
     assertThat(result.exitCode())
@@ -102,9 +99,7 @@ final class AgentPeer implements Peer {
     return result.output();
   }
 
-  /**
- * Runs a CLI command against this agent. The command may fail.
- */
+  /** Runs a CLI command against this agent. The command may fail. */
   CommandRun.Result tryRun(String command, String... arguments) {
     return tryRun(cli, command, arguments);
   }
@@ -153,9 +148,7 @@ final class AgentPeer implements Peer {
     return identity.address();
   }
 
-  /**
- * Tests call this constantly, so it uses Kserf's command, which needs no process.
- */
+  /** Tests call this constantly, so it uses Kserf's command, which needs no process. */
   @Override
   public List<Seen> members() {
     Binary cheapest = identity.hostAddress().commandPrefix().isEmpty() ? Binary.KSERF : Binary.SERF;
@@ -220,9 +213,7 @@ final class AgentPeer implements Peer {
     return texts(json(tryRun("query", arguments.toArray(String[]::new))).path("Responses"));
   }
 
-  /**
- * Formats a duration for the command line.
- */
+  /** Formats a duration for the command line. */
   static String timeout(Duration time) {
     return "-timeout=" + time.toSeconds() + "s";
   }
@@ -233,31 +224,23 @@ final class AgentPeer implements Peer {
     assertThat(program.awaitEnd()).as("exit code of %s", identity.name()).isZero();
   }
 
-  /**
- * Stops the agent with a signal, such as {@code TERM}, and returns its exit code.
- */
+  /** Stops the agent with a signal, such as {@code TERM}, and returns its exit code. */
   int signal(String name) {
     program.signal(name);
     return program.awaitEnd();
   }
 
-  /**
- * Sends a signal that does not stop the agent, such as {@code USR1}.
- */
+  /** Sends a signal that does not stop the agent, such as {@code USR1}. */
   void sendSignal(String name) {
     program.signal(name);
   }
 
-  /**
- * Waits until the agent exits by itself, and returns its exit code.
- */
+  /** Waits until the agent exits by itself, and returns its exit code. */
   int awaitEnd() {
     return program.awaitEnd();
   }
 
-  /**
- * Makes the agent reload its configuration, and waits until it logs the reload.
- */
+  /** Makes the agent reload its configuration, and waits until it logs the reload. */
   void hangUp() {
     program.signal("HUP");
     await("the reload of " + identity.name())

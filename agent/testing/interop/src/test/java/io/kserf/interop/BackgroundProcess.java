@@ -11,9 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A program that runs in the background until it is stopped.
- */
+/** A program that runs in the background until it is stopped. */
 final class BackgroundProcess implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -46,9 +44,7 @@ final class BackgroundProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /**
- * The lines of a file that a program is writing, or no lines if the file does not exist yet.
- */
+  /** The lines of a file that a program is writing, or no lines if the file does not exist yet. */
   static List<String> lines(Path file) {
     try {
       // The last character may be incomplete.
@@ -69,9 +65,7 @@ final class BackgroundProcess implements AutoCloseable {
     CommandRun.run(DEADLINE, List.of("kill", "-" + name, String.valueOf(process.pid())));
   }
 
-  /**
- * Waits until the program exits, and returns its exit code.
- */
+  /** Waits until the program exits, and returns its exit code. */
   int awaitEnd() {
     try {
       assertThat(process.waitFor(DEADLINE.toMillis(), TimeUnit.MILLISECONDS))

@@ -17,17 +17,13 @@ import org.msgpack.core.MessageBufferPacker;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
 
-/**
- * Checks that both kinds of agent respond the same way to invalid bytes on the RPC port.
- */
+/** Checks that both kinds of agent respond the same way to invalid bytes on the RPC port. */
 class BadRequestIT {
   private static final int DEADLINE_MILLIS = 60_000;
 
   private static final String HANDSHAKE = request(0, "handshake", "Version", "1");
 
-  /**
- * This request follows each case. The agent answers it unless it has closed the connection.
- */
+  /** This request follows each case. The agent answers it unless it has closed the connection. */
   private static final String LAST = request(77, "stop", "Stop", "98");
 
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
@@ -102,9 +98,7 @@ class BadRequestIT {
     }
   }
 
-  /**
- * Reads the agent's responses until it closes the connection or answers the last request.
- */
+  /** Reads the agent's responses until it closes the connection or answers the last request. */
   private static List<String> answers(AgentPeer agent, Case bad) throws IOException {
     String[] place = agent.identity().hostAddress().rpcAddress().split(":");
     try (var socket = new Socket(place[0], Integer.parseInt(place[1]))) {

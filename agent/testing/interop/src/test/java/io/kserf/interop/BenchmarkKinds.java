@@ -7,9 +7,7 @@ import java.util.stream.IntStream;
 enum BenchmarkKinds {
   SERF,
   KSERF,
-  /**
- * Both kinds alternate, starting with HashiCorp's.
- */
+  /** Both kinds alternate, starting with HashiCorp's. */
   BOTH;
 
   List<Binary> binaries(int size) {

@@ -18,13 +18,9 @@ import org.opentest4j.TestAbortedException;
 
 /** The programs that clusters are made of. */
 public enum Binary {
-  /**
- * HashiCorp's serf, in the version that Kserf is compared with.
- */
+  /** HashiCorp's serf, in the version that Kserf is compared with. */
   SERF,
-  /**
- * The oldest serf version that is still in use.
- */
+  /** The oldest serf version that is still in use. */
   SERF_0_9,
   KSERF;
 
@@ -43,18 +39,18 @@ public enum Binary {
     }
   }
 
-  /**
- * Returns the program's path. If the program is missing, skips the test, or fails it in CI.
- */
+  /** Returns the program's path. If the program is missing, skips the test, or fails it in CI. */
   public Path orSkip() {
     return path.get();
   }
 
   /**
- * Runs a command, or an agent that exits by itself. Kserf runs in this JVM, unless {@code kserf.binary} names an executable.
- * @param environment the only Serf variables that are set
- * @param words the arguments after the program's name
- */
+   * Runs a command, or an agent that exits by itself. Kserf runs in this JVM, unless {@code
+   * kserf.binary} names an executable.
+   *
+   * @param environment the only Serf variables that are set
+   * @param words the arguments after the program's name
+   */
   CommandRun.Result run(Map<String, String> environment, List<String> words) {
     if (this == KSERF && NAMED.isEmpty()) {
       var out = new ByteArrayOutputStream();
@@ -82,9 +78,7 @@ public enum Binary {
     };
   }
 
-  /**
- * The program from this build, or the executable that {@code kserf.binary} names.
- */
+  /** The program from this build, or the executable that {@code kserf.binary} names. */
   private static Path built() {
     if (!NAMED.isEmpty()) {
       return Path.of(NAMED);

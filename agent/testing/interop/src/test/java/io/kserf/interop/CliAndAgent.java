@@ -1,8 +1,6 @@
 package io.kserf.interop;
 
-/**
- * The combinations of one program's command line with one program's agent.
- */
+/** The combinations of one program's command line with one program's agent. */
 enum CliAndAgent {
   THEIR_COMMANDS_ON_OUR_AGENT(Binary.KSERF, Binary.SERF),
   OUR_COMMANDS_ON_THEIR_AGENT(Binary.SERF, Binary.KSERF);

@@ -1,8 +1,6 @@
 package io.kserf.interop;
 
-/**
- * The measurements of a cluster of real agents, each with Kserf's goal.
- */
+/** The measurements of a cluster of real agents, each with Kserf's goal. */
 enum ClusterFigure {
   EVENT("user event, until every agent has it", "ms", 0.1),
   FIRST_FLOOD("first flood after the start, of 100 events", "s", 0.1),
@@ -19,8 +17,9 @@ enum ClusterFigure {
   private final double goal;
 
   /**
- * @param goal the highest acceptable ratio of Kserf's result to HashiCorp's, or the lowest for a rate
- */
+   * @param goal the highest acceptable ratio of Kserf's result to HashiCorp's, or the lowest for a
+   *     rate
+   */
   ClusterFigure(String text, String unit, double goal) {
     this.text = text;
     this.unit = unit;

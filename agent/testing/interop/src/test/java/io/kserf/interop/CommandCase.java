@@ -10,13 +10,15 @@ import java.util.Set;
 
 /**
  * Arguments for either command line.
- * @param words the arguments after the program's name; {@code OTHER} is replaced with the other member's address
+ *
+ * @param words the arguments after the program's name; {@code OTHER} is replaced with the other
+ *     member's address
  * @param differences the ways in which Kserf may differ; at least one must occur
  */
 record CommandCase(List<String> words, Set<Difference> differences) {
   /**
- * @param line arguments separated by single spaces; {@code ''} is an empty argument
- */
+   * @param line arguments separated by single spaces; {@code ''} is an empty argument
+   */
   static CommandCase of(String line, Difference... differences) {
     List<String> words =
         line.isEmpty()
@@ -30,18 +32,17 @@ record CommandCase(List<String> words, Set<Difference> differences) {
   }
 
   /**
- * Runs a program, and returns its output without values that vary between runs.
- * @param environment the only Serf variables that are set
- * @param names member names by IP address
- */
+   * Runs a program, and returns its output without values that vary between runs.
+   *
+   * @param environment the only Serf variables that are set
+   * @param names member names by IP address
+   */
   CommandRun.Result run(
       Binary program, Map<String, String> environment, Map<String, String> names) {
     return Printed.normal(program.run(environment, words), names);
   }
 
-  /**
- * Returns this case with a different timeout, if it sets one.
- */
+  /** Returns this case with a different timeout, if it sets one. */
   CommandCase within(Duration time) {
     return new CommandCase(
         words.stream()

@@ -102,9 +102,7 @@ class CommandLineIT {
     awaitAllAlive(agent, other);
   }
 
-  /**
- * Repeats the command if a busy member answered too late. The command is idempotent.
- */
+  /** Repeats the command if a busy member answered too late. The command is idempotent. */
   private void awaitKeys(List<String> command, String answer) {
     awaitAnswers(
         time -> agent.tryRun("keys", command.toArray(String[]::new)).output(),

@@ -8,18 +8,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs a program to completion, with a deadline.
- */
+/** Runs a program to completion, with a deadline. */
 final class CommandRun {
   /**
- * @param out the program's stdout
- * @param err the program's stderr
- */
+   * @param out the program's stdout
+   * @param err the program's stderr
+   */
   record Result(int exitCode, String out, String err) {
-    /**
- * The program's stdout and stderr.
- */
+    /** The program's stdout and stderr. */
     String output() {
       return out + err;
     }

@@ -33,9 +33,7 @@ import org.junit.jupiter.api.Test;
 class ComparisonBenchmark {
   private static final int MEMBERS = Integer.getInteger("compare.members", 1000);
 
-  /**
- * The size of the tags of a Consul client.
- */
+  /** The size of the tags of a Consul client. */
   private static final int TAG_BYTES = 200;
 
   private final Map<InetAddress, AtomicInteger> connections = new ConcurrentHashMap<>();

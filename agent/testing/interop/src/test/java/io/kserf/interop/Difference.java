@@ -8,12 +8,11 @@ import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
 /**
- * A way in which Kserf's commands may differ from HashiCorp's. Each is a row in agent/DEVIATIONS.md.
+ * A way in which Kserf's commands may differ from HashiCorp's. Each is a row in
+ * agent/DEVIATIONS.md.
  */
 enum Difference {
-  /**
- * Kserf's help texts differ entirely.
- */
+  /** Kserf's help texts differ entirely. */
   HELP("help texts, and what `reachability` and `monitor` advise", "(?s)Usage: k?serf.*", "HELP"),
   /** A line in parentheses on standard error. */
   ADVICE("a connection that fails", "(?m)^\\(.*\\)\n", ""),
@@ -46,9 +45,7 @@ enum Difference {
     return forgiving.apply(result);
   }
 
-  /**
- * Whether agent/DEVIATIONS.md lists this difference.
- */
+  /** Whether agent/DEVIATIONS.md lists this difference. */
   boolean isListed() {
     Path list = Repository.path("agent/DEVIATIONS.md");
     try {

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Agents of both kinds on separate hosts find each other by multicast DNS.
- */
+/** Agents of both kinds on separate hosts find each other by multicast DNS. */
 class DiscoveryIT {
   // Without this, HashiCorp's agent logs that it cannot send its queries over IPv6.
   private static final String ON_ETH0 = "-mdns-iface=eth0";

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks what {@code kserf doctor} reports about agents of both kinds, and about the network path to them.
+ * Checks what {@code kserf doctor} reports about agents of both kinds, and about the network path
+ * to them.
  */
 @ParameterizedClass(name = "{0}")
 @EnumSource(Binary.class)

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Measures, for HashiCorp's agents and Kserf's, how long all other members take to detect a powered-off machine or a killed agent, and whether they declare a paused agent failed. Each agent has its own network namespace. Nothing is asserted. Run it with {@code agent/bin/kserf-bench serf}.
+ * Measures, for HashiCorp's agents and Kserf's, how long all other members take to detect a
+ * powered-off machine or a killed agent, and whether they declare a paused agent failed. Each agent
+ * has its own network namespace. Nothing is asserted. Run it with {@code agent/bin/kserf-bench
+ * serf}.
  */
 @Isolated
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

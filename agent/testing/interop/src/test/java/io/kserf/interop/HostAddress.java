@@ -4,7 +4,9 @@ import java.util.List;
 
 /**
  * Where a member runs.
- * @param bind the gossip address for {@code -bind}; if empty, the agent determines its address and name itself
+ *
+ * @param bind the gossip address for {@code -bind}; if empty, the agent determines its address and
+ *     name itself
  * @param address the advertised {@code IP:PORT}
  * @param rpcAddress the RPC address
  * @param commandPrefix runs a command on the member's host; empty for the test's own host

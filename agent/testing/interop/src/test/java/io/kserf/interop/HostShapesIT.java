@@ -50,8 +50,8 @@ class HostShapesIT {
     private final List<String> addresses;
 
     /**
- * @param addresses all addresses on which the agent listens; it advertises the first
- */
+     * @param addresses all addresses on which the agent listens; it advertises the first
+     */
     Shape(String setup, String... addresses) {
       this.setup = setup;
       this.addresses = List.of(addresses);

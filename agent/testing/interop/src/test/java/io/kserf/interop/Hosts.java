@@ -6,7 +6,9 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A test's hosts, each with its own interface and addresses, on two switches that are connected by a link. The hosts are network namespaces, so agents can bind to all addresses, and links can be cut.
+ * A test's hosts, each with its own interface and addresses, on two switches that are connected by
+ * a link. The hosts are network namespaces, so agents can bind to all addresses, and links can be
+ * cut.
  */
 final class Hosts implements BeforeEachCallback {
   /** The switch that a host is plugged into. */
@@ -17,9 +19,7 @@ final class Hosts implements BeforeEachCallback {
 
   private final List<Namespace> namespaces = new ArrayList<>();
 
-  /**
- * The first namespace, which holds both switches.
- */
+  /** The first namespace, which holds both switches. */
   private Namespace middle() {
     if (namespaces.isEmpty()) {
       Namespace middle = Namespace.create();
@@ -39,9 +39,7 @@ final class Hosts implements BeforeEachCallback {
     return namespaces.getFirst();
   }
 
-  /**
- * A prefix that runs a command where all hosts are reachable, even while the link is cut.
- */
+  /** A prefix that runs a command where all hosts are reachable, even while the link is cut. */
   List<String> outside() {
     return middle().commandPrefix();
   }
@@ -62,10 +60,13 @@ final class Hosts implements BeforeEachCallback {
   }
 
   /**
- * A host with custom interfaces, whose agent has no configured name or address. The host's name does not resolve.
- * @param setup a script that gives {@code eth0}, which is up, its addresses and routes; here and in the address, {@code %1$d} is the host's number
- * @param address where the other members reach the agent
- */
+   * A host with custom interfaces, whose agent has no configured name or address. The host's name
+   * does not resolve.
+   *
+   * @param setup a script that gives {@code eth0}, which is up, its addresses and routes; here and
+   *     in the address, {@code %1$d} is the host's number
+   * @param address where the other members reach the agent
+   */
   HostAddress host(String name, String setup, String address) {
     Namespace host = plugIn(Side.LEFT, setup);
     var commandPrefix = new ArrayList<>(host.commandPrefix());
@@ -112,16 +113,12 @@ final class Hosts implements BeforeEachCallback {
     return host;
   }
 
-  /**
- * The number of the most recently added host, starting at 1.
- */
+  /** The number of the most recently added host, starting at 1. */
   private int number() {
     return namespaces.size() - 1;
   }
 
-  /**
- * Silently drops all packets between the two switches.
- */
+  /** Silently drops all packets between the two switches. */
   void cut() {
     middle().run("ip link set cable down");
   }
@@ -145,9 +142,7 @@ final class Hosts implements BeforeEachCallback {
             """);
   }
 
-  /**
- * Silently drops packets larger than this MTU between the two switches.
- */
+  /** Silently drops packets larger than this MTU between the two switches. */
   void narrow(int mtu) {
     middle().run("ip link set cable mtu %1$d; ip link set elbac mtu %1$d".formatted(mtu));
   }
@@ -157,8 +152,9 @@ final class Hosts implements BeforeEachCallback {
   }
 
   /**
- * Removes the hosts only after the test's other extensions have finished, because an agent without its network would log errors.
- */
+   * Removes the hosts only after the test's other extensions have finished, because an agent
+   * without its network would log errors.
+   */
   @Override
   public void beforeEach(ExtensionContext context) {
     context

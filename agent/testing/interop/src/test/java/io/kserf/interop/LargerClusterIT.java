@@ -115,9 +115,7 @@ class LargerClusterIT {
         answers -> assertThat(answers).containsOnlyKeys(members));
   }
 
-  /**
- * Consecutive steps go through different kinds of agent.
- */
+  /** Consecutive steps go through different kinds of agent. */
   private void keysAreExchanged() {
     untilGossipReachedAll(() -> theirs2.run("keys", "-install", FRESH_KEY));
     untilGossipReachedAll(

@@ -5,15 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Describes the machine on which a benchmark runs, without which the results mean little.
- */
+/** Describes the machine on which a benchmark runs, without which the results mean little. */
 final class MachineDescription {
   private MachineDescription() {}
 
-  /**
- * Returns the CPUs, the operating system, the Java version and the load average.
- */
+  /** Returns the CPUs, the operating system, the Java version and the load average. */
   static String describe() {
     try {
       String processor =

@@ -14,16 +14,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/**
- * A cluster for benchmarks: many joined agents with the "lan" profile, each with an RPC client.
- */
+/** A cluster for benchmarks: many joined agents with the "lan" profile, each with an RPC client. */
 final class MeasuredCluster implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofMinutes(2);
   private static final Duration LOOK = Duration.ofMillis(50);
 
   /**
- * An event that follows another message within this time is delayed slightly, as part of a burst.
- */
+   * An event that follows another message within this time is delayed slightly, as part of a burst.
+   */
   private static final Duration CALM = Duration.ofMillis(250);
 
   private final List<AgentPeer> members = new ArrayList<>();
@@ -55,9 +53,7 @@ final class MeasuredCluster implements AutoCloseable {
     return client.members().stream().filter(member -> member.status().equals("alive")).count();
   }
 
-  /**
- * Polls the observers until each has seen the change, and returns how long the last one took.
- */
+  /** Polls the observers until each has seen the change, and returns how long the last one took. */
   private static double secondsUntil(
       List<RpcClient> observers, Predicate<RpcClient> seen, long began) {
     var waiting = new ArrayList<>(observers);
@@ -107,8 +103,10 @@ final class MeasuredCluster implements AutoCloseable {
   }
 
   /**
- * Sends events through one member, from one client that does not wait for responses. Returns the milliseconds from the first request until each event reaches each observer's stream. Events that do not arrive within two minutes are omitted.
- */
+   * Sends events through one member, from one client that does not wait for responses. Returns the
+   * milliseconds from the first request until each event reaches each observer's stream. Events
+   * that do not arrive within two minutes are omitted.
+   */
   MeasuredValues timesOfEvents(int sender, List<Integer> observers, String name, int count)
       throws InterruptedException {
     var received = new ConcurrentLinkedQueue<Long>();

@@ -3,9 +3,7 @@ package io.kserf.interop;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
 
-/**
- * A series of measurements.
- */
+/** A series of measurements. */
 record MeasuredValues(double[] sorted) {
   static MeasuredValues of(DoubleStream values) {
     double[] all = values.toArray();
@@ -13,9 +11,7 @@ record MeasuredValues(double[] sorted) {
     return new MeasuredValues(all);
   }
 
-  /**
- * The quantile for this share, from 0 to 1.
- */
+  /** The quantile for this share, from 0 to 1. */
   double at(double share) {
     return sorted[(int) Math.max(0, Math.ceil(share * sorted.length) - 1)];
   }

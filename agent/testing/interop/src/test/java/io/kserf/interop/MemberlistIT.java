@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Tests {@code kserf members -spectate -as} on HashiCorp memberlist clusters without Serf.
- */
+/** Tests {@code kserf members -spectate -as} on HashiCorp memberlist clusters without Serf. */
 @Order(5)
 class MemberlistIT {
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
@@ -55,9 +53,7 @@ class MemberlistIT {
     return Binary.KSERF.run(Map.of(), words);
   }
 
-  /**
- * Waits until this member lists these members, given as {@code NAME STATUS}.
- */
+  /** Waits until this member lists these members, given as {@code NAME STATUS}. */
   private void awaitList(int seed, String... expected) {
 
     await("the members that %s lists".formatted(ip(seed)))

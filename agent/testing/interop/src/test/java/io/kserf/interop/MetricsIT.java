@@ -23,15 +23,11 @@ class MetricsIT {
   /** Queues are measured every 30 s. */
   private static final Duration TIMEOUT = Duration.ofSeconds(75);
 
-  /**
- * Go runtime metrics, and metrics that depend on an agent's current health.
- */
+  /** Go runtime metrics, and metrics that depend on an agent's current health. */
   private static final Pattern BY_CHANCE =
       Pattern.compile(".*\\.(runtime\\..*|memberlist\\.(degraded\\..*|health\\.score))");
 
-  /**
- * Metrics that only Kserf has. See docs/metrics.md.
- */
+  /** Metrics that only Kserf has. See docs/metrics.md. */
   private static final Pattern KSERFS_OWN =
       Pattern.compile(".*\\.memberlist\\.(detection|dropped\\..*)");
 

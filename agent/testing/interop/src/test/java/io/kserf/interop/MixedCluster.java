@@ -25,22 +25,23 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The members of one test, which are all stopped afterwards. The test fails if a member logs an unexpected warning or error, other than that a member is unreachable or slow. If the test fails, all logs are printed.
+ * The members of one test, which are all stopped afterwards. The test fails if a member logs an
+ * unexpected warning or error, other than that a member is unreachable or slow. If the test fails,
+ * all logs are printed.
  */
 final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
   static final String KEY = "JSLwTNLLnJJNo3ZF1kwGxqEj63v+Myd0lLS0X/u80lM=";
 
   /**
- * Updates that gossip misses arrive by push/pull, which the "local" profile runs every 15 s after a random initial delay.
- */
+   * Updates that gossip misses arrive by push/pull, which the "local" profile runs every 15 s after
+   * a random initial delay.
+   */
   static final Duration SOON = Duration.ofSeconds(45);
 
   static final Duration SHORTEST_QUERY = Duration.ofSeconds(2);
   private static final Duration LONGEST_QUERY = Duration.ofSeconds(30);
 
-  /**
- * Long enough for several queries with increasing timeouts.
- */
+  /** Long enough for several queries with increasing timeouts. */
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private static final Pattern COMPLAINT = Pattern.compile("\\[(WARN|ERR)]");
@@ -78,9 +79,7 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     encryptKey = key;
   }
 
-  /**
- * Sets the timing profile for agents that start from now on.
- */
+  /** Sets the timing profile for agents that start from now on. */
   void inProfile(String name) {
     profile = name;
   }
@@ -90,9 +89,7 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     return add(new LibraryPeer(identity(name)));
   }
 
-  /**
- * HashiCorp's agent, controlled by its own command line.
- */
+  /** HashiCorp's agent, controlled by its own command line. */
   AgentPeer theirs(String name) {
     return agent(name, Binary.SERF, Binary.SERF);
   }
@@ -101,17 +98,13 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     return add(new AgentPeer(identity(name), agent, cli, folder, flags(folder, name, flags)));
   }
 
-  /**
- * An agent on another host, controlled by HashiCorp's command line.
- */
+  /** An agent on another host, controlled by HashiCorp's command line. */
   AgentPeer agent(String name, HostAddress hostAddress, Binary agent, String... flags) {
     List<String> all = flags(folder, name, flags);
     return add(new AgentPeer(identity(name, hostAddress), agent, Binary.SERF, folder, all));
   }
 
-  /**
- * Starts an agent that replaces a stopped agent.
- */
+  /** Starts an agent that replaces a stopped agent. */
   AgentPeer successor(AgentPeer former, Binary agent, String... flags) {
     try {
       Path own = Files.createTempDirectory(folder, "successor");
@@ -122,9 +115,7 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     }
   }
 
-  /**
- * An agent without test handlers, which records no events and answers no queries.
- */
+  /** An agent without test handlers, which records no events and answers no queries. */
   AgentPeer plainAgent(String name, Binary agent, String... more) {
     var flags = new ArrayList<>(List.of("-profile=" + profile));
     flags.addAll(List.of(more));
@@ -138,9 +129,7 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     return all;
   }
 
-  /**
- * A file in this test's directory.
- */
+  /** A file in this test's directory. */
   Path file(String name) {
     return folder.resolve(name);
   }
@@ -150,9 +139,10 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
   }
 
   /**
- * The loopback address for the next member.
- * @param commandPrefix precedes the member's command
- */
+   * The loopback address for the next member.
+   *
+   * @param commandPrefix precedes the member's command
+   */
   HostAddress nextAddress(List<String> commandPrefix) {
     return HostAddress.at(network + "." + (peers.size() + 1), commandPrefix);
   }
@@ -161,9 +151,7 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     return new AgentIdentity(name, hostAddress, Map.of("role", "role-of-" + name), encryptKey);
   }
 
-  /**
- * The number of members started so far.
- */
+  /** The number of members started so far. */
   int size() {
     return peers.size();
   }
@@ -183,9 +171,7 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
     awaitStatuses(observer, List.of(other), status);
   }
 
-  /**
- * Waits until all these members see each other as alive.
- */
+  /** Waits until all these members see each other as alive. */
   static void awaitAllAlive(Peer... members) {
     awaitAllAlive(List.of(members));
   }
@@ -218,9 +204,11 @@ final class MixedCluster implements BeforeEachCallback, AfterEachCallback {
   }
 
   /**
- * Repeats a query with increasing timeouts until the responses are as expected. The responses come from event handlers, which may start late on a busy machine.
- * @param ask sends the query with this timeout
- */
+   * Repeats a query with increasing timeouts until the responses are as expected. The responses
+   * come from event handlers, which may start late on a busy machine.
+   *
+   * @param ask sends the query with this timeout
+   */
   static <A> void awaitAnswers(Function<Duration, A> ask, Consumer<A> expected) {
     var time = new AtomicReference<>(SHORTEST_QUERY);
     await("answers")

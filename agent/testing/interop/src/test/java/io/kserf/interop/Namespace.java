@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A network namespace with its own interfaces, addresses and routes. It exists until it is closed and its last process has exited.
+ * A network namespace with its own interfaces, addresses and routes. It exists until it is closed
+ * and its last process has exited.
  */
 public final class Namespace implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -27,9 +28,7 @@ public final class Namespace implements AutoCloseable {
     this.commandPrefix = commandPrefix;
   }
 
-  /**
- * Creates a namespace. If this machine does not allow that, skips or fails the calling test.
- */
+  /** Creates a namespace. If this machine does not allow that, skips or fails the calling test. */
   public static Namespace create() {
     var whyNot = new StringBuilder();
     for (List<String> unshare : List.of(AS_ROOT, AS_USER)) {
@@ -51,9 +50,7 @@ public final class Namespace implements AutoCloseable {
             + whyNot);
   }
 
-  /**
- * Creates another namespace, which can be connected to this namespace with veth pairs.
- */
+  /** Creates another namespace, which can be connected to this namespace with veth pairs. */
   Namespace another() {
     return hold(
         with(commandPrefix, "unshare", "-n"), commandPrefix.subList(0, commandPrefix.size() - 2));
@@ -83,9 +80,7 @@ public final class Namespace implements AutoCloseable {
     return holder.pid();
   }
 
-  /**
- * A prefix that runs a command in the namespace.
- */
+  /** A prefix that runs a command in the namespace. */
   List<String> commandPrefix() {
     return commandPrefix;
   }

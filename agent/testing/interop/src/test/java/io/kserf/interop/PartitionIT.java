@@ -78,9 +78,7 @@ class PartitionIT {
     }
   }
 
-  /**
- * This simulates a firewall that blocks only incoming packets.
- */
+  /** This simulates a firewall that blocks only incoming packets. */
   @Test
   void aMemberThatCanSendButNotReceiveIsNamed() {
     cluster.encryptWith(MixedCluster.KEY);

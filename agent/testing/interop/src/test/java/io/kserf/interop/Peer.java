@@ -16,9 +16,7 @@ interface Peer extends AutoCloseable {
 
   String name();
 
-  /**
- * The gossip address, as {@code ip:port}.
- */
+  /** The gossip address, as {@code ip:port}. */
   String address();
 
   List<Seen> members();
@@ -41,24 +39,16 @@ interface Peer extends AutoCloseable {
    */
   Map<String, String> ask(Duration time);
 
-  /**
- * Leaves the cluster gracefully, and stops.
- */
+  /** Leaves the cluster gracefully, and stops. */
   void leave();
 
-  /**
- * Stops without leaving the cluster.
- */
+  /** Stops without leaving the cluster. */
   void kill();
 
-  /**
- * Restarts with the original configuration, without joining.
- */
+  /** Restarts with the original configuration, without joining. */
   void restart();
 
-  /**
- * The member's log since its first start.
- */
+  /** The member's log since its first start. */
   List<String> log();
 
   /** The status of each member that it lists, by name. */
@@ -70,9 +60,7 @@ interface Peer extends AutoCloseable {
     return members().stream().filter(member -> member.name().equals(other.name())).findFirst();
   }
 
-  /**
- * Stops the member if it is still running, and cleans up.
- */
+  /** Stops the member if it is still running, and cleans up. */
   @Override
   void close();
 }

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Normalizes command output by removing what varies between runs: addresses, times and the order of members.
+ * Normalizes command output by removing what varies between runs: addresses, times and the order of
+ * members.
  */
 final class Printed {
   private static final Map<Pattern, String> BY_CHANCE =
@@ -20,9 +21,7 @@ final class Printed {
                   "((?:\\w+_time|\\w+_queue|health_score|goroutines|version|max_procs)(?:\": \"| = ))[^\"\n]*"),
               "$1BY CHANCE");
 
-  /**
- * Consecutive lines of these kinds may appear in any order.
- */
+  /** Consecutive lines of these kinds may appear in any order. */
   private static final List<Pattern> UNORDERED =
       List.of(
           Pattern.compile("\t?(Ack|Response) from .*"),
@@ -33,8 +32,8 @@ final class Printed {
   private Printed() {}
 
   /**
- * @param names member names by IP address
- */
+   * @param names member names by IP address
+   */
   static CommandRun.Result normal(CommandRun.Result result, Map<String, String> names) {
     return new CommandRun.Result(
         result.exitCode(), normal(result.out(), names), normal(result.err(), names));

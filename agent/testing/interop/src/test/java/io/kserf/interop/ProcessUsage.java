@@ -9,9 +9,11 @@ import java.util.List;
 
 /**
  * A process's resource usage, read from {@code /proc}.
+ *
  * @param cpu the user and system time of all threads, with a resolution of 10 ms
  * @param residentBytes the resident set size (RSS)
- * @param proportionalBytes the proportional set size (PSS), which divides each shared page among the processes that map it
+ * @param proportionalBytes the proportional set size (PSS), which divides each shared page among
+ *     the processes that map it
  */
 record ProcessUsage(Duration cpu, long residentBytes, long proportionalBytes) {
   private static final int MILLIS_A_TICK = 10;

@@ -38,9 +38,9 @@ class RpcBenchmark {
   private AgentPeer ours;
 
   /**
- * @param answers responses per second
- * @param cpu the agent's CPU time per response, in microseconds
- */
+   * @param answers responses per second
+   * @param cpu the agent's CPU time per response, in microseconds
+   */
   private record Rate(double answers, double cpu) {}
 
   @BeforeEach
@@ -68,8 +68,9 @@ class RpcBenchmark {
   }
 
   /**
- * The agents take turns, and each agent's best turn counts, because other processes may be using the machine.
- */
+   * The agents take turns, and each agent's best turn counts, because other processes may be using
+   * the machine.
+   */
   @ParameterizedTest(name = "{0} connections, {1} requests under way on each")
   @CsvSource({"1, 1", "1, 32", "8, 1", "8, 32"})
   void members(int connections, int underWay) throws Exception {

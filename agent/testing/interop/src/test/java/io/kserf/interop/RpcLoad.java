@@ -13,14 +13,15 @@ import java.net.SocketTimeoutException;
 import java.util.Arrays;
 
 /**
- * A very cheap client that repeatedly requests the member list. It does not decode the responses, whose length is constant while no member changes, and checks only their first bytes.
+ * A very cheap client that repeatedly requests the member list. It does not decode the responses,
+ * whose length is constant while no member changes, and checks only their first bytes.
  */
 final class RpcLoad implements AutoCloseable {
   private static final long SEQ = 7;
 
   /**
- * The length of a response header: a map with two keys, an empty error, and the sequence number.
- */
+   * The length of a response header: a map with two keys, an empty error, and the sequence number.
+   */
   private static final int HEADER_BYTES = 13;
 
   private static final int SETTLE_MILLIS = 500;
@@ -31,9 +32,7 @@ final class RpcLoad implements AutoCloseable {
   private final byte[] answer;
   private final byte[] begin;
 
-  /**
- * Connects, and reads a first response to learn the length and header of all responses.
- */
+  /** Connects, and reads a first response to learn the length and header of all responses. */
   RpcLoad(InetSocketAddress agent) {
     try {
       socket = new Socket(agent.getAddress(), agent.getPort());
@@ -61,9 +60,7 @@ final class RpcLoad implements AutoCloseable {
     socket.getOutputStream().write(batch.toByteArray());
   }
 
-  /**
- * Reads until no more data arrives.
- */
+  /** Reads until no more data arrives. */
   private byte[] firstAnswer() throws IOException {
     write(request, 1);
     var bytes = new ByteArrayOutputStream();
@@ -85,10 +82,12 @@ final class RpcLoad implements AutoCloseable {
   }
 
   /**
- * Sends requests until the deadline, given as {@link System#nanoTime()}, and reads all responses.
- * @param underWay the number of requests in flight; if it is more than one, half of them are sent at a time
- * @return the number of responses
- */
+   * Sends requests until the deadline, given as {@link System#nanoTime()}, and reads all responses.
+   *
+   * @param underWay the number of requests in flight; if it is more than one, half of them are sent
+   *     at a time
+   * @return the number of responses
+   */
   long run(long deadline, int underWay) {
     int batch = Math.max(1, underWay / 2);
     int ahead = underWay - batch;

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs each command that needs an agent, with both programs against both agents. The exit code, stdout and stderr must match HashiCorp's, except for documented differences.
+ * Runs each command that needs an agent, with both programs against both agents. The exit code,
+ * stdout and stderr must match HashiCorp's, except for documented differences.
  */
 @Execution(ExecutionMode.SAME_THREAD)
 class SameCommandsIT {
@@ -30,9 +31,7 @@ class SameCommandsIT {
 
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
 
-  /**
- * An agent of either kind (web1), joined with one of HashiCorp's agents (web2).
- */
+  /** An agent of either kind (web1), joined with one of HashiCorp's agents (web2). */
   private record Pair(AgentPeer agent, AgentPeer other) {
     String rpcAddress() {
       return agent.identity().hostAddress().rpcAddress();

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs both programs with arguments that need no agent, or with an address where no agent listens. The exit code, stdout and stderr must match HashiCorp's, except for documented differences.
+ * Runs both programs with arguments that need no agent, or with an address where no agent listens.
+ * The exit code, stdout and stderr must match HashiCorp's, except for documented differences.
  */
 class SameMessagesIT {
   @TestFactory

@@ -19,9 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 @Execution(ExecutionMode.SAME_THREAD)
 class SameRefusalsIT {
-  /**
- * Some cases bind before they fail, so a concurrent build needs a different address.
- */
+  /** Some cases bind before they fail, so a concurrent build needs a different address. */
   private static final String IP = ip(ProcessHandle.current().pid());
 
   @TempDir Path folder;

@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * Runs recurring steps, one at a time, on the calling thread.
- */
+/** Runs recurring steps, one at a time, on the calling thread. */
 final class Schedule {
   interface Step {
     void take() throws Exception;
@@ -28,16 +26,12 @@ final class Schedule {
 
   private final List<Entry> entries = new ArrayList<>();
 
-  /**
- * Runs the step at this interval. Missed runs are skipped.
- */
+  /** Runs the step at this interval. Missed runs are skipped. */
   void every(Duration time, Step step) {
     entries.add(new Entry(time, step));
   }
 
-  /**
- * Runs the steps for this duration.
- */
+  /** Runs the steps for this duration. */
   void run(Duration time) throws Exception {
     long end = System.nanoTime() + time.toNanos();
     while (true) {
@@ -55,9 +49,7 @@ final class Schedule {
     }
   }
 
-  /**
- * The lowest number of runs of any step.
- */
+  /** The lowest number of runs of any step. */
   int runs() {
     return entries.stream().mapToInt(entry -> entry.runs).min().orElse(0);
   }

@@ -10,9 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * A terminal with a shell, provided by a private tmux server.
- */
+/** A terminal with a shell, provided by a private tmux server. */
 final class Screen implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
   private static final Lazy<Path> TMUX = new Lazy<>(FetchedBinary.TMUX::orSkip);
@@ -20,8 +18,8 @@ final class Screen implements AutoCloseable {
   private final Path socket;
 
   /**
- * @param folder an empty private directory with a short path
- */
+   * @param folder an empty private directory with a short path
+   */
   Screen(Path folder, int columns, int lines) {
     socket = folder.resolve("tmux");
     tmux("new-session", "-d", "-x", "" + columns, "-y", "" + lines, "PS1='$ ' TERM=screen sh");
@@ -64,9 +62,7 @@ final class Screen implements AutoCloseable {
     return text();
   }
 
-  /**
- * Whether echo and line editing are on, and the cursor is visible.
- */
+  /** Whether echo and line editing are on, and the cursor is visible. */
   boolean isClean() {
     type("clear; stty -a");
     String modes =

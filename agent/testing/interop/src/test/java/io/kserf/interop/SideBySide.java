@@ -10,16 +10,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Markdown tables that compare clusters of HashiCorp's agents, of Kserf's, and of both.
- */
+/** Markdown tables that compare clusters of HashiCorp's agents, of Kserf's, and of both. */
 final class SideBySide {
   private final Map<Integer, Map<BenchmarkKinds, Map<ClusterFigure, List<Double>>>> clusters =
       new TreeMap<>();
 
-  /**
- * Adds a result of one run. In a mixed cluster, only HashiCorp's members are measured.
- */
+  /** Adds a result of one run. In a mixed cluster, only HashiCorp's members are measured. */
   void add(int size, BenchmarkKinds kinds, ClusterFigure figure, double value) {
     clusters
         .computeIfAbsent(size, any -> new EnumMap<>(BenchmarkKinds.class))

@@ -33,9 +33,7 @@ class SideBySideBenchmark {
   private static final int CRASHES = 2;
   private static final Duration RPC_WINDOW = Duration.ofSeconds(5);
 
-  /**
- * Enough requests in flight that neither side sleeps between requests.
- */
+  /** Enough requests in flight that neither side sleeps between requests. */
   private static final int RPC_UNDER_WAY = 32;
 
   private final SideBySide table = new SideBySide();
@@ -59,7 +57,8 @@ class SideBySideBenchmark {
   @ParameterizedTest(name = "{0} agents, {1}, run {2}")
   @MethodSource("clusters")
   void measure(int size, BenchmarkKinds kinds, int run) throws InterruptedException {
-    System.out.printf("%d agents, %s, run %d of %d%n", size, kinds, run, RUNS); // This takes minutes.
+    System.out.printf(
+        "%d agents, %s, run %d of %d%n", size, kinds, run, RUNS); // This takes minutes.
     List<Binary> binaries = kinds.binaries(size);
     List<Integer> observers = observers(binaries);
     var figures = new EnumMap<ClusterFigure, Double>(ClusterFigure.class);
@@ -89,7 +88,9 @@ class SideBySideBenchmark {
             kinds, observers(binaries).stream().map(i -> measured.members().get(i).pid()).toList());
       }
     }
-    Thread.sleep(WINDOW.multipliedBy(2)); // Wait until the joins have settled and the JIT compilers are idle.
+    Thread.sleep(
+        WINDOW.multipliedBy(
+            2)); // Wait until the joins have settled and the JIT compilers are idle.
     try (var _ = new WakefulProcessors()) {
       var before = new EnumMap<BenchmarkKinds, Double>(BenchmarkKinds.class);
       pids.forEach((kinds, agents) -> before.put(kinds, cpuMillis(agents)));
@@ -118,9 +119,7 @@ class SideBySideBenchmark {
         .toList();
   }
 
-  /**
- * Measures one connection, after a warm-up round.
- */
+  /** Measures one connection, after a warm-up round. */
   private static double answersASecond(AgentPeer agent) {
     String address = agent.identity().hostAddress().rpcAddress();
     int colon = address.lastIndexOf(':');

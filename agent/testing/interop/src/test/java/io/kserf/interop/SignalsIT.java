@@ -48,15 +48,14 @@ class SignalsIT {
     awaitStatus(observer, agent, "left");
   }
 
-  /**
- * An interrupted agent abandons its leave after 3 s, and a busy machine may need longer.
- */
+  /** An interrupted agent abandons its leave after 3 s, and a busy machine may need longer. */
   private boolean leavesInTime() {
     if (agent.signal("INT") == 0) {
       return true;
     }
     cluster.expectComplaint("Failed to leave within 3 s");
-    cluster.expectComplaint("Refuting an alive message"); // The agent logs this about its previous run.
+    cluster.expectComplaint(
+        "Refuting an alive message"); // The agent logs this about its previous run.
     agent.restart();
     join();
     return false;

@@ -17,9 +17,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * A restarted agent rejoins its cluster, regardless of which kind of agent wrote the snapshot.
- */
+/** A restarted agent rejoins its cluster, regardless of which kind of agent wrote the snapshot. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(Succession.class)
 class SnapshotIT {
@@ -46,9 +44,7 @@ class SnapshotIT {
     return cluster.successor(member, succession.reader(), flags);
   }
 
-  /**
- * HashiCorp's agent may buffer its snapshot for a long time, and loses the buffer on SIGKILL.
- */
+  /** HashiCorp's agent may buffer its snapshot for a long time, and loses the buffer on SIGKILL. */
   private void stopWithoutALeave() {
     member.signal(member.isOurs() ? "KILL" : "TERM");
     awaitStatus(seed, member, "failed");
@@ -80,9 +76,7 @@ class SnapshotIT {
     assertThat(successor.userEvents()).containsExactly("after it came back");
   }
 
-  /**
- * Kserf writes the snapshot immediately, and HashiCorp's agent writes it when it stops.
- */
+  /** Kserf writes the snapshot immediately, and HashiCorp's agent writes it when it stops. */
   private void awaitRecorded(String line) {
     if (member.isOurs()) {
       await(line).atMost(SOON).until(() -> BackgroundProcess.lines(snapshot).contains(line));

@@ -37,7 +37,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Runs an encrypted cluster with three agents of each kind for a long time, with events, queries, tag changes, key rotations and restarts. Run it with {@code kserf-bench soak}.
+ * Runs an encrypted cluster with three agents of each kind for a long time, with events, queries,
+ * tag changes, key rotations and restarts. Run it with {@code kserf-bench soak}.
  */
 @Isolated
 class Soak {
@@ -49,14 +50,13 @@ class Soak {
   private static final Duration QUERY_TIME = Duration.ofSeconds(5);
   private static final List<String> SIGNALS = List.of("KILL", "TERM", "INT");
 
-  /**
- * Queries travel only by gossip, which occasionally misses a member, and are not repeated.
- */
+  /** Queries travel only by gossip, which occasionally misses a member, and are not repeated. */
   private static final double MISSED_ACKS = 0.02;
 
   /**
- * The memory that a process may use at the end, in addition to 1.5 times its usage after a third of the run.
- */
+   * The memory that a process may use at the end, in addition to 1.5 times its usage after a third
+   * of the run.
+   */
   private static final long LEEWAY_BYTES = 32 << 20;
 
   private static final Pattern FAILURE =
@@ -68,9 +68,7 @@ class Soak {
 
   private final List<SoakedMember> all = new ArrayList<>();
 
-  /**
- * The members that run the whole time. The other two are restarted repeatedly.
- */
+  /** The members that run the whole time. The other two are restarted repeatedly. */
   private final List<SoakedMember> steady = new ArrayList<>();
 
   private final List<SoakedMember> restarted = new ArrayList<>();

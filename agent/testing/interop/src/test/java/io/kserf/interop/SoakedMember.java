@@ -20,20 +20,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
-/**
- * A member of a soak test. It records the events that it received, and when it was down.
- */
+/** A member of a soak test. It records the events that it received, and when it was down. */
 final class SoakedMember implements AutoCloseable {
   static final String EVENT = "soak";
 
-  /**
- * Events sent within this time of an absence may be missed.
- */
+  /** Events sent within this time of an absence may be missed. */
   private static final Duration MARGIN = Duration.ofSeconds(5);
 
-  /**
- * A period in which the member may miss events and be reported as failed.
- */
+  /** A period in which the member may miss events and be reported as failed. */
   private record Absence(Instant from, Instant until) {}
 
   private final AgentPeer peer;
@@ -72,8 +66,9 @@ final class SoakedMember implements AutoCloseable {
   }
 
   /**
- * Stops the member with a signal, and waits until the others list it as left or failed, depending on the signal.
- */
+   * Stops the member with a signal, and waits until the others list it as left or failed, depending
+   * on the signal.
+   */
   void end(String signal, List<SoakedMember> others) {
     absences.add(new Absence(Instant.now(), Instant.MAX));
     client.close();

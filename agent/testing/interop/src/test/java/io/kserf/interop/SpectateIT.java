@@ -22,7 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests {@code kserf members}, {@code monitor} and {@code agent} with {@code -spectate}, against HashiCorp's agents with the ports and tags of Consul and Nomad.
+ * Tests {@code kserf members}, {@code monitor} and {@code agent} with {@code -spectate}, against
+ * HashiCorp's agents with the ports and tags of Consul and Nomad.
  */
 class SpectateIT {
   private static final String OTHER_KEY = "AAAAAAAAAAAAAAAAAAAAAA==";
@@ -143,9 +144,7 @@ class SpectateIT {
     }
   }
 
-  /**
- * This uses a shell, because Java cannot pass binary arguments.
- */
+  /** This uses a shell, because Java cannot pass binary arguments. */
   private static void sendConsulEvent(AgentPeer server) {
     String octal =
         CONSUL_EVENT.chars().mapToObj(c -> "\\%03o".formatted(c)).collect(Collectors.joining());

@@ -17,9 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * A spectator follows a cluster of HashiCorp's agents without the cluster noticing.
- */
+/** A spectator follows a cluster of HashiCorp's agents without the cluster noticing. */
 class SpectatorIT {
   private static final Duration INTERVAL = Duration.ofMillis(500);
 

@@ -41,8 +41,8 @@ class SpectatorSoak {
   private static final String EVENT = "soak";
 
   /**
- * Additional members run in this process, because hundreds of agents would overload one machine.
- */
+   * Additional members run in this process, because hundreds of agents would overload one machine.
+   */
   private static final int MAX_AGENTS = 6;
 
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
@@ -132,8 +132,10 @@ class SpectatorSoak {
   }
 
   /**
- * One member gets a new tag, crashes and restarts. Then the next member leaves and restarts. A member that has just started could not leave in time, because it has too many broadcasts queued.
- */
+   * One member gets a new tag, crashes and restarts. Then the next member leaves and restarts. A
+   * member that has just started could not leave in time, because it has too many broadcasts
+   * queued.
+   */
   private void change(List<AgentPeer> others) {
     int step = expectedChanges.size();
     AgentPeer member = others.get((step / 5 + (step % 5 < 3 ? 0 : 1)) % others.size());

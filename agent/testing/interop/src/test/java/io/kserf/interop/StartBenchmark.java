@@ -113,9 +113,7 @@ class StartBenchmark {
     }
   }
 
-  /**
- * Formats the minimum and the median.
- */
+  /** Formats the minimum and the median. */
   private static <T> String spread(List<T> of, ToDoubleFunction<T> value) {
     MeasuredValues figures = MeasuredValues.of(of.stream().mapToDouble(value));
     return String.format(Locale.ROOT, "%.0f (median %.0f)", figures.at(0), figures.at(0.5));

@@ -28,9 +28,7 @@ final class StatsdServer implements AutoCloseable {
     }
   }
 
-  /**
- * The listening address, in the format of the agent's configuration.
- */
+  /** The listening address, in the format of the agent's configuration. */
   String address() {
     return "127.0.0.1:" + socket.getLocalPort();
   }

@@ -16,9 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Checks what an agent sends to syslog, with {@code /dev} replaced by a test directory.
- */
+/** Checks what an agent sends to syslog, with {@code /dev} replaced by a test directory. */
 class SyslogIT {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -43,9 +41,7 @@ class SyslogIT {
     received = cluster.file("received");
   }
 
-  /**
- * A prefix that runs a program with the test's socket at {@code /dev/log}.
- */
+  /** A prefix that runs a program with the test's socket at {@code /dev/log}. */
   private List<String> withOurDaemon() {
     String mounts =
         """
@@ -96,8 +92,9 @@ class SyslogIT {
   }
 
   /**
- * The expected lines come from serf 0.11. serf itself does not run here, because its 20 ms timeout for the connection and for each line fails on a busy machine.
- */
+   * The expected lines come from serf 0.11. serf itself does not run here, because its 20 ms
+   * timeout for the connection and for each line fails on a busy machine.
+   */
   @Test
   void linesHaveTheirFacilityAndSeverityAndSerfsTag() throws IOException {
     Path config = cluster.file("syslog.json");

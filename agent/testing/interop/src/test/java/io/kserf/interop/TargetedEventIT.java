@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests targeted events in mixed clusters. Selected HashiCorp members receive a query, selected Kserf members receive an event, and other members receive nothing.
+ * Tests targeted events in mixed clusters. Selected HashiCorp members receive a query, selected
+ * Kserf members receive an event, and other members receive nothing.
  */
 class TargetedEventIT {
   @RegisterExtension final MixedCluster cluster = new MixedCluster();
@@ -64,8 +65,9 @@ class TargetedEventIT {
   }
 
   /**
- * In the "local" profile, each member sends a message only twice, which occasionally misses a member.
- */
+   * In the "local" profile, each member sends a message only twice, which occasionally misses a
+   * member.
+   */
   @BeforeEach
   void gossipMore() {
     cluster.inProfile("lan");

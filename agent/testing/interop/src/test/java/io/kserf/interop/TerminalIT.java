@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs long-running commands in a terminal, and checks what they show and the state in which they leave the terminal.
+ * Runs long-running commands in a terminal, and checks what they show and the state in which they
+ * leave the terminal.
  */
 class TerminalIT {
   @TempDir Path folder;

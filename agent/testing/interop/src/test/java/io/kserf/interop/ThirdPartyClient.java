@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Test programs that control an agent through third-party RPC clients, and print the same report in every language. Their arguments are an RPC address, a token, another member's gossip address, the cluster's key and a new key.
+ * Test programs that control an agent through third-party RPC clients, and print the same report in
+ * every language. Their arguments are an RPC address, a token, another member's gossip address, the
+ * cluster's key and a new key.
  */
 enum ThirdPartyClient {
-  /**
- * HashiCorp's own client.
- */
+  /** HashiCorp's own client. */
   GO,
   PYTHON,
   NODE;
@@ -21,9 +21,7 @@ enum ThirdPartyClient {
 
   private final Lazy<List<String>> command = new Lazy<>(this::prepare);
 
-  /**
- * If the language is not installed, skips the test, or fails it in CI.
- */
+  /** If the language is not installed, skips the test, or fails it in CI. */
   List<String> commandOrSkip() {
     return command.get();
   }

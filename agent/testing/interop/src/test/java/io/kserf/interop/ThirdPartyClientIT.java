@@ -71,8 +71,9 @@ class ThirdPartyClientIT {
   }
 
   /**
- * HashiCorp's agent may send a nameless ack and response when a query ends, because it can read from the closed channels before it notices the deadline.
- */
+   * HashiCorp's agent may send a nameless ack and response when a query ends, because it can read
+   * from the closed channels before it notices the deadline.
+   */
   private JsonNode withoutNamelessAnswers(JsonNode report) {
     if (binary == Binary.SERF && report.path("query") instanceof ObjectNode query) {
       if (query.path("acks") instanceof ArrayNode acks) {

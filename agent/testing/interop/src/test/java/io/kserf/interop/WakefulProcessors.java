@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Keeps all CPUs awake with idle-priority loops. An idle agent spends most of its CPU time on waking up, which costs more the deeper a CPU sleeps. Without these loops, a member would appear to use more CPU in a cluster whose other members use less.
+ * Keeps all CPUs awake with idle-priority loops. An idle agent spends most of its CPU time on
+ * waking up, which costs more the deeper a CPU sleeps. Without these loops, a member would appear
+ * to use more CPU in a cluster whose other members use less.
  */
 final class WakefulProcessors implements AutoCloseable {
   private static final List<String> LOOP =

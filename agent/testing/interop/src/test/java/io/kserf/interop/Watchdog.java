@@ -6,7 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Kills the tests' child processes when the test JVM exits, however it exits. It is a shell that reads pids, and kills the remaining processes when its input closes.
+ * Kills the tests' child processes when the test JVM exits, however it exits. It is a shell that
+ * reads pids, and kills the remaining processes when its input closes.
  */
 final class Watchdog {
   private static final String SCRIPT =

@@ -10,4 +10,3 @@
 package io.kserf.simulation;
 
 import org.jspecify.annotations.NullMarked;
-

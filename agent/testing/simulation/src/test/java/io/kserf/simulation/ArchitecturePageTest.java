@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks ARCHITECTURE.md, which names the file of each rule.
- */
+/** Checks ARCHITECTURE.md, which names the file of each rule. */
 class ArchitecturePageTest {
   private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
   private static final Pattern LINK = Pattern.compile("]\\(([^):#]+)\\)");

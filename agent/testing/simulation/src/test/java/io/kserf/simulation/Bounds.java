@@ -7,16 +7,20 @@ public final class Bounds {
   private Bounds() {}
 
   /**
- * The longest time until all members list each other after joins. Gossip takes a second or two, but occasionally misses a member, which a push/pull repairs. The first push/pull comes within two push/pull intervals, and the interval grows with the cluster.
- */
+   * The longest time until all members list each other after joins. Gossip takes a second or two,
+   * but occasionally misses a member, which a push/pull repairs. The first push/pull comes within
+   * two push/pull intervals, and the interval grows with the cluster.
+   */
   public static Duration convergence(int size) {
     int doublings = size <= 32 ? 0 : (int) Math.ceil(Math.log(size / 32.0) / Math.log(2));
     return Duration.ofSeconds(2L * 30 * (doublings + 1) + 5);
   }
 
   /**
- * The longest time until all members have detected a crash: the wait for the first probe, the failed probe, the longest suspicion, and gossip. Each member probes once per second in its own order, so the first probe almost always comes within three seconds.
- */
+   * The longest time until all members have detected a crash: the wait for the first probe, the
+   * failed probe, the longest suspicion, and gossip. Each member probes once per second in its own
+   * order, so the first probe almost always comes within three seconds.
+   */
   public static Duration detection(int size) {
     double scale = Math.max(1, Math.log10(size));
     double shortest = 4 * scale;

@@ -14,9 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks the class names of all modules.
- */
+/** Checks the class names of all modules. */
 class ClassNamesTest {
   private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
   private static final Set<String> NO_SOURCES = Set.of("target", ".git", "node_modules");

@@ -1,21 +1,20 @@
 package io.kserf.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kserf.simulation.cluster.ObservedStatuses;
 import io.kserf.simulation.cluster.VirtualCluster;
 import io.kserf.swim.Pacing;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** How long a join takes to reach all members, for each pacing. */
 class JoinPropagationTest {
   private static final int SIZE = 30;
   private static final int JOINS = 10;
 
-  /**
- * With 33 to 64 members, each member starts a push/pull every 60 seconds.
- */
+  /** With 33 to 64 members, each member starts a push/pull every 60 seconds. */
   private static final int TWO_PUSH_PULLS_MILLIS = 120_000;
 
   @Test
@@ -24,8 +23,9 @@ class JoinPropagationTest {
   }
 
   /**
- * The mean would mislead: with any pacing, gossip occasionally misses a member, which then learns of the join by push/pull.
- */
+   * The mean would mislead: with any pacing, gossip occasionally misses a member, which then learns
+   * of the join by push/pull.
+   */
   private static int medianMillisOfAJoin(Pacing pacing) {
     var cluster =
         new VirtualCluster(

@@ -1,5 +1,7 @@
 package io.kserf.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.simulation.cluster.SerfProcess;
@@ -12,7 +14,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A partitioned cluster becomes one again by itself, whatever split it and for how long. */
 class PartitionTest {
@@ -38,9 +39,7 @@ class PartitionTest {
     host.process().serf().setSeeds(found -> found.accept(addresses()));
   }
 
-  /**
- * The addresses that a name service would return now.
- */
+  /** The addresses that a name service would return now. */
   private List<JoinTarget> addresses() {
     return seeds.stream().map(seed -> new JoinTarget("", seed.address())).toList();
   }

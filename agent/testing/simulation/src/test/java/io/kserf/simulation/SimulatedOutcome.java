@@ -3,9 +3,7 @@ package io.kserf.simulation;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.runtime.CompletionHandler;
 
-/**
- * Holds the result of an operation once it has completed.
- */
+/** Holds the result of an operation once it has completed. */
 public final class SimulatedOutcome<T> implements CompletionHandler<T> {
   private boolean over;
   private SwimException failure;

@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests clusters of a few members, the most common size. With Serf's retransmission limit, a member misses a join in one in three clusters of eight on a single host, and in one in twenty on a network.
+ * Tests clusters of a few members, the most common size. With Serf's retransmission limit, a member
+ * misses a join in one in three clusters of eight on a single host, and in one in twenty on a
+ * network.
  */
 class SmallClusterTest {
   @ParameterizedTest
@@ -37,8 +39,9 @@ class SmallClusterTest {
   }
 
   /**
- * memberlist takes at least 13 seconds, because it waits for a confirmation from the member that crashed first.
- */
+   * memberlist takes at least 13 seconds, because it waits for a confirmation from the member that
+   * crashed first.
+   */
   @ParameterizedTest
   @ValueSource(ints = {3, 4})
   void aSecondCrashIsNoticedAsFastAsTheFirst(int size) {

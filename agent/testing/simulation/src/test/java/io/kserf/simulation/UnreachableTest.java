@@ -1,7 +1,12 @@
 package io.kserf.simulation;
 
-import io.kserf.serf.ClusterEvent.Members.Kind;
+import static io.kserf.serf.ClusterEvent.Members.Kind.FAILED;
+import static io.kserf.serf.ClusterEvent.Members.Kind.REACHABLE;
+import static io.kserf.serf.ClusterEvent.Members.Kind.UNREACHABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kserf.serf.ClusterEvent;
+import io.kserf.serf.ClusterEvent.Members.Kind;
 import io.kserf.serf.SerfMember;
 import io.kserf.simulation.cluster.SerfProcess;
 import io.kserf.simulation.cluster.VirtualCluster;
@@ -16,21 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static io.kserf.serf.ClusterEvent.Members.Kind.FAILED;
-import static io.kserf.serf.ClusterEvent.Members.Kind.REACHABLE;
-import static io.kserf.serf.ClusterEvent.Members.Kind.UNREACHABLE;
-import static org.assertj.core.api.Assertions.assertThat;
 
-/**
- * Checks when a slow member is reported as unreachable, and when it is declared failed.
- */
+/** Checks when a slow member is reported as unreachable, and when it is declared failed. */
 class UnreachableTest {
   private static final int SEEDS = 10;
   private static final Duration LONG_ENOUGH = Duration.ofSeconds(30);
 
-  /**
- * A cluster whose second host is about to suffer a fault.
- */
+  /** A cluster whose second host is about to suffer a fault. */
   private static final class Trial {
     private final VirtualCluster cluster;
     private final VirtualHost<SerfProcess> victim;
@@ -201,9 +198,7 @@ class UnreachableTest {
         });
   }
 
-  /**
- * Only the member's kernel answers, and the answer arrives after the probe timeout.
- */
+  /** Only the member's kernel answers, and the answer arrives after the probe timeout. */
   @Test
   void aLateConnectionKeepsAPausedProcessFromFailing() {
     trials(

@@ -20,9 +20,7 @@ class VirtualNetworkTest {
   private final VirtualHost<RecordingProcess> a = host("a", 1);
   private final VirtualHost<RecordingProcess> b = host("b", 2);
 
-  /**
- * Records packets, and answers streams.
- */
+  /** Records packets, and answers streams. */
   private static final class RecordingProcess implements HostProcess {
     private final HostServices services;
     private final List<Integer> datagrams = new ArrayList<>();

@@ -14,7 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A container, run as a local process. Its pid is stored in a file, so that the next stand-in can kill the process if this stand-in is killed. The file has one line: the pid, the start time, and the start of the last argument, by which {@code deploy/local/lib.sh} recognizes the process.
+ * A container, run as a local process. Its pid is stored in a file, so that the next stand-in can
+ * kill the process if this stand-in is killed. The file has one line: the pid, the start time, and
+ * the start of the last argument, by which {@code deploy/local/lib.sh} recognizes the process.
  */
 final class ContainerProcess {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerProcess.class.getName());
@@ -28,9 +30,10 @@ final class ContainerProcess {
   }
 
   /**
- * @param log the file to which stdout and stderr are appended; its directory and that of {@code pidFile} must exist
- * @throws UncheckedIOException if the program cannot be started
- */
+   * @param log the file to which stdout and stderr are appended; its directory and that of {@code
+   *     pidFile} must exist
+   * @throws UncheckedIOException if the program cannot be started
+   */
   static ContainerProcess start(
       List<String> command,
       Map<String, String> environment,
@@ -60,9 +63,7 @@ final class ContainerProcess {
     }
   }
 
-  /**
- * Kills the processes that an earlier stand-in left behind, identified by pid and start time.
- */
+  /** Kills the processes that an earlier stand-in left behind, identified by pid and start time. */
   static void endLeftOvers(Path pidDirectory) {
     try (Stream<Path> files = Files.list(pidDirectory)) {
       for (Path file : files.toList()) {
@@ -98,16 +99,12 @@ final class ContainerProcess {
     return process.isAlive();
   }
 
-  /**
- * Valid only after the process has exited. Signal N gives 128 + N.
- */
+  /** Valid only after the process has exited. Signal N gives 128 + N. */
   int exitCode() {
     return process.exitValue();
   }
 
-  /**
- * Sends SIGTERM, and SIGKILL after the grace period. Returns when the process has exited.
- */
+  /** Sends SIGTERM, and SIGKILL after the grace period. Returns when the process has exited. */
   void stop(Duration grace) throws InterruptedException {
     process.destroy();
     if (!process.waitFor(grace.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -10,9 +10,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Builds a container's environment like the kubelet, and expands {@code $(NAME)} references.
- */
+/** Builds a container's environment like the kubelet, and expands {@code $(NAME)} references. */
 final class Environment {
   private static final Pattern REFERENCE =
       Pattern.compile("\\$\\$|\\$\\(([A-Za-z_][A-Za-z0-9_.-]*)\\)");
@@ -55,8 +53,9 @@ final class Environment {
   }
 
   /**
- * Replaces {@code $(NAME)} with its value and {@code $$} with a dollar sign. Unknown names are left unchanged.
- */
+   * Replaces {@code $(NAME)} with its value and {@code $$} with a dollar sign. Unknown names are
+   * left unchanged.
+   */
   static String expand(String text, Map<String, String> values) {
     return REFERENCE
         .matcher(text)

@@ -13,9 +13,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A container's HTTP probe, which fails after a threshold of consecutive failures.
- */
+/** A container's HTTP probe, which fails after a threshold of consecutive failures. */
 final class HttpProbe {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(1)).build();
@@ -32,9 +30,7 @@ final class HttpProbe {
     this.failureThreshold = failureThreshold;
   }
 
-  /**
- * Returns null if the container has no such probe.
- */
+  /** Returns null if the container has no such probe. */
   static @Nullable HttpProbe of(@Nullable Probe probe, Container container, String address) {
     if (probe == null) {
       return null;

@@ -12,9 +12,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The main class. It stands in for the kubelets of a few nodes until it receives SIGTERM.
- */
+/** The main class. It stands in for the kubelets of a few nodes until it receives SIGTERM. */
 public final class KubeletStandIn {
   private static final Logger LOG = LoggerFactory.getLogger(KubeletStandIn.class.getName());
   private static final Duration TICK = Duration.ofSeconds(1);

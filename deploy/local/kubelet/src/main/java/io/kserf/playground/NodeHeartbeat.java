@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Registers one Node and keeps it Ready, like a kubelet. It renews the Lease every 10 s, rewrites the status if Kubernetes has marked the node not ready, and registers the Node again if it was deleted.
+ * Registers one Node and keeps it Ready, like a kubelet. It renews the Lease every 10 s, rewrites
+ * the status if Kubernetes has marked the node not ready, and registers the Node again if it was
+ * deleted.
  */
 final class NodeHeartbeat {
   private static final int LEASE_SECONDS = 40;
@@ -44,9 +46,7 @@ final class NodeHeartbeat {
     this.isOn = isOn;
   }
 
-  /**
- * Creates or adopts the Node, and reports it as Ready.
- */
+  /** Creates or adopts the Node, and reports it as Ready. */
   void register() {
     writeNode();
     beat();
@@ -57,9 +57,7 @@ final class NodeHeartbeat {
     writeStatus();
   }
 
-  /**
- * Renews the Lease when it is due, and immediately after the node is turned on again.
- */
+  /** Renews the Lease when it is due, and immediately after the node is turned on again. */
   void beat() {
     long now = System.nanoTime();
     if (!isOn.getAsBoolean()) {
@@ -86,8 +84,8 @@ final class NodeHeartbeat {
   }
 
   /**
- * Returns the Node with a new kubelet status, keeping the conditions that other controllers own.
- */
+   * Returns the Node with a new kubelet status, keeping the conditions that other controllers own.
+   */
   static Node withStatus(Node known, NodeStatus status) {
     return new NodeBuilder(known)
         .withNewStatusLike(status)

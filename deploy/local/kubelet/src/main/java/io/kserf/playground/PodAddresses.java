@@ -19,8 +19,8 @@ final class PodAddresses {
   private int next;
 
   /**
- * @param network the first three octets of the addresses, such as {@code 127.0.10}
- */
+   * @param network the first three octets of the addresses, such as {@code 127.0.10}
+   */
   PodAddresses(String network) {
     this.network = network;
   }

@@ -15,13 +15,12 @@ import java.util.List;
 
 /**
  * The status that a kubelet would report for a pod.
+ *
  * @param restarts how often the container has restarted
  */
 record PodReport(ContainerState state, boolean ready, int restarts) {
 
-  /**
- * Returns the pod with this status, keeping the conditions that other controllers own.
- */
+  /** Returns the pod with this status, keeping the conditions that other controllers own. */
   Pod applyTo(Pod pod, StandInNode node) {
     boolean everRan = state.getRunning() != null || restarts > 0;
     return new PodBuilder(pod)

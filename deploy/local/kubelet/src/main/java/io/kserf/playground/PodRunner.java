@@ -10,9 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/**
- * Watches the pods that are bound to the stand-in's nodes, and starts a worker for each.
- */
+/** Watches the pods that are bound to the stand-in's nodes, and starts a worker for each. */
 final class PodRunner implements ResourceEventHandler<Pod> {
   private final KubernetesClient client;
   private final StandInOptions options;
@@ -37,8 +35,9 @@ final class PodRunner implements ResourceEventHandler<Pod> {
   }
 
   /**
- * Stops all processes gracefully, and waits until they have exited. The pods remain, so the next stand-in runs them again.
- */
+   * Stops all processes gracefully, and waits until they have exited. The pods remain, so the next
+   * stand-in runs them again.
+   */
   void stop() {
     synchronized (this) {
       stopping = true;

@@ -23,9 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs one pod on its own thread, from the time the pod is bound to a node until it is deleted.
- */
+/** Runs one pod on its own thread, from the time the pod is bound to a node until it is deleted. */
 final class PodWorker implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(PodWorker.class.getName());
   private static final Duration TICK = Duration.ofMillis(500);
@@ -62,17 +60,16 @@ final class PodWorker implements Runnable {
     return isOnHostNetwork(pod) ? node.hostIp() : node.podIp();
   }
 
-  /**
- * Stops the container gracefully.
- */
+  /** Stops the container gracefully. */
   void end() {
     deletePod = false;
     endRequested.countDown();
   }
 
   /**
- * Stops the container of a deleted pod, and then confirms the deletion, which the API server waits for.
- */
+   * Stops the container of a deleted pod, and then confirms the deletion, which the API server
+   * waits for.
+   */
   void endAndConfirmDeletion() {
     deletePod = true;
     endRequested.countDown();
@@ -131,8 +128,9 @@ final class PodWorker implements Runnable {
   }
 
   /**
- * Waits for the restart delay, or until the node is turned on again, because a freshly started kubelet has no record of earlier crashes. Returns true if the pod must stop instead.
- */
+   * Waits for the restart delay, or until the node is turned on again, because a freshly started
+   * kubelet has no record of earlier crashes. Returns true if the pod must stop instead.
+   */
   private boolean endsBeforeItsRestart() throws InterruptedException {
     long exited = System.nanoTime();
     boolean wasOff = false;
@@ -172,9 +170,7 @@ final class PodWorker implements Runnable {
     }
   }
 
-  /**
- * Returns when the process has exited or the pod must stop.
- */
+  /** Returns when the process has exited or the pod must stop. */
   private void watch(ContainerProcess process, Volumes volumes) throws InterruptedException {
     HttpProbe readiness = HttpProbe.of(container.getReadinessProbe(), container, address());
     HttpProbe liveness = HttpProbe.of(container.getLivenessProbe(), container, address());
@@ -203,9 +199,7 @@ final class PodWorker implements Runnable {
     }
   }
 
-  /**
- * Waits for this time, and returns true early if the pod must stop.
- */
+  /** Waits for this time, and returns true early if the pod must stop. */
   private boolean awaitEnd(Duration time) throws InterruptedException {
     return endRequested.await(time.toMillis(), TimeUnit.MILLISECONDS);
   }

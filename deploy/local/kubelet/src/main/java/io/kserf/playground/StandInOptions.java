@@ -31,8 +31,9 @@ record StandInOptions(
   }
 
   /**
- * Whether the user has turned the node off, which a file with the node's name records. The node's kubelet then reports nothing and starts nothing.
- */
+   * Whether the user has turned the node off, which a file with the node's name records. The node's
+   * kubelet then reports nothing and starts nothing.
+   */
   boolean isOff(StandInNode node) {
     return Files.exists(state.resolve("off").resolve(node.name()));
   }

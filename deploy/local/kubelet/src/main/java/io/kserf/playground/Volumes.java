@@ -20,9 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Provides a pod's ConfigMap, Secret, emptyDir and hostPath volumes as local directories.
- */
+/** Provides a pod's ConfigMap, Secret, emptyDir and hostPath volumes as local directories. */
 final class Volumes {
   private final KubernetesClient client;
   private final Pod pod;
@@ -30,9 +28,9 @@ final class Volumes {
   private final Path nodeDirectory;
 
   /**
- * @param podDirectory holds the volumes that live as long as the pod
- * @param nodeDirectory holds hostPath volumes, which outlive the pod
- */
+   * @param podDirectory holds the volumes that live as long as the pod
+   * @param nodeDirectory holds hostPath volumes, which outlive the pod
+   */
   Volumes(KubernetesClient client, Pod pod, Path podDirectory, Path nodeDirectory) {
     this.client = client;
     this.pod = pod;
@@ -41,10 +39,11 @@ final class Volumes {
   }
 
   /**
- * Writes the current content of the volumes. Unchanged files are not touched.
- * @return false while a required ConfigMap or Secret is missing
- * @throws UnsupportedPod if the stand-in does not support a volume's type
- */
+   * Writes the current content of the volumes. Unchanged files are not touched.
+   *
+   * @return false while a required ConfigMap or Secret is missing
+   * @throws UnsupportedPod if the stand-in does not support a volume's type
+   */
   boolean refresh() {
     boolean complete = true;
     for (Volume volume : pod.getSpec().getVolumes()) {
@@ -58,9 +57,7 @@ final class Volumes {
     return complete;
   }
 
-  /**
- * Adds the local paths of the container's volume mounts to the map.
- */
+  /** Adds the local paths of the container's volume mounts to the map. */
   PathMap mounts(PathMap paths) {
     Map<String, Volume> byName =
         pod.getSpec().getVolumes().stream().collect(Collectors.toMap(Volume::getName, v -> v));

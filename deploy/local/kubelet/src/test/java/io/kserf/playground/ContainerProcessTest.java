@@ -9,9 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ContainerProcessTest {
-  /**
- * A stand-in that is killed while it starts a container leaves an empty pid file behind.
- */
+  /** A stand-in that is killed while it starts a container leaves an empty pid file behind. */
   @Test
   void anEmptyPidFileIsRemovedAndTheOthersAreRead(@TempDir Path pidDirectory) throws IOException {
     Files.createFile(pidDirectory.resolve("a.pid"));

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Checks that {@link AdvertisedAddress} picks the same address as HashiCorp's serf, for various interfaces and routes. The hosts are network namespaces in which serf runs briefly.
+ * Checks that {@link AdvertisedAddress} picks the same address as HashiCorp's serf, for various
+ * interfaces and routes. The hosts are network namespaces in which serf runs briefly.
  */
 class PickedAddressIT {
   private static final Pattern PICKED =

@@ -2,17 +2,15 @@ package io.kserf.simulation.cluster;
 
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.MemberStatus;
-import io.kserf.serf.SerfMember;
 import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.simulation.VirtualHost;
 import io.kserf.simulation.VirtualNetwork;
 import io.kserf.simulation.VirtualTime;
-import io.kserf.simulation.oracle.Oracles;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.SwimConfig.Profile;
 import io.kserf.swim.SwimConfig;
+import io.kserf.swim.SwimConfig.Profile;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.membership.JoinTarget;
 import io.kserf.swim.runtime.CompletionHandler;
@@ -26,7 +24,6 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The hosts {@code n0}, {@code n1}, … on one network. Each runs a Serf member, by default with the

@@ -8,8 +8,10 @@ import org.junit.jupiter.api.Test;
 
 class FlipFlopTest {
   /**
- * Two members lose 80 % of their packets. With this seed, a suspect message is lost and the following dead message arrives. Members must verify a dead message that no suspicion preceded, or they would all declare a healthy member failed.
- */
+   * Two members lose 80 % of their packets. With this seed, a suspect message is lost and the
+   * following dead message arrives. Members must verify a dead message that no suspicion preceded,
+   * or they would all declare a healthy member failed.
+   */
   @Test
   void membersWithBadLinksDeclareNoHealthyMemberFailed() {
     var report = new Report(_ -> {});
