@@ -13,11 +13,6 @@ import java.util.List;
 /** Only for {@code kserf help}: the launcher starts the agent, which is another main class. */
 final class AgentHelpCommand implements Command {
   @Override
-  public String synopsis() {
-    return "Runs an agent";
-  }
-
-  @Override
   public Help help() {
     return AgentHelp.HELP;
   }
@@ -28,7 +23,7 @@ final class AgentHelpCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    throw new CommandException("The agent is started with bin/kserf agent, not with this class.");
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
+    throw new CommandException("This class cannot start an agent. Run bin/kserf agent instead.");
   }
 }

@@ -1,5 +1,7 @@
 package io.kserf.cli;
 
+import static java.util.Map.entry;
+
 import io.kserf.cli.admin.ForceLeaveCommand;
 import io.kserf.cli.admin.InfoCommand;
 import io.kserf.cli.admin.JoinCommand;
@@ -20,47 +22,49 @@ import io.kserf.cli.messages.QueryCommand;
 import io.kserf.cli.messages.ReachabilityCommand;
 import io.kserf.cli.packet.PacketCommand;
 import io.kserf.cli.ui.UiCommand;
-import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.daemon.flags.GoFlags;
-import io.kserf.daemon.flags.Help;
 import java.io.PrintStream;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Finds the command in the arguments, as {@code serf} does, and runs it. */
 final class Cli {
-  static final int SUCCESS = 0;
-  static final int FAILED = 1;
+  /** Serf's exit code for a missing or unknown command. */
   static final int NO_COMMAND = 127;
+
+  /** The synopsis of each command, by name. */
+  static final SortedMap<String, String> SYNOPSES =
+      new TreeMap<>(
+          Map.ofEntries(
+              entry("agent", "Runs an agent"),
+              entry("completion", "Generates shell completion scripts"),
+              entry("doctor", "Diagnoses problems with an agent, its host or the network"),
+              entry("event", "Sends a user event to all members or to selected members"),
+              entry("force-leave", "Marks a failed member as left"),
+              entry("info", "Shows the agent's state"),
+              entry("join", "Joins the agent to a cluster"),
+              entry("keygen", "Generates a new encryption key"),
+              entry("keys", "Lists or changes the cluster's encryption keys"),
+              entry("kubectl", "Runs a command against a SerfCluster on Kubernetes"),
+              entry("leave", "Gracefully leaves the cluster and stops the agent"),
+              entry("members", "Lists the members of the cluster"),
+              entry("monitor", "Streams the agent's log and events"),
+              entry("packet", "Decodes captured gossip"),
+              entry("query", "Sends a query to the cluster and prints the responses"),
+              entry("reachability", "Tests whether all members are reachable"),
+              entry("rtt", "Estimates the round-trip time between two members"),
+              entry("tags", "Changes the agent's tags"),
+              entry("ui", "Shows the cluster on a web page"),
+              entry("version", "Prints the version")));
 
   private static final int SYNOPSIS_COLUMN = 16;
   private static final Set<String> VERSION_FLAGS = Set.of("-v", "--version");
   private static final Set<String> HELP_FLAGS = Set.of("-h", "-help", "--help");
-
-  private static final List<String> NAMES =
-      List.of(
-          "agent",
-          "completion",
-          "doctor",
-          "event",
-          "force-leave",
-          "info",
-          "join",
-          "keygen",
-          "keys",
-          "kubectl",
-          "leave",
-          "members",
-          "monitor",
-          "packet",
-          "query",
-          "reachability",
-          "rtt",
-          "tags",
-          "ui",
-          "version");
 
   private final CommandConsole console;
 
@@ -68,8 +72,8 @@ final class Cli {
     this.console = console;
   }
 
-  // A switch and no map of constructors: making the lambdas would take as long as the rest.
-  private static Optional<Command> command(String name) {
+  // A map of constructors would double the start time, because each one needs a lambda.
+  static Optional<Command> command(String name) {
     return Optional.ofNullable(
         switch (name) {
           case "agent" -> new AgentHelpCommand();
@@ -96,125 +100,75 @@ final class Cli {
         });
   }
 
-  /** The help of a command; empty if there is no such command. */
-  static Optional<Help> help(String name) {
-    return command(name).map(Command::help);
-  }
-
-  /** The flags of a command; empty if there is no such command. */
-  static Optional<GoFlags> flags(String name, AgentFlags agent) {
-    return command(name).map(command -> command.flags(agent));
-  }
-
-  /** All commands, for shell completion. */
-  static List<Completion.Entry> entries() {
-    List<Completion.Entry> entries = new ArrayList<>();
-    for (String name : NAMES) {
-      command(name).ifPresent(command -> entries.add(Completion.Entry.of(name, command)));
-    }
-    CompletionCandidates names = CompletionCandidates.words(NAMES.toArray(String[]::new));
-    entries.add(new Completion.Entry("help", "Shows the help of a command", List.of(), names));
-    return entries;
-  }
-
-  /**
-   * @param words after {@code kserf}
-   * @return the exit code
-   */
+  /** Runs the arguments that follow {@code kserf}, and returns the exit code. */
   int run(List<String> words) {
-    if (words.stream().anyMatch(VERSION_FLAGS::contains)) {
-      return new VersionCommand().run(List.of(), console);
+    if (!words.isEmpty() && words.getFirst().equals(CompletionCommand.REQUEST)) {
+      CompletionCommand.complete(words.subList(1, words.size()), console);
+      return 0;
+    }
+    if (!Collections.disjoint(words, VERSION_FLAGS)) {
+      return run(new VersionCommand(), List.of());
     }
     int index = 0;
     while (index < words.size() && words.get(index).startsWith("-")) {
       index++;
     }
-    List<String> flags = words.subList(0, index);
-    boolean helpWanted = flags.stream().anyMatch(HELP_FLAGS::contains);
+    boolean helpWanted = asksForHelp(words.subList(0, index));
+    boolean hasLeadingFlags = index > 0;
+    if (index < words.size() && words.get(index).equals("help")) {
+      helpWanted = true;
+      index++;
+    }
     if (index == words.size()) {
-      usage();
-      return helpWanted ? SUCCESS : NO_COMMAND;
+      printUsage();
+      return helpWanted ? 0 : NO_COMMAND;
     }
-    List<String> rest = words.subList(index + 1, words.size());
-    if (words.get(index).equals("help")) {
-      return help(rest);
-    }
-    Optional<Command> found = command(words.get(index));
-    if (found.isEmpty()) {
-      usage();
+    Command command = command(words.get(index)).orElse(null);
+    if (command == null) {
+      printUsage();
+      console.err().println(UnknownCommand.message(words.get(index), SYNOPSES.keySet()));
       return NO_COMMAND;
     }
-    Command command = found.get();
+    List<String> rest = words.subList(index + 1, words.size());
     if (helpWanted || asksForHelp(rest)) {
-      print(console.err(), command.help());
-      return SUCCESS;
+      console.err().println(command.help().text());
+      return 0;
     }
-    if (!flags.isEmpty()) {
+    if (hasLeadingFlags) {
       console.err().println("Invalid flags before the subcommand. If these flags are for");
-      console.err().println("the subcommand, please put them after the subcommand.");
-      console.err().println();
-      print(console.err(), command.help());
-      return FAILED;
+      console.err().println("the subcommand, please put them after the subcommand.\n");
+      console.err().println(command.help().text());
+      return 1;
     }
     return run(command, rest);
   }
 
   private int run(Command command, List<String> words) {
     try {
-      return command.run(words, console);
+      var agent = new AgentFlags(console.environment());
+      GoFlags flags = command.flags(agent);
+      // As in Serf, a command that has no flags does not reject any.
+      return command.run(flags.all().isEmpty() ? words : flags.parse(words), agent, console);
     } catch (GoFlags.BadFlagException e) {
       console.err().println(e.getMessage());
-      print(console.out(), command.help());
+      console.out().println(command.help().text());
     } catch (CommandException e) {
-      report(command, e);
+      e.print(console, command);
     }
-    return FAILED;
-  }
-
-  private void report(Command command, CommandException failure) {
-    String message = String.valueOf(failure.getMessage());
-    if (!message.isEmpty()) {
-      console.out().println(message);
-    }
-    if (failure.misused()) {
-      console.out().print(message.isEmpty() ? "" : "\n");
-      print(console.out(), command.help());
-    }
-    if (!failure.advice().isEmpty()) {
-      console.out().flush();
-      console.err().println("(" + failure.advice() + ")");
-    }
-  }
-
-  /** {@code kserf help [COMMAND]}. */
-  private int help(List<String> words) {
-    Optional<Command> command = words.isEmpty() ? Optional.empty() : command(words.getFirst());
-    if (command.isEmpty()) {
-      usage();
-      return words.isEmpty() ? SUCCESS : NO_COMMAND;
-    }
-    print(console.err(), command.get().help());
-    return SUCCESS;
+    return 1;
   }
 
   private static boolean asksForHelp(List<String> words) {
     int end = words.indexOf("--");
-    return words.subList(0, end < 0 ? words.size() : end).stream().anyMatch(HELP_FLAGS::contains);
+    return !Collections.disjoint(words.subList(0, end < 0 ? words.size() : end), HELP_FLAGS);
   }
 
-  private void usage() {
+  private void printUsage() {
     PrintStream err = console.err();
-    err.println("Usage: kserf [--version] [--help] <command> [<args>]");
+    err.println("Usage: kserf [--version] [--help] <command> [<args>]\n\nAvailable commands are:");
+    SYNOPSES.forEach(
+        (name, synopsis) ->
+            err.println("    " + name + " ".repeat(SYNOPSIS_COLUMN - name.length()) + synopsis));
     err.println();
-    err.println("Available commands are:");
-    for (String name : NAMES) {
-      String synopsis = command(name).map(Command::synopsis).orElse("");
-      err.println("    " + name + " ".repeat(SYNOPSIS_COLUMN - name.length()) + synopsis);
-    }
-    err.println();
-  }
-
-  private static void print(PrintStream to, Help help) {
-    to.println(help.text());
   }
 }

@@ -15,24 +15,19 @@ public final class ForceLeaveCommand implements Command {
   private boolean prune;
 
   @Override
-  public String synopsis() {
-    return "Declares that a failed member has left";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "force-leave [options] NAME",
         """
-        Declares that a failed member has left, so that others stop trying to reach it. A member
-        that is alive after all joins again by itself.
+        Marks a failed member as left, so that other members stop trying to reconnect to it. If the
+        member is in fact alive, it rejoins automatically.
         """,
         """
-        -prune                    Also removes the member from the list of members.
+        -prune                    Also removes the member from the member list.
         """
             + AgentFlags.HELP,
         List.of("kserf force-leave web3", "kserf force-leave -prune web3"),
-        "0 if the leave was broadcast, even for an unknown name; else 1");
+        "0 if the leave was broadcast, even for an unknown name, otherwise 1");
   }
 
   @Override
@@ -46,9 +41,7 @@ public final class ForceLeaveCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    List<String> args = flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     if (args.size() != 1) {
       throw CommandException.misuse("A node name must be specified to force leave.");
     }

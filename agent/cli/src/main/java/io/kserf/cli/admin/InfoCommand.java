@@ -17,23 +17,18 @@ public final class InfoCommand implements Command {
   private String format = OutputFormat.DEFAULT;
 
   @Override
-  public String synopsis() {
-    return "Shows the agent's state";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "info [options]",
         """
-        Shows the agent's state: its name, tags, handlers, clocks and queues.
+        Shows the agent's state: its name, tags, event handlers, Lamport clocks and queues.
         """,
         """
-        -format=text              text or json
+        -format=text              Output format: text or json.
         """
             + AgentFlags.HELP,
         List.of("kserf info", "kserf info -format=json"),
-        "0 if the agent has answered, 1 if not");
+        "0 on success, 1 if the agent did not respond");
   }
 
   @Override
@@ -42,9 +37,7 @@ public final class InfoCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     Map<String, Map<String, String>> sections = new TreeMap<>();
     try (RpcClient client = agent.connect()) {
       client.stats().forEach((name, entries) -> sections.put(name, new TreeMap<>(entries)));

@@ -22,26 +22,22 @@ public final class JoinCommand implements Command {
   private boolean replay;
 
   @Override
-  public String synopsis() {
-    return "Lets the agent join a cluster";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "join [options] ADDRESS...",
         """
-        Lets the agent join the cluster of the members at these addresses (host or host:port). One
-        answer is enough: the command ends at most two seconds later, and prints how many have answered.
+        Tells the agent to join the cluster of the members at these addresses (host or host:port). One
+        response is enough: the command exits at most two seconds after it, and prints how many
+        members responded.
         """,
         """
-        -replay                   Also delivers user events that the cluster remembers from before.
+        -replay                   Also delivers the past user events that the cluster still remembers.
         """
             + AgentFlags.HELP,
         List.of(
             "kserf join 10.0.0.2",
             "kserf join -replay web2.example.org:7946 web3.example.org:7946"),
-        "0 if at least one member was reached, else 1");
+        "0 if at least one member was reached, otherwise 1");
   }
 
   @Override
@@ -50,9 +46,7 @@ public final class JoinCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    List<String> args = flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     if (args.isEmpty()) {
       throw CommandException.misuse("At least one address to join must be specified.");
     }

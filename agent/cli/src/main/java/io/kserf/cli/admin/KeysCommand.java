@@ -22,27 +22,22 @@ public final class KeysCommand implements Command {
   private boolean list;
 
   @Override
-  public String synopsis() {
-    return "Changes or shows the cluster's encryption keys";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "keys [options]",
         """
-        Changes or shows the keys that encrypt the cluster's gossip, on all members; exactly one of the
-        first four options says how. To rotate: install the new key, use it, then remove the old one.
+        Lists or changes the keys that encrypt gossip, on all members. Specify exactly one of the
+        first four options. To rotate keys, install the new key, use it, and then remove the old key.
         """,
         """
         -install=KEY              Adds a key to every member's keyring.
-        -use=KEY                  Makes an installed key the one that members encrypt with.
-        -remove=KEY               Removes a key, which must not be in use.
-        -list                     Shows every key, and how many members hold it.
+        -use=KEY                  Makes an installed key the primary key, which encrypts messages.
+        -remove=KEY               Removes a key. The primary key cannot be removed.
+        -list                     Lists every key and the number of members that have it.
         """
             + AgentFlags.HELP,
         List.of("kserf keys -list", "kserf keys -install $KEY", "kserf keys -use $KEY"),
-        "0 if every member has done it, 1 if one has not");
+        "0 if the operation succeeded on every member, otherwise 1");
   }
 
   @Override
@@ -56,9 +51,7 @@ public final class KeysCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     long actions =
         Stream.of(install, use, remove).filter(key -> !key.isEmpty()).count() + (list ? 1 : 0);
     if (actions == 0) {

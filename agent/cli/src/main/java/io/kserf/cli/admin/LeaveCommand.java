@@ -12,20 +12,16 @@ import java.util.List;
 
 public final class LeaveCommand implements Command {
   @Override
-  public String synopsis() {
-    return "Lets the agent leave the cluster and stop";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "leave [options]",
         """
-        Lets the agent leave the cluster and stop. Members list it as left, not as failed.
+        Tells the agent to leave the cluster gracefully and stop. Other members list it as left rather
+        than failed.
         """,
         AgentFlags.HELP,
         List.of("kserf leave", "kserf leave -rpc-addr 10.0.0.2:7373"),
-        "0 when it has left, 1 if it could not");
+        "0 if the agent left, otherwise 1");
   }
 
   @Override
@@ -34,9 +30,7 @@ public final class LeaveCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     try (RpcClient client = agent.connect()) {
       client.leave();
     } catch (RpcException e) {

@@ -21,21 +21,16 @@ public final class RttCommand implements Command {
   private static final int SHOWN_DIGITS = 3;
 
   @Override
-  public String synopsis() {
-    return "Estimates the round trip time between members";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "rtt [options] NODE1 [NODE2]",
         """
-        Estimates the round trip time between two members from their network coordinates, and sends
-        nothing for it. Without NODE2, the other one is the agent.
+        Estimates the round-trip time between two members from their network coordinates, without
+        sending them any packets. NODE2 defaults to the agent itself.
         """,
         AgentFlags.HELP,
         List.of("kserf rtt web2", "kserf rtt web2 web3"),
-        "0, or 1 if the coordinates are not known");
+        "0 on success, 1 if a coordinate is unknown");
   }
 
   @Override
@@ -49,9 +44,7 @@ public final class RttCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    List<String> args = flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     try (RpcClient client = agent.connect()) {
       if (args.isEmpty() || args.size() > 2) {
         throw CommandException.misuse("One or two node names must be specified");

@@ -17,17 +17,12 @@ public final class TagsCommand implements Command {
   private final List<String> delete = new ArrayList<>();
 
   @Override
-  public String synopsis() {
-    return "Changes the agent's tags";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "tags [options]",
         """
-        Changes the agent's own tags in the whole cluster; at least one of the first two options is
-        needed. Deletes come before sets.
+        Changes the agent's tags and announces them to the cluster. Specify at least one of the first
+        two options. Tags are deleted before new values are set.
         """,
         """
         -set KEY=VALUE            Adds or changes a tag; may be repeated.
@@ -35,7 +30,7 @@ public final class TagsCommand implements Command {
         """
             + AgentFlags.HELP,
         List.of("kserf tags -set role=web -set zone=eu1", "kserf tags -delete canary"),
-        "0 if the tags were changed, else 1");
+        "0 if the tags were changed, otherwise 1");
   }
 
   @Override
@@ -44,9 +39,7 @@ public final class TagsCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     if (set.isEmpty() && delete.isEmpty()) {
       throw CommandException.helpOnly();
     }

@@ -18,16 +18,16 @@ import java.util.Optional;
 public final class AgentFlags {
   public static final String HELP =
       """
-      -rpc-addr=127.0.0.1:7373  RPC address of the agent, or unix:/path for its socket.
-                                Default: SERF_RPC_ADDR from the environment.
-      -rpc-auth=""              RPC key of the agent. Default: SERF_RPC_AUTH from the
-                                environment.
-      -rpc-tls-ca=FILE          Uses TLS. The agent's certificate must be signed by a CA in
-                                this PEM file. Default: SERF_RPC_TLS_CA.
-      -rpc-tls-cert=FILE        Certificate to show the agent, with its key in the same file
-      -rpc-tls-key=FILE         or in this one. Default: SERF_RPC_TLS_CERT, SERF_RPC_TLS_KEY.
-      -rpc-tls-server-name=NAME Name that the agent's certificate must bear, where that is not
-                                the host of -rpc-addr. Default: SERF_RPC_TLS_SERVER_NAME.
+      -rpc-addr=127.0.0.1:7373  The agent's RPC address, or unix:/path for a Unix socket. Default:
+                                SERF_RPC_ADDR from the environment.
+      -rpc-auth=""              The agent's RPC key. Default: SERF_RPC_AUTH.
+      -rpc-tls-ca=FILE          Enables TLS. The agent's certificate must be signed by a CA in this
+                                PEM file. Default: SERF_RPC_TLS_CA.
+      -rpc-tls-cert=FILE        The client certificate. Default: SERF_RPC_TLS_CERT.
+      -rpc-tls-key=FILE         The client's private key, unless it is in the certificate file.
+                                Default: SERF_RPC_TLS_KEY.
+      -rpc-tls-server-name=NAME The name to verify in the agent's certificate, if it differs from
+                                the host in -rpc-addr. Default: SERF_RPC_TLS_SERVER_NAME.
       """;
 
   private static final String DEFAULT_ADDRESS = "127.0.0.1:7373";

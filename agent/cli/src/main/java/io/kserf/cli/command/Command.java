@@ -5,31 +5,31 @@ import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.flags.Help;
 import java.util.List;
 
-/** A command of {@code kserf}; an object runs once. */
+/** A command of {@code kserf}. Each instance runs once. */
 public interface Command {
-  /** One line for the list of commands. */
-  String synopsis();
-
-  /** What {@code kserf COMMAND -h} prints. */
+  /** Returns what {@code kserf COMMAND -h} prints. */
   Help help();
 
   /**
-   * The flags that {@link #run} reads; shell completion offers them, too.
+   * Returns the command's flags, which are parsed before {@link #run} and offered by shell
+   * completion.
    *
-   * @param agent parses the flags that select the agent; unused by commands that connect to none
+   * @param agent the flags that select an agent, for commands that connect to one
    */
-  GoFlags flags(AgentFlags agent);
+  default GoFlags flags(AgentFlags agent) {
+    return new GoFlags();
+  }
 
-  /** What shells can complete after the flags. */
+  /** Returns what shell completion offers after the flags. */
   default CompletionCandidates arguments() {
     return CompletionCandidates.NOTHING;
   }
 
   /**
-   * @param words after the command's name
-   * @return the process's exit code
-   * @throws GoFlags.BadFlagException if a word is no flag of this command
-   * @throws CommandException if the command failed
+   * Runs the command and returns its exit code.
+   *
+   * @param args the arguments after the flags
+   * @throws CommandException if the command fails
    */
-  int run(List<String> words, CommandConsole console);
+  int run(List<String> args, AgentFlags agent, CommandConsole console);
 }

@@ -1,8 +1,9 @@
 package io.kserf.cli.command;
 
 import io.kserf.rpc.RpcException;
+import java.util.function.Supplier;
 
-/** A command failed: one line on standard output, and exit code 1. */
+/** A failed command. The message goes to standard output, as in Serf, and the exit code is 1. */
 public final class CommandException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -19,17 +20,22 @@ public final class CommandException extends RuntimeException {
     this(message, "", false);
   }
 
-  /** The arguments are invalid: the command's help is printed after the message. */
+  /** Creates a failure with one line of advice on what to do about it. */
+  public CommandException(String message, String advice) {
+    this(message, advice, false);
+  }
+
+  /** The arguments are invalid, so the command's help is printed after the message. */
   public static CommandException misuse(String message) {
     return new CommandException(message, "", true);
   }
 
-  /** Prints only the command's help. */
+  /** The arguments are incomplete, so only the command's help is printed. */
   public static CommandException helpOnly() {
     return misuse("");
   }
 
-  /** The connection ended while a command was showing events. */
+  /** The connection was closed while a command was showing events. */
   public static CommandException agentGone() {
     return new CommandException(
         """
@@ -39,23 +45,39 @@ public final class CommandException extends RuntimeException {
   }
 
   /**
-   * @param what such as {@code Error leaving}
+   * A request to the agent failed.
+   *
+   * @param what the start of the message, such as {@code Error leaving}
    */
   public static CommandException of(String what, RpcException e) {
-    return new CommandException(what + ": " + e.reason(), e.advice(), false);
+    return new CommandException(what + ": " + e.reason(), e.advice());
   }
 
-  /** The same, with the command's own advice. */
-  public CommandException withAdvice(String further) {
-    return new CommandException(String.valueOf(getMessage()), further, misused);
+  /** Returns the result of a request to the agent, or fails as {@link #of} describes. */
+  public static <T> T onFailure(String what, Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (RpcException e) {
+      throw of(what, e);
+    }
   }
 
-  /** For standard error, which Serf leaves empty. May be empty. */
-  public String advice() {
-    return advice;
+  /** Returns the same failure with different advice. */
+  public CommandException withAdvice(String other) {
+    return new CommandException(String.valueOf(getMessage()), other, misused);
   }
 
-  public boolean misused() {
-    return misused;
+  /** Prints the failure. Advice goes to standard error, so that standard output matches Serf's. */
+  public void print(CommandConsole console, Command command) {
+    String message = String.valueOf(getMessage());
+    if (!message.isEmpty()) {
+      console.out().println(misused ? message + "\n" : message);
+    }
+    if (misused) {
+      console.out().println(command.help().text());
+    }
+    if (!advice.isEmpty()) {
+      console.err().println("(" + advice + ")");
+    }
   }
 }

@@ -25,38 +25,33 @@ public final class DoctorCommand implements Command {
   private String label = "";
 
   @Override
-  public String synopsis() {
-    return "Looks for what is wrong with an agent, its host or the way to others";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "doctor [options]",
         """
-        Checks the agent of this host, its ports, limits and clock; with -peer, whether others can be
-        reached as gossip has to: by name, TCP, key, UDP, and in packets of full size. Prints a line
-        for each check, ok, warn or FAIL, and what to do about those that are not ok.
+        Checks the agent on this host, and the host's ports, limits and clock. With -peer, checks the
+        path that gossip takes to other members instead: name resolution, TCP, encryption keys, UDP
+        and full-size packets. Prints ok, warn or FAIL for each check, with advice for each problem.
 
-        It joins no cluster and changes nothing. Peers may be HashiCorp's agents.
+        This command does not join a cluster or change anything. Peers may run HashiCorp's agent.
         """,
         """
-        -config-file=FILE         Configuration that an agent here would read; may be repeated. Its keys
-                                  and addresses count where no flag gives others.
-        -encrypt=KEY              Key of the cluster, base64.
-        -format=text              text or json
-        -keyring-file=FILE        Keys of the cluster, and a file to check.
-        -label=NAME               Label of the cluster, if it has one.
-        -peer=HOST[:PORT]         Tests the way to this member; may be repeated. Default port: 7946.
-        -peer-http=HOST:PORT      Compares the clock of the agent of Kserf that serves health and
-                                  metrics there; may be repeated.
+        -config-file=FILE         Agent configuration file to check; may be repeated. Its keys and
+                                  addresses are used unless a flag overrides them.
+        -encrypt=KEY              The cluster's encryption key, in base64.
+        -format=text              Output format: text or json.
+        -keyring-file=FILE        The cluster's keyring file, which is also checked.
+        -label=NAME               The cluster's label, if it has one.
+        -peer=HOST[:PORT]         Tests the path to this member; may be repeated. Default port: 7946.
+        -peer-http=HOST:PORT      Compares this host's clock with that of the Kserf agent that serves
+                                  health and metrics at this address; may be repeated.
         """
             + AgentFlags.HELP,
         List.of(
             "kserf doctor",
             "kserf doctor -config-file /etc/serf/agent.json",
             "kserf doctor -peer web2 -peer web3:7946 -keyring-file /etc/serf/keyring.json"),
-        "0 if nothing FAILs, 1 if something does");
+        "0 if no check fails, otherwise 1");
   }
 
   @Override
@@ -73,10 +68,8 @@ public final class DoctorCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    List<String> rest = flags(agent).parse(words);
-    if (!rest.isEmpty()) {
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
+    if (!args.isEmpty()) {
       throw CommandException.misuse("Too many command line arguments.");
     }
     if (!OutputFormat.isKnown(format)) {

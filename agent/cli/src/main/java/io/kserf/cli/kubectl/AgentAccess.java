@@ -2,6 +2,7 @@ package io.kserf.cli.kubectl;
 
 import io.kserf.cli.command.AgentFlags;
 import io.kserf.cli.command.CommandConsole;
+import io.kserf.cli.command.CommandException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -11,20 +12,19 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * Access to one agent: its address and the client's credentials, as environment variables for
  * commands.
  */
 public final class AgentAccess implements AutoCloseable {
-  private static final String SECRET_TEMPLATE =
-      "{{range $key, $value := .data}}{{$key}} {{$value}}\n{{end}}";
+  private static final String SECRET_OUTPUT =
+      "--output=go-template={{range $key, $value := .data}}{{$key}} {{$value}}\n{{end}}";
   private static final List<String> FILES = List.of("ca.crt", "tls.crt", "tls.key");
 
-  private final Path folder;
+  private final Path directory;
   private final Thread cleanupHook = new Thread(this::deleteFiles);
-  private final Map<String, String> environment;
+  private final String serverName;
   private final String token;
   private final PortForward portForward;
 
@@ -33,28 +33,15 @@ public final class AgentAccess implements AutoCloseable {
     this.token = text(secret, "token");
     try {
       // With rights for its owner only, as the JDK makes all temporary folders.
-      folder = Files.createTempDirectory("kserf-");
+      directory = Files.createTempDirectory("kserf-");
       Runtime.getRuntime().addShutdownHook(cleanupHook);
       for (String file : FILES) {
-        Files.write(folder.resolve(file), secret.getOrDefault(file, new byte[0]));
+        Files.write(directory.resolve(file), secret.getOrDefault(file, new byte[0]));
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write to the folder for temporary files", e);
+      throw new UncheckedIOException("cannot write to the temporary directory", e);
     }
-    environment =
-        Map.of(
-            "SERF_RPC_ADDR",
-            portForward.address(),
-            "SERF_RPC_AUTH",
-            token,
-            "SERF_RPC_TLS_CA",
-            folder.resolve("ca.crt").toString(),
-            "SERF_RPC_TLS_CERT",
-            folder.resolve("tls.crt").toString(),
-            "SERF_RPC_TLS_KEY",
-            folder.resolve("tls.key").toString(),
-            "SERF_RPC_TLS_SERVER_NAME",
-            text(secret, "server-name"));
+    this.serverName = text(secret, "server-name");
   }
 
   private static String text(Map<String, byte[]> secret, String key) {
@@ -62,27 +49,27 @@ public final class AgentAccess implements AutoCloseable {
   }
 
   /**
-   * @throws KubectlException if the user has no permission, or the agent cannot be reached
+   * @throws CommandException if the user has no permission, or the agent cannot be reached
    */
   public static AgentAccess to(TargetPod agent, Kubectl kubectl) {
-    Map<String, byte[]> secret =
-        kubectl
-            .run(
-                "get",
-                "secret",
-                agent.cluster() + "-client",
-                "--output=go-template=" + SECRET_TEMPLATE)
-            .lines()
-            .map(line -> line.split(" ", 2))
-            .collect(
-                Collectors.toMap(pair -> pair[0], pair -> Base64.getDecoder().decode(pair[1])));
+    String data = kubectl.run("get", "secret", agent.cluster() + "-client", SECRET_OUTPUT);
+    Map<String, byte[]> secret = new HashMap<>();
+    for (String line : data.lines().toList()) {
+      String[] entry = line.split(" ", 2);
+      secret.put(entry[0], Base64.getDecoder().decode(entry[1]));
+    }
     return new AgentAccess(secret, PortForward.to(agent, kubectl));
   }
 
   /** Returns a console whose environment makes commands connect to this agent. */
   public CommandConsole console(CommandConsole base) {
     Map<String, String> all = new HashMap<>(base.environment());
-    all.putAll(environment);
+    all.put("SERF_RPC_ADDR", portForward.address());
+    all.put("SERF_RPC_AUTH", token);
+    all.put("SERF_RPC_TLS_CA", directory.resolve("ca.crt").toString());
+    all.put("SERF_RPC_TLS_CERT", directory.resolve("tls.crt").toString());
+    all.put("SERF_RPC_TLS_KEY", directory.resolve("tls.key").toString());
+    all.put("SERF_RPC_TLS_SERVER_NAME", serverName);
     // The connection passes through the API server and a kubelet, and either may be busy.
     all.put(AgentFlags.CONNECT_TIMEOUT_VARIABLE, "30");
     return base.withEnvironment(all);
@@ -107,9 +94,9 @@ public final class AgentAccess implements AutoCloseable {
   private void deleteFiles() {
     try {
       for (String file : FILES) {
-        Files.deleteIfExists(folder.resolve(file));
+        Files.deleteIfExists(directory.resolve(file));
       }
-      Files.deleteIfExists(folder);
+      Files.deleteIfExists(directory);
     } catch (IOException e) {
       // Only this user can read the files that remain.
     }

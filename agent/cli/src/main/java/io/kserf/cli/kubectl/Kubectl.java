@@ -1,5 +1,6 @@
 package io.kserf.cli.kubectl;
 
+import io.kserf.cli.command.CommandException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ public record Kubectl(String program, List<String> flags) {
   /**
    * Runs a command, and returns its output.
    *
-   * @throws KubectlException with kubectl's error message if it fails
+   * @throws CommandException with kubectl's error message if it fails
    */
   public String run(String... words) {
     try {
@@ -44,12 +45,12 @@ public record Kubectl(String program, List<String> flags) {
       if (process.waitFor() == 0) {
         return answer;
       }
-      throw new KubectlException(errors.join().strip(), "");
+      throw new CommandException(errors.join().strip());
     } catch (IOException e) {
       throw missing();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new KubectlException("interrupted while kubectl ran", "");
+      throw new CommandException("interrupted while waiting for kubectl");
     }
   }
 
@@ -63,6 +64,15 @@ public record Kubectl(String program, List<String> flags) {
     return new ProcessBuilder(command);
   }
 
+  /** Stops a command that was started with {@link #background}. */
+  static void stop(Process process) {
+    try {
+      process.getOutputStream().close();
+    } catch (IOException e) {
+      // The process has already exited.
+    }
+  }
+
   private List<String> command(String... words) {
     List<String> command = new ArrayList<>(List.of(program));
     command.addAll(flags);
@@ -70,9 +80,9 @@ public record Kubectl(String program, List<String> flags) {
     return command;
   }
 
-  KubectlException missing() {
-    return new KubectlException(
-        "cannot run " + program, "put its folder on the PATH, or its own path into KUBECTL");
+  CommandException missing() {
+    return new CommandException(
+        "cannot run " + program, "add its directory to PATH, or set KUBECTL to its path");
   }
 
   private static String text(InputStream stream) {

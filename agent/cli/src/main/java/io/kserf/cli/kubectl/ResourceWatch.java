@@ -26,7 +26,7 @@ public final class ResourceWatch implements AutoCloseable {
   // This object's thread only.
   private List<String> paths;
   private String resourceVersion = "";
-  private String problem = "";
+  private boolean hasFailed;
 
   // Guarded by this.
   private @Nullable Process process;
@@ -46,10 +46,11 @@ public final class ResourceWatch implements AutoCloseable {
      */
     void onObject(Map<String, Object> object, boolean exists);
 
-    /**
-     * @param message why objects are not reported; empty if they are again
-     */
+    /** The watch has failed, and is retried after a pause. */
     void onProblem(String message);
+
+    /** The watch delivers objects again after a failure. */
+    void onRecovery();
   }
 
   private ResourceWatch(Kubectl kubectl, List<String> paths, String selector, Listener listener) {
@@ -79,7 +80,7 @@ public final class ResourceWatch implements AutoCloseable {
     synchronized (this) {
       closed = true;
       if (process != null) {
-        end(process);
+        Kubectl.stop(process);
       }
     }
     thread.interrupt();
@@ -93,7 +94,8 @@ public final class ResourceWatch implements AutoCloseable {
         if (error.contains("(Forbidden)") && paths.size() > 1) {
           paths = paths.subList(1, paths.size());
         } else if (!error.isEmpty()) {
-          report(error);
+          hasFailed = true;
+          listener.onProblem(error);
           Thread.sleep(RETRY_PAUSE);
         }
       }
@@ -118,7 +120,7 @@ public final class ResourceWatch implements AutoCloseable {
           onLine(line);
         }
       }
-      end(running);
+      Kubectl.stop(running);
       return new String(running.getErrorStream().readAllBytes(), UTF_8).strip();
     } catch (IOException e) {
       return String.valueOf(e.getMessage());
@@ -134,14 +136,6 @@ public final class ResourceWatch implements AutoCloseable {
     return process;
   }
 
-  private static void end(Process process) {
-    try {
-      process.getOutputStream().close();
-    } catch (IOException e) {
-      // It has ended.
-    }
-  }
-
   private void onLine(String line) throws IOException {
     Map<String, Object> event = object(JsonReader.parse(line.getBytes(UTF_8)));
     Map<String, Object> object = object(event.get("object"));
@@ -153,7 +147,10 @@ public final class ResourceWatch implements AutoCloseable {
       return;
     }
     resourceVersion = "" + object(object.get("metadata")).get("resourceVersion");
-    report("");
+    if (hasFailed) {
+      hasFailed = false;
+      listener.onRecovery();
+    }
     if (!"BOOKMARK".equals(type)) { // That only has a newer version.
       listener.onObject(object, !"DELETED".equals(type));
     }
@@ -163,12 +160,5 @@ public final class ResourceWatch implements AutoCloseable {
   @SuppressWarnings("unchecked")
   public static Map<String, Object> object(@Nullable Object json) {
     return (Map<String, Object>) Objects.requireNonNull(json);
-  }
-
-  private void report(String error) {
-    if (!error.equals(problem)) {
-      problem = error;
-      listener.onProblem(error);
-    }
   }
 }

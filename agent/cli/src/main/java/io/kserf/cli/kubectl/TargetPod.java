@@ -1,5 +1,6 @@
 package io.kserf.cli.kubectl;
 
+import io.kserf.cli.command.CommandException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ public record TargetPod(
    *
    * @param cluster a SerfCluster's name; empty if there is only one
    * @param node a node's name; empty for any
-   * @throws KubectlException if there is none, or several clusters
+   * @throws CommandException if there is none, or several clusters
    */
   public static TargetPod choose(String cluster, String node, Kubectl kubectl) {
     return list(cluster, node, kubectl).getFirst();
@@ -38,7 +39,7 @@ public record TargetPod(
   /**
    * All that {@link #choose} could choose, at least one.
    *
-   * @throws KubectlException as {@link #choose}
+   * @throws CommandException as {@link #choose}
    */
   public static List<TargetPod> list(String cluster, String node, Kubectl kubectl) {
     var label = "app.kubernetes.io/name=kserf-agent";
@@ -54,12 +55,12 @@ public record TargetPod(
             .toList();
     List<String> clusters = pods.stream().map(TargetPod::cluster).distinct().sorted().toList();
     if (clusters.size() > 1) {
-      throw new KubectlException(
+      throw new CommandException(
           "there are several SerfClusters here: " + String.join(", ", clusters),
           "choose one with -serfcluster");
     }
     if (pods.isEmpty()) {
-      throw new KubectlException(
+      throw new CommandException(
           "no agent runs here" + (node.isEmpty() ? "" : " on node " + node),
           "kubectl get serfclusters --all-namespaces lists them: choose the namespace with -n");
     }

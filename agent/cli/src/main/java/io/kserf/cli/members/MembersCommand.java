@@ -43,35 +43,30 @@ public final class MembersCommand implements Command {
   private boolean compare;
 
   @Override
-  public String synopsis() {
-    return "Lists the members of the cluster";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "members [options]",
         """
-        Lists the members of the cluster as the agent knows them, or shows how they change. The options
-        -name, -role, -status and -tag filter by regular expressions for whole values.
+        Lists the members of the cluster as the agent knows them, or watches them for changes. The
+        filters -name, -role, -status and -tag are regular expressions that must match whole values.
 
-        With -spectate it needs no agent: any member of any cluster of Serf, Consul or Nomad tells what it
-        knows, and does not notice more than a connection. For members of Consul and Nomad the text shows
-        what they are instead of their tags.
+        With -spectate, no agent is needed: the command reads the list from any member of a Serf,
+        Consul or Nomad cluster, without joining it. For Consul and Nomad members, the text output
+        shows their role instead of their tags.
         """,
         """
-        -compare                  Asks every member how it sees the cluster, and tells where they
-                                  disagree. An agent of HashiCorp needs -spectate for it.
-        -detailed                 Adds the protocol versions.
-        -format=text              text or json
-        -name=EXPR                Members of that name.
-        -role=EXPR                Deprecated: -tag role=EXPR.
-        -status=EXPR              Members that are alive, leaving, left or failed.
-        -tag KEY=EXPR             Members with such a tag; may be repeated.
-        -watch                    Goes on until it is interrupted: on a terminal it draws the list anew
-                                  with each change, otherwise it prints a line for each member, and then
-                                  for each change. With -compare it asks again every minute, and
-                                  prints the result when it has changed.
+        -compare                  Collects every member's view of the cluster and reports the
+                                  differences. Requires -spectate with HashiCorp's agent.
+        -detailed                 Also shows protocol versions.
+        -format=text              Output format: text or json.
+        -name=EXPR                Lists only members with a matching name.
+        -role=EXPR                Deprecated. Use -tag role=EXPR.
+        -status=EXPR              Lists only members with this status: alive, leaving, left or failed.
+        -tag KEY=EXPR             Lists only members with a matching tag; may be repeated.
+        -watch                    Runs until it is interrupted. On a terminal, redraws the list after
+                                  each change. Otherwise, prints one line for each member and then one
+                                  for each change. With -compare, repeats the comparison every minute
+                                  and prints the result when it changes.
         """
             + SpectateFlags.HELP
             + AgentFlags.HELP,
@@ -79,7 +74,7 @@ public final class MembersCommand implements Command {
             "kserf members -status=alive -tag role=web",
             "kserf members -watch -spectate=consul.example.com:8301",
             "kserf members -compare -spectate=consul.example.com:8301"),
-        "0 if the agent has answered, and with -compare if all members agree; else 1");
+        "0 on success, 1 on an error or if -compare finds differences");
   }
 
   @Override
@@ -100,9 +95,7 @@ public final class MembersCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     if (!role.isEmpty()) {
       console.out().println("Deprecation warning: 'Role' has been replaced with 'Tags'");
       tags.add("role=" + role);

@@ -31,20 +31,15 @@ public final class MonitorCommand implements Command {
   private String logLevel = "INFO";
 
   @Override
-  public String synopsis() {
-    return "Shows the agent's log and events";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "monitor [options]",
         """
-        Shows the agent's log and events as they come, until it is interrupted. It begins with the
-        lines that the agent remembers.
+        Streams the agent's log and events until it is interrupted, starting with the most recent log
+        lines.
 
-        With -spectate it needs no agent: it shows events of members and users of any cluster, but no
-        queries. Events of Consul are shown as such.
+        With -spectate, no agent is needed: the command shows the member events and user events of any
+        cluster, but no queries. Consul events are decoded.
         """,
         """
         -log-level=INFO           Lowest level to show: TRACE, DEBUG, INFO, WARN or ERR.
@@ -55,7 +50,7 @@ public final class MonitorCommand implements Command {
             "kserf monitor",
             "kserf monitor -log-level=DEBUG",
             "kserf monitor -spectate=consul.example.com:8301"),
-        "0 if it was interrupted, 1 if the agent went away");
+        "0 if it was interrupted, 1 if the connection to the agent was lost");
   }
 
   @Override
@@ -66,9 +61,7 @@ public final class MonitorCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     PrintStream out = console.out();
     if (spectate.areGiven()) {
       return spectate(console);

@@ -24,39 +24,35 @@ public final class EventCommand implements Command {
   private Optional<Duration> timeout = Optional.empty();
 
   @Override
-  public String synopsis() {
-    return "Sends a user event to the cluster, or to some of its members";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "event [options] NAME [PAYLOAD]",
         """
-        Sends a user event to all members. With -node or -tag it goes to those members only, and they
-        acknowledge it: the command ends when all have, or lists those that have not.
+        Sends a user event to all members. With -node or -tag, only the matching members receive the
+        event, and they acknowledge it. The command exits when all of them have done so, or lists the
+        members that have not.
 
-        Members that run HashiCorp's agent get a query of that name in the place of such an event. So
-        do all members if the agent that this command talks to is HashiCorp's.
+        Members that run HashiCorp's agent receive such a targeted event as a query with the same
+        name. If this command connects to HashiCorp's agent, all members receive it as a query.
         """,
         """
-        -coalesce=true            Whether agents may hand on only the newest of several events of this
-                                  name that come within a short time. Not with -node or -tag: these
-                                  events are handed on one by one.
-        -format=text              text or json; only with -node or -tag.
-        -node=NAME                Sends to this member only; may be repeated.
-        -tag KEY=EXPR             Sends to members with such a tag only; may be repeated, then all must
-                                  match. EXPR is a regular expression for the whole value: env=prod is
-                                  not for preprod.
-        -timeout=15s              How long to wait for acks. Default: by the cluster's size. Only with
-                                  -node or -tag.
+        -coalesce=true            Whether agents may deliver only the newest of several events with
+                                  this name that arrive close together. Not allowed with -node or
+                                  -tag, because targeted events are never coalesced.
+        -format=text              Output format: text or json. Requires -node or -tag.
+        -node=NAME                Sends the event only to this member; may be repeated.
+        -tag KEY=EXPR             Sends the event only to members with a matching tag. If repeated,
+                                  all tags must match. EXPR is a regular expression that must match
+                                  the whole value, so env=prod does not match preprod.
+        -timeout=15s              How long to wait for acks. The default depends on the cluster size.
+                                  Requires -node or -tag.
         """
             + AgentFlags.HELP,
         List.of(
             "kserf event deploy v42",
             "kserf event -coalesce=false reload",
             "kserf event -tag env=prod -tag 'role=web|api' deploy v42"),
-        "0 if it was sent, and acknowledged by all members that -node and -tag select; else 1");
+        "0 if the event was sent and all targeted members acknowledged it, otherwise 1");
   }
 
   @Override
@@ -71,9 +67,8 @@ public final class EventCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    var event = NamedPayload.of(flags(agent).parse(words), "An event");
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
+    var event = NamedPayload.of(args, "An event");
     if (nodes.isEmpty() && tags.isEmpty()) {
       rejectIf(
           format.isPresent(), "-format needs -tag or -node: other events are not acknowledged");

@@ -27,35 +27,31 @@ public final class QueryCommand implements Command {
   private int relayFactor;
 
   @Override
-  public String synopsis() {
-    return "Asks the members of the cluster";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "query [options] NAME [PAYLOAD]",
         """
-        Asks the members of the cluster, and prints which members received the query and their answers,
-        until its time is over. Agents answer with what a handler of query:NAME prints.
+        Sends a query to the cluster, and prints acks and responses until the query times out. An
+        agent responds with the output of its query:NAME handler.
         """,
         """
-        -format=text              text or json
-        -no-ack                   Does not ask members to confirm that they received the query.
-        -node=NAME                Asks this member only; may be repeated.
-        -relay-factor=0           Lets this many other members pass on a copy of every answer, for
+        -format=text              Output format: text or json.
+        -no-ack                   Does not ask members to acknowledge the query.
+        -node=NAME                Sends the query only to this member; may be repeated.
+        -relay-factor=0           Number of other members that relay a copy of each response, for
                                   networks that lose packets. At most 255.
-        -tag KEY=EXPR             Asks members with such a tag only; may be repeated. EXPR is a regular
-                                  expression that is found anywhere in the value: env=prod is for preprod
-                                  as well, env=^prod$ is not.
-        -timeout=15s              How long to wait for answers. Default: by the cluster's size.
+        -tag KEY=EXPR             Sends the query only to members with a matching tag; may be
+                                  repeated. EXPR is a regular expression that may match any part of
+                                  the value, so env=prod matches preprod but env=^prod$ does not.
+        -timeout=15s              How long to wait for responses. The default depends on the cluster
+                                  size.
         """
             + AgentFlags.HELP,
         List.of(
             "kserf query load",
             "kserf query -timeout=5s -tag 'env=^prod$' config log_level=debug",
             "kserf query -format=json -node web1 load"),
-        "0 when its time is over, also without an answer; 1 if it could not be asked");
+        "0 when the query times out, even without responses, or 1 if it could not be sent");
   }
 
   @Override
@@ -71,9 +67,7 @@ public final class QueryCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    List<String> args = flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     RpcQuery query = query(args);
     try (RpcClient client = agent.connect()) {
       if (!OutputFormat.isKnown(format)) {

@@ -31,24 +31,19 @@ public final class ReachabilityCommand implements Command {
   private boolean verbose;
 
   @Override
-  public String synopsis() {
-    return "Tests whether all members can be reached";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "reachability [options]",
         """
-        Pings every member over gossip, and compares the acks with the list of live members. To test the
-        way to one host, see kserf doctor.
+        Pings every member through gossip, and compares the acks with the list of live members. To
+        test the path to a single host, use kserf doctor.
         """,
         """
-        -verbose                  Shows every answer, and the times.
+        -verbose                  Shows every ack, and how long the test took.
         """
             + AgentFlags.HELP,
         List.of("kserf reachability", "kserf reachability -verbose"),
-        "0 if exactly the live members have answered, else 1");
+        "0 if all live members and no others responded, otherwise 1");
   }
 
   @Override
@@ -57,9 +52,7 @@ public final class ReachabilityCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    var agent = new AgentFlags(console.environment());
-    flags(agent).parse(words);
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     try (RpcClient client = agent.connect()) {
       Set<String> live = liveMembers(client, console.out());
       return ping(client, console, live);

@@ -17,7 +17,6 @@ final class HexLines {
   private final int limit;
   private final String tooLong;
   private int number;
-  private int column;
 
   /**
    * @param limit the maximum number of bytes in a line
@@ -48,7 +47,7 @@ final class HexLines {
       do {
         first = in.read();
         number++;
-        column = 1;
+
         bytes = first == END ? new byte[0] : readLine(first);
       } while (bytes.length == 0 && first != END);
       return bytes;
@@ -60,13 +59,13 @@ final class HexLines {
   private byte[] readLine(int first) throws IOException {
     var bytes = new ByteArrayOutputStream();
     int high = -1;
-    for (int c = first; !isEnd(c); c = in.read(), column++) {
+    for (int c = first, column = 1; !isEnd(c); c = in.read(), column++) {
       if (c == ' ' || c == ':' || c == '\t' || c == '\r') {
         continue;
       }
       int digit = c < 0x80 ? Character.digit(c, 16) : -1;
       if (digit < 0) {
-        throw refuse("column " + column + " is no hexadecimal digit");
+        throw refuse("column " + column + " is not a hexadecimal digit");
       }
       if (high < 0) {
         high = digit;

@@ -6,18 +6,29 @@ import io.kserf.cli.command.AgentFlags;
 import io.kserf.cli.command.Command;
 import io.kserf.cli.command.CommandConsole;
 import io.kserf.cli.command.CommandException;
+import io.kserf.cli.json.GoJson;
+import io.kserf.cli.packet.HexLines.InvalidLineException;
+import io.kserf.cli.terminal.Terminal;
 import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.flags.Help;
+import io.kserf.swim.Keyring;
+import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.SwimException;
+import io.kserf.swim.dissector.DissectedPacket;
+import io.kserf.swim.dissector.DissectedStream;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 
-/**
- * Decodes captured gossip, without an agent. Does not use classes of the engine: listing the
- * commands loads this class, but only {@code packet} itself has the engine on its class path.
- * {@link PacketDecoder} uses them.
- */
+/** {@code kserf packet decode}: decodes captured gossip without an agent. */
 public final class PacketCommand implements Command {
+  /** The maximum size of a UDP packet. */
+  static final int MAX_PACKET_BYTES = 64 << 10;
+
+  /** The size of a 20 MiB message with its headers. */
+  private static final int MAX_STREAM_BYTES = (20 << 20) + 1_024;
+
   private static final int MAX_LABEL_BYTES = 255;
 
   private final List<String> keys = new ArrayList<>();
@@ -25,33 +36,29 @@ public final class PacketCommand implements Command {
   private boolean stream;
 
   @Override
-  public String synopsis() {
-    return "Decodes captured gossip";
-  }
-
-  @Override
   public Help help() {
     return new Help(
         "packet decode [options]",
         """
-        Reads gossip in hexadecimal from standard input, one packet a line, and prints each as JSON on
-        a line: its layers (label, encryption, checksum, compression, compound), the messages, and
-        what Serf put into them. Blank lines are passed over. Keys are printed, too. It asks no agent.
+        Reads hexadecimal gossip from standard input, one packet per line, and prints each packet as
+        one line of JSON: its layers (label, encryption, checksum, compression, compound), its
+        messages, and the Serf data in them. The output includes the keys. Blank lines are skipped.
+        This command does not need an agent.
 
         Invalid lines are reported on standard error.
         """,
         """
-        -key=BASE64               A key to decrypt with. May be given more than once: each is tried.
-                                  Without any, lines are taken as not encrypted.
-        -label=NAME               The cluster's label. Needed only for what a server wrote to an
-                                  encrypted stream; other lines contain it.
-        -stream                   A line is what one side wrote to a TCP connection, not a packet.
+        -key=BASE64               A decryption key. If repeated, each key is tried. Without a key, the
+                                  input is treated as unencrypted.
+        -label=NAME               The cluster's label. Only needed for the server side of an encrypted
+                                  stream, because all other input contains the label.
+        -stream                   Treats each line as one direction of a TCP connection.
         """,
         List.of(
             "kserf packet decode < packets.hex",
             "kserf packet decode -key $OLD_KEY -key $NEW_KEY < packets.hex",
             "kserf packet decode -stream < stream.hex"),
-        "0 if all lines were valid, else 1");
+        "0 if all lines were valid, otherwise 1");
   }
 
   @Override
@@ -68,16 +75,71 @@ public final class PacketCommand implements Command {
   }
 
   @Override
-  public int run(List<String> words, CommandConsole console) {
-    if (words.isEmpty() || !words.getFirst().equals("decode")) {
+  public int run(List<String> args, AgentFlags agent, CommandConsole console) {
+    if (args.isEmpty() || !args.getFirst().equals("decode")) {
       throw CommandException.helpOnly();
     }
-    List<String> rest =
-        flags(new AgentFlags(console.environment())).parse(words.subList(1, words.size()));
-    if (!rest.isEmpty()) {
+    if (!flags(agent).parse(args.subList(1, args.size())).isEmpty()) {
       throw CommandException.misuse("Too many command line arguments.");
     }
-    return new PacketDecoder(keys, label, stream).decodeLines(console);
+    String tooLong =
+        stream ? "more than 20 MiB" : "more than 65,536 bytes (a TCP stream needs -stream)";
+    var lines = new HexLines(console.in(), stream ? MAX_STREAM_BYTES : MAX_PACKET_BYTES, tooLong);
+    Keyring keyring = keyring();
+    int exitCode = 0;
+    while (true) {
+      try {
+        byte[] bytes = lines.next();
+        if (bytes.length == 0) {
+          return exitCode;
+        }
+        print(bytes, keyring, console);
+      } catch (InvalidLineException e) {
+        // The message may quote a label, which any host could have sent.
+        console.err().println(Terminal.clean("line " + lines.number() + ": " + e.getMessage()));
+        exitCode = 1;
+      }
+    }
+  }
+
+  /** Errors do not show the text: it may be a key with a typing error. */
+  private Keyring keyring() {
+    Keyring keyring = Keyring.disabled();
+    for (int i = 0; i < keys.size(); i++) {
+      try {
+        keyring.add(Base64.getDecoder().decode(keys.get(i)));
+      } catch (IllegalArgumentException | SwimException e) {
+        throw new CommandException(
+            "Bad -key, number %d: it must be base64 of 16, 24 or 32 bytes".formatted(i + 1));
+      }
+    }
+    return keyring;
+  }
+
+  private void print(byte[] bytes, Keyring keyring, CommandConsole console) {
+    try {
+      GoJson.printLine(
+          console.out(),
+          stream
+              ? PacketFields.describe(DissectedStream.open(bytes, label, keyring))
+              : PacketFields.describe(DissectedPacket.open(bytes, label, keyring)));
+    } catch (MalformedMessageException e) {
+      throw new InvalidLineException(e.getMessage() + advice(e, bytes, keyring));
+    }
+  }
+
+  private String advice(MalformedMessageException cause, byte[] bytes, Keyring keyring) {
+    if (keyring.isEnabled()) {
+      return cause.isReportedToPeer()
+          ? " (try another -key or -label, or no key if the gossip is not encrypted)"
+          : "";
+    }
+    if (stream) {
+      return cause.isReportedToPeer() ? " (try -key)" : "";
+    }
+    return DissectedPacket.mayBeEncrypted(bytes)
+        ? " (if the packet is complete, it may be encrypted: try -key)"
+        : "";
   }
 
   private void label(String text) {

@@ -21,11 +21,11 @@ import io.kserf.swim.MalformedMessageException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Serf's own messages: what travels as user messages and as the user state of a push/pull. */
-public final class SerfFields {
+final class SerfFields {
   private static final String INTERNAL = "_serf_";
   private static final List<Class<? extends SerfMessage>> QUESTIONS = List.of(KeyRequest.class);
   private static final List<Class<? extends SerfMessage>> ANSWERS =
@@ -38,7 +38,7 @@ public final class SerfFields {
    *
    * @throws MalformedMessageException if the message is malformed
    */
-  static Map<String, @Nullable Object> describe(byte[] payload) {
+  static FieldMap describe(byte[] payload) {
     if (!SerfMessage.isKnownType(payload)) {
       return opaque(payload);
     }
@@ -54,13 +54,13 @@ public final class SerfFields {
   }
 
   /** Members never relay a relay message, so nested ones are not decoded. */
-  private static Map<String, @Nullable Object> relayed(byte[] inner) {
+  private static FieldMap relayed(byte[] inner) {
     return SerfMessage.isKnownType(inner) && SerfMessage.decode(inner) instanceof RelayMessage
         ? opaque(inner)
         : describe(inner);
   }
 
-  private static Map<String, @Nullable Object> opaque(byte[] payload) {
+  private static FieldMap opaque(byte[] payload) {
     var described = FieldMap.of("serf_type", null, "serf_type_name", "opaque");
     String text = new String(payload, UTF_8);
     boolean isText = Arrays.equals(text.getBytes(UTF_8), payload);
@@ -68,20 +68,11 @@ public final class SerfFields {
     return described;
   }
 
-  private static Map<String, @Nullable Object> named(SerfMessage message) {
-    return FieldMap.of(
-        "serf_type", message.type(),
-        "serf_type_name", name(message),
-        "fields", fieldsOf(message));
-  }
-
-  private static void addToQuery(Map<String, @Nullable Object> described, QueryMessage m) {
+  private static void addToQuery(FieldMap described, QueryMessage m) {
     if (m.name().startsWith(INTERNAL)) {
       addPayload(described, m.payload(), QUESTIONS);
     }
-    if (m.isEvent()) {
-      described.put("user_event", true);
-    }
+    described.andIf(m.isEvent(), "user_event", true);
     List<byte[]> filters = m.filters();
     if (filters != null) {
       described.put("filters_decoded", filters.stream().map(SerfFields::filter).toList());
@@ -90,9 +81,7 @@ public final class SerfFields {
 
   /** Adds the decoded payload if it has one of these types; all others belong to users. */
   private static void addPayload(
-      Map<String, @Nullable Object> described,
-      byte @Nullable [] payload,
-      List<Class<? extends SerfMessage>> types) {
+      FieldMap described, byte @Nullable [] payload, List<Class<? extends SerfMessage>> types) {
     if (payload == null || !SerfMessage.isKnownType(payload)) {
       return;
     }
@@ -106,7 +95,7 @@ public final class SerfFields {
     }
   }
 
-  private static Map<String, @Nullable Object> filter(byte[] filter) {
+  private static FieldMap filter(byte[] filter) {
     return switch (QueryFilter.decode(filter)) {
       case QueryFilter.Nodes(var names) -> FieldMap.of("filter_type", 0, "nodes", names);
       case QueryFilter.Tag(var tag, var expression) ->
@@ -114,59 +103,49 @@ public final class SerfFields {
     };
   }
 
-  /** The type's name in Serf. */
-  private static String name(SerfMessage message) {
-    return switch (message) {
-      case LeaveIntent m -> "leave";
-      case JoinIntent m -> "join";
-      case PushPullState m -> "pushPull";
-      case UserEventMessage m -> "userEvent";
-      case QueryMessage m -> "query";
-      case QueryResponse m -> "queryResponse";
-      case ConflictResponse m -> "conflictResponse";
-      case KeyRequest m -> "keyRequest";
-      case KeyResponse m -> "keyResponse";
-      case RelayMessage m -> "relay";
-    };
-  }
-
-  /** The fields alone, in the order of the wire. Byte arrays are {@code {"hex": …}}. */
-  private static Map<String, @Nullable Object> fieldsOf(SerfMessage message) {
+  /** Returns the message's type, as Serf names it, and its fields in wire order. */
+  private static FieldMap named(SerfMessage message) {
+    BiFunction<String, FieldMap, FieldMap> named =
+        (name, fields) ->
+            FieldMap.of("serf_type", message.type(), "serf_type_name", name, "fields", fields);
     return switch (message) {
       case LeaveIntent m ->
-          FieldMap.of("LTime", m.lamportTime(), "Node", m.node(), "Prune", m.prune());
-      case JoinIntent m -> FieldMap.of("LTime", m.lamportTime(), "Node", m.node());
-      case UserEventMessage m ->
-          FieldMap.of(
-              "CC", m.coalesce(),
-              "LTime", m.lamportTime(),
-              "Name", m.name(),
-              "Payload", hex(m.payload()));
-      case PushPullState m -> pushPull(m);
-      case QueryMessage m -> query(m);
-      case QueryResponse m ->
-          FieldMap.of(
-              "Flags", m.flags(),
-              "From", m.from(),
-              "ID", m.id(),
-              "LTime", m.lamportTime(),
-              "Payload", hex(m.payload()));
-      case ConflictResponse m -> conflict(m);
-      case KeyRequest m -> FieldMap.of("Key", hex(m.key()));
-      case KeyResponse m ->
-          FieldMap.of(
-              "Keys", m.keys(),
-              "Message", m.message(),
-              "PrimaryKey", m.primaryKey(),
-              "Result", m.result());
-      case RelayMessage m ->
-          FieldMap.of(
-              "DestAddr", FieldMap.of("IP", hex(m.ip()), "Port", m.port(), "Zone", m.zone()),
-              "DestName", m.destName());
+          named.apply(
+              "leave", FieldMap.of("LTime", m.lamportTime(), "Node", m.node(), "Prune", m.prune()));
+      case JoinIntent m ->
+          named.apply("join", FieldMap.of("LTime", m.lamportTime(), "Node", m.node()));
+      case UserEventMessage m -> named.apply("userEvent", userEvent(m));
+      case PushPullState m -> named.apply("pushPull", pushPull(m));
+      case QueryMessage m -> named.apply("query", query(m));
+      case QueryResponse m -> named.apply("queryResponse", queryResponse(m));
+      case ConflictResponse m -> named.apply("conflictResponse", conflict(m));
+      case KeyRequest m -> named.apply("keyRequest", FieldMap.of("Key", hex(m.key())));
+      case KeyResponse m -> named.apply("keyResponse", keyResponse(m));
+      case RelayMessage m -> named.apply("relay", relay(m));
     };
   }
 
-  private static Map<String, @Nullable Object> query(QueryMessage m) {
+  private static FieldMap userEvent(UserEventMessage m) {
+    return FieldMap.of("CC", m.coalesce(), "LTime", m.lamportTime())
+        .and("Name", m.name(), "Payload", hex(m.payload()));
+  }
+
+  private static FieldMap queryResponse(QueryResponse m) {
+    return FieldMap.of("Flags", m.flags(), "From", m.from(), "ID", m.id())
+        .and("LTime", m.lamportTime(), "Payload", hex(m.payload()));
+  }
+
+  private static FieldMap keyResponse(KeyResponse m) {
+    return FieldMap.of("Keys", m.keys(), "Message", m.message())
+        .and("PrimaryKey", m.primaryKey(), "Result", m.result());
+  }
+
+  private static FieldMap relay(RelayMessage m) {
+    var address = FieldMap.of("IP", hex(m.ip()), "Port", m.port(), "Zone", m.zone());
+    return FieldMap.of("DestAddr", address, "DestName", m.destName());
+  }
+
+  private static FieldMap query(QueryMessage m) {
     return FieldMap.of(
         "Addr", hex(m.addr()),
         "Filters", m.filters() == null ? null : m.filters().stream().map(FieldMap::hex).toList(),
@@ -181,19 +160,15 @@ public final class SerfFields {
         "Timeout", m.timeoutNanos());
   }
 
-  private static Map<String, @Nullable Object> pushPull(PushPullState m) {
+  private static FieldMap pushPull(PushPullState m) {
     List<Object> used = new ArrayList<>();
     for (PastEvents past : m.events()) {
-      used.add(
-          FieldMap.of(
-              "slot", past.lamportTime() % m.eventSlots(),
-              "LTime", past.lamportTime(),
-              "Events",
-                  past.events().stream()
-                      .map(
-                          event ->
-                              FieldMap.of("Name", event.name(), "Payload", hex(event.payload())))
-                      .toList()));
+      List<FieldMap> events =
+          past.events().stream()
+              .map(it -> FieldMap.of("Name", it.name(), "Payload", hex(it.payload())))
+              .toList();
+      long time = past.lamportTime();
+      used.add(FieldMap.of("slot", time % m.eventSlots(), "LTime", time, "Events", events));
     }
     return FieldMap.of(
         "EventLTime", m.eventTime(),
@@ -204,7 +179,7 @@ public final class SerfFields {
         "StatusLTimes", m.statusTimes());
   }
 
-  private static Map<String, @Nullable Object> conflict(ConflictResponse m) {
+  private static FieldMap conflict(ConflictResponse m) {
     ConflictResponse.Known known = m.known();
     if (known == null) {
       return FieldMap.of();

@@ -1,48 +1,39 @@
 package io.kserf.cli.terminal;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Rows in columns of equal width, two blanks apart. The last cell of a row is not padded. As in
- * Serf, a {@code |} within a cell starts another one, and blanks around cells are cut.
+ * A table whose columns are aligned and two spaces apart. The last cell of a row is not padded. As
+ * in Serf, a {@code |} within a cell starts a new cell, and spaces around cells are trimmed.
  */
 public final class Columns {
-  private static final String GAP = "  ";
+  private static final int GAP = 2;
 
-  private final List<List<String>> rows = new ArrayList<>();
+  private final List<String[]> rows = new ArrayList<>();
+  private final Map<Integer, Integer> widths = new HashMap<>();
 
   public void row(String... cells) {
-    List<String> row = new ArrayList<>();
-    for (String cell : String.join("|", cells).split("\\|", -1)) {
-      row.add(cell.strip());
+    String[] row = String.join("|", cells).split("\\|", -1);
+    for (int i = 0; i < row.length; i++) {
+      row[i] = row[i].strip();
+      widths.put(i, Math.max(widths.getOrDefault(i, 0), width(row[i])));
     }
     rows.add(row);
   }
 
-  /** One line a row, without a line end behind the last. */
+  /** Returns one line for each row, without a trailing newline. */
   @Override
   public String toString() {
-    List<Integer> widths = new ArrayList<>();
-    for (List<String> row : rows) {
-      for (int i = 0; i < row.size(); i++) {
-        if (i == widths.size()) {
-          widths.add(0);
-        }
-        widths.set(i, Math.max(widths.get(i), width(row.get(i))));
-      }
-    }
     var text = new StringBuilder();
-    for (List<String> row : rows) {
-      if (!text.isEmpty()) {
-        text.append('\n');
+    for (String[] row : rows) {
+      text.append(text.isEmpty() ? "" : "\n");
+      for (int i = 0; i < row.length - 1; i++) {
+        text.append(row[i]).repeat(' ', widths.getOrDefault(i, 0) - width(row[i]) + GAP);
       }
-      for (int i = 0; i < row.size(); i++) {
-        text.append(row.get(i));
-        if (i < row.size() - 1) {
-          text.append(" ".repeat(widths.get(i) - width(row.get(i)))).append(GAP);
-        }
-      }
+      text.append(row[row.length - 1]);
     }
     return text.toString();
   }

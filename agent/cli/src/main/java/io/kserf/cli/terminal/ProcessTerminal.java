@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.File;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.jqwik.api.constraints.Size;
 
 /**
  * The terminal that this process runs in. Its size comes from the environment, or from {@code
@@ -15,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 public final class ProcessTerminal implements Terminal {
   private static final Size DEFAULT_SIZE = new Size(24, 80);
   private static final int MAX_ANSWER_BYTES = 32;
-  private static final int MAX_DIGITS = 4;
+  private static final String SIZE = "([1-9]\\d{0,3}) ([1-9]\\d{0,3})";
 
   private final Map<String, String> environment;
 
@@ -31,20 +33,16 @@ public final class ProcessTerminal implements Terminal {
 
   @Override
   public Size size() {
-    int lines = number(environment.getOrDefault("LINES", ""));
-    int columns = number(environment.getOrDefault("COLUMNS", ""));
-    return lines > 0 && columns > 0 ? new Size(lines, columns) : sizeOf(stty());
+    String given = environment.get("LINES") + " " + environment.get("COLUMNS");
+    return sizeOf(given.matches(SIZE) ? given : stty());
   }
 
-  /** Reads what {@code stty size} prints; anything else gives the default size of terminals. */
-  static Size sizeOf(String answer) {
-    List<String> words = List.of(answer.strip().split(" ", -1));
-    if (words.size() != 2) {
-      return DEFAULT_SIZE;
-    }
-    int lines = number(words.getFirst());
-    int columns = number(words.getLast());
-    return lines > 0 && columns > 0 ? new Size(lines, columns) : DEFAULT_SIZE;
+  /** Parses the output of {@code stty size}. Returns the default size for anything else. */
+  static Size sizeOf(String text) {
+    Matcher size = Pattern.compile(SIZE).matcher(text.strip());
+    return size.matches()
+        ? new Size(Integer.parseInt(size.group(1)), Integer.parseInt(size.group(2)))
+        : DEFAULT_SIZE;
   }
 
   // Not standard input: it need not be this terminal.
@@ -63,14 +61,5 @@ public final class ProcessTerminal implements Terminal {
       Thread.currentThread().interrupt();
       return "";
     }
-  }
-
-  /** Returns 0 if the text is not a number of lines or columns. */
-  private static int number(String text) {
-    boolean digits =
-        !text.isEmpty()
-            && text.length() <= MAX_DIGITS
-            && text.chars().allMatch(c -> c >= '0' && c <= '9');
-    return digits ? Integer.parseInt(text) : 0;
   }
 }

@@ -16,9 +16,6 @@ public interface Terminal {
    * or forge lines.
    */
   static String clean(String text) {
-    return text.codePoints()
-        .map(c -> Character.isISOControl(c) || c == '\u2028' || c == '\u2029' ? '?' : c)
-        .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-        .toString();
+    return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
   }
 }

@@ -9,7 +9,6 @@ import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Reports the cluster as one agent sees it. Requests the members after each event, and at least
- * once in each {@link FollowedAgent#pollInterval}. If the agent is lost, it keeps the last state,
- * and connects again.
+ * once in each {@link #POLL_INTERVAL}. If the agent is lost, it keeps the last state, and connects
+ * again.
  */
 public final class AgentFollower implements AutoCloseable {
   /** Events often come together, and the list is not requested for each of them. */
@@ -31,6 +30,9 @@ public final class AgentFollower implements AutoCloseable {
 
   /** Lists of large clusters take long: the agent has this many times as long for other work. */
   private static final int REST_FACTOR = 4;
+
+  /** HashiCorp's agent can report events several seconds late, so the members are also polled. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(1);
 
@@ -40,19 +42,18 @@ public final class AgentFollower implements AutoCloseable {
   /** An RPC client can have a thousand requests under way. */
   private static final int MAX_COORDINATES_PER_POLL = 500;
 
-  private final Supplier<FollowedAgent> connector;
+  private final Supplier<RemoteAgent> connector;
   private final ClusterFeed feed;
   private final Semaphore memberEvents = new Semaphore(0);
   private final Thread thread;
-  private volatile FollowedAgent followed;
+  private volatile RemoteAgent followed;
 
   // This object's thread only.
   private final Map<String, RpcCoordinate> coordinates = new TreeMap<>();
   private String lastLocated = "";
   private Instant lastAnswer;
 
-  private AgentFollower(
-      Supplier<FollowedAgent> connector, ClusterFeed feed, Instant firstEventTime) {
+  private AgentFollower(Supplier<RemoteAgent> connector, ClusterFeed feed, Instant firstEventTime) {
     this.connector = connector;
     this.feed = feed;
     this.lastAnswer = firstEventTime;
@@ -68,17 +69,17 @@ public final class AgentFollower implements AutoCloseable {
    * @param firstEventTime earlier events are not reported
    */
   public static AgentFollower start(
-      Supplier<FollowedAgent> connector, ClusterFeed feed, Instant firstEventTime) {
+      Supplier<RemoteAgent> connector, ClusterFeed feed, Instant firstEventTime) {
     return new AgentFollower(connector, feed, firstEventTime);
   }
 
-  /** Through the agent that is followed now, see {@link FollowedAgent#compareViews}. */
+  /** Through the agent that is followed now, see {@link RemoteAgent#compareViews}. */
   public RpcComparison compareViews() {
     return followed.compareViews();
   }
 
-  private FollowedAgent connect() {
-    FollowedAgent agent = connector.get();
+  private RemoteAgent connect() {
+    RemoteAgent agent = connector.get();
     try {
       for (Map<String, Object> event : agent.onEvent(this::onEvent)) {
         // Others were reported before the connection was lost.
@@ -103,7 +104,7 @@ public final class AgentFollower implements AutoCloseable {
   private void run() {
     try {
       while (true) {
-        try (FollowedAgent agent = followed) {
+        try (RemoteAgent agent = followed) {
           follow(agent);
         } catch (RuntimeException e) {
           reportOutage(e);
@@ -115,7 +116,7 @@ public final class AgentFollower implements AutoCloseable {
     }
   }
 
-  private FollowedAgent reconnect() throws InterruptedException {
+  private RemoteAgent reconnect() throws InterruptedException {
     while (true) {
       Thread.sleep(RECONNECT_PAUSE);
       try {
@@ -127,19 +128,19 @@ public final class AgentFollower implements AutoCloseable {
   }
 
   /** Returns only by an exception. */
-  private void follow(FollowedAgent agent) throws InterruptedException {
+  private void follow(RemoteAgent agent) throws InterruptedException {
     while (true) {
       long start = System.nanoTime();
       update(agent);
       long rest = REST_FACTOR * (System.nanoTime() - start);
       Thread.sleep(Duration.ofNanos(Math.max(MIN_REST.toNanos(), rest)));
-      if (memberEvents.tryAcquire(agent.pollInterval().toMillis(), TimeUnit.MILLISECONDS)) {
+      if (memberEvents.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
         memberEvents.drainPermits();
       }
     }
   }
 
-  private void update(FollowedAgent agent) {
+  private void update(RemoteAgent agent) {
     SortedMap<String, Map<String, Object>> members = new TreeMap<>();
     for (RpcMember member : agent.members()) {
       members.put(member.name(), MemberJson.of(member));
@@ -172,7 +173,7 @@ public final class AgentFollower implements AutoCloseable {
         .toList();
   }
 
-  private void locate(FollowedAgent agent, List<String> names) {
+  private void locate(RemoteAgent agent, List<String> names) {
     List<Optional<RpcCoordinate>> places = agent.coordinates(names);
     for (int i = 0; i < names.size(); i++) {
       String name = names.get(i);
@@ -180,36 +181,34 @@ public final class AgentFollower implements AutoCloseable {
     }
   }
 
-  private static Map<String, Object> json(RpcCoordinate place) {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("vec", place.vec());
-    json.put("error", place.error());
-    json.put("adjustment", place.adjustment());
-    json.put("height", place.height());
-    return json;
+  private static Map<String, Object> json(RpcCoordinate c) {
+    return new TreeMap<>(
+        Map.of(
+            "vec",
+            c.vec(),
+            "error",
+            c.error(),
+            "adjustment",
+            c.adjustment(),
+            "height",
+            c.height()));
   }
 
-  /** On the connection's thread. */
+  /** Runs on the connection's thread. */
   private void onEvent(RpcEvent event) {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("time", Instant.now().toString());
-    switch (event) {
-      case RpcEvent.Members e -> {
-        json.put("event", e.event());
-        json.put("members", e.members().stream().map(RpcMember::name).toList());
-        memberEvents.release();
-      }
-      case RpcEvent.User e -> addMessage(json, "user", e.name(), e.payload());
-      case RpcEvent.Query e -> addMessage(json, "query", e.name(), e.payload());
-    }
-    feed.update(before -> before.withEvent(json));
-  }
-
-  private static void addMessage(
-      Map<String, Object> json, String event, String name, byte[] payload) {
-    json.put("event", event);
-    json.put("name", name);
-    json.put("payload", new String(payload, UTF_8));
+    Map<String, Object> json =
+        switch (event) {
+          case RpcEvent.Members e -> {
+            memberEvents.release();
+            yield AgentLog.memberEvent(
+                e.event(), e.members().stream().map(RpcMember::name).toList());
+          }
+          case RpcEvent.User e ->
+              AgentLog.message("user", e.name(), new String(e.payload(), UTF_8));
+          case RpcEvent.Query e ->
+              AgentLog.message("query", e.name(), new String(e.payload(), UTF_8));
+        };
+    feed.update(before -> before.withEvent(AgentLog.withTime(json, Instant.now())));
   }
 
   /** The newest reason is the best: that of a closed connection does not say why. */

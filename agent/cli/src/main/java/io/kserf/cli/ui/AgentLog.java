@@ -7,12 +7,12 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * The log of an agent, for what it does not report as events: those from before a page was opened,
  * and changes of gossip keys. Agents of HashiCorp, too, first send the last 512 lines.
  */
-public final class AgentLog {
+final class AgentLog {
   private static final Pattern LINE =
       Pattern.compile("(\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d) \\[INFO] (.*)");
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy/MM/dd HH:mm:ss");
@@ -33,7 +33,7 @@ public final class AgentLog {
       Pattern.compile("serf: EventMember(Join|Leave|Failed|Update|Reap)(?: \\(forced\\))?: (.+)");
 
   /** Names may contain blanks. After them is the member's address, except in these events. */
-  private static final Set<String> WITHOUT_ADDRESS = Set.of("Update", "Reap");
+  private static final Set<String> WITHOUT_ADDRESS = Set.of("update", "reap");
 
   private static final Pattern MESSAGE =
       Pattern.compile("agent: Received event: (user|query)(?:-event)?: (.*)");
@@ -81,7 +81,7 @@ public final class AgentLog {
    *
    * @param message a line without its time and level
    */
-  public static Optional<RpcEvent.Query> keyQuery(String message) {
+  private static Optional<RpcEvent.Query> keyQuery(String message) {
     Matcher query = KEY_QUERY.matcher(message);
     return query.matches()
         ? Optional.of(new RpcEvent.Query(0, 0, "_serf_" + query.group(1), new byte[0]))
@@ -117,28 +117,24 @@ public final class AgentLog {
    *     time
    */
   private static List<Map<String, Object>> parse(List<String> log, Instant lastClient) {
-    List<Map<String, Object>> events = new ArrayList<>();
-    List<LocalDateTime> times = new ArrayList<>();
+    List<Matcher> lines = log.stream().map(LINE::matcher).filter(Matcher::matches).toList();
     ZoneOffset zone = ZoneOffset.UTC;
-    for (String text : log) {
-      Matcher line = LINE.matcher(text);
-      if (!line.matches()) {
-        continue;
-      }
-      LocalDateTime time = LocalDateTime.parse(line.group(1), TIME);
+    for (Matcher line : lines) {
       if (line.group(2).startsWith(NEW_CLIENT)) {
-        zone = zoneOf(time, lastClient);
-      }
-      Map<String, Object> event = event(line.group(2));
-      if (!event.isEmpty()) {
-        events.add(event);
-        times.add(time);
+        zone = zoneOf(LocalDateTime.parse(line.group(1), TIME), lastClient);
       }
     }
-    for (int i = 0; i < events.size(); i++) {
-      events.get(i).put("time", times.get(i).toInstant(zone).toString());
+    List<Map<String, Object>> events = new ArrayList<>();
+    for (Matcher line : lines) {
+      String time = LocalDateTime.parse(line.group(1), TIME).toInstant(zone).toString();
+      event(line.group(2)).ifPresent(event -> events.add(withTime(event, time)));
     }
     return events;
+  }
+
+  static Map<String, Object> withTime(Map<String, Object> event, Object time) {
+    event.put("time", time.toString());
+    return event;
   }
 
   private static ZoneOffset zoneOf(LocalDateTime local, Instant actual) {
@@ -147,29 +143,26 @@ public final class AgentLog {
     return ZoneOffset.ofTotalSeconds(Math.toIntExact(offset));
   }
 
-  /** Without its time; empty if the line is about something else. */
-  private static Map<String, Object> event(String message) {
-    Map<String, Object> json = new LinkedHashMap<>();
+  /** Returns the event in a log message as a JSON object without a time, if there is one. */
+  private static Optional<Map<String, Object>> event(String message) {
     Matcher member = MEMBER_EVENT.matcher(message);
-    Matcher sent = MESSAGE.matcher(message);
     if (member.matches()) {
-      String kind = member.group(1);
-      String name = member.group(2);
-      json.put("event", "member-" + kind.toLowerCase(Locale.ROOT));
-      json.put(
-          "members",
-          List.of(WITHOUT_ADDRESS.contains(kind) ? name : name.replaceFirst(" \\S+$", "")));
-    } else if (sent.matches()) {
-      addMessage(json, sent.group(1), sent.group(2));
-    } else {
-      keyQuery(message).ifPresent(query -> addMessage(json, "query", query.name()));
+      String kind = member.group(1).toLowerCase(Locale.ROOT);
+      String rest = member.group(2);
+      String name = WITHOUT_ADDRESS.contains(kind) ? rest : rest.replaceFirst(" \\S+$", "");
+      return Optional.of(memberEvent("member-" + kind, List.of(name)));
     }
-    return json;
+    Matcher sent = MESSAGE.matcher(message);
+    return sent.matches()
+        ? Optional.of(message(sent.group(1), sent.group(2), ""))
+        : keyQuery(message).map(query -> message("query", query.name(), ""));
   }
 
-  private static void addMessage(Map<String, Object> json, String event, String name) {
-    json.put("event", event);
-    json.put("name", name);
-    json.put("payload", "");
+  static Map<String, Object> memberEvent(String event, List<String> members) {
+    return new TreeMap<>(Map.of("event", event, "members", members));
+  }
+
+  static Map<String, Object> message(String event, String name, String payload) {
+    return new TreeMap<>(Map.of("event", event, "name", name, "payload", payload));
   }
 }

@@ -16,23 +16,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reports to the web page what the operator writes to the API server about a SerfCluster. */
-public final class OperatorFollower implements AutoCloseable {
+final class OperatorFollower implements AutoCloseable {
   private static final String API = "/apis/kserf.io/v1alpha1/";
   private static final String OPERATORS_EVENTS =
       "fieldSelector=reportingComponent=kserf.io/operator";
 
+  private final Kubectl kubectl;
   private final String namespace;
   private final String cluster;
   private final ClusterFeed feed;
   private final List<ResourceWatch> watches = new ArrayList<>();
 
   // Guarded by this.
-  private final SortedMap<String, Map<String, Object>> clusters = new TreeMap<>();
-  private final SortedMap<String, Map<String, Object>> policies = new TreeMap<>();
-  private final SortedMap<String, Map<String, Object>> healings = new TreeMap<>();
+  private final ObjectList clusters = new ObjectList("SerfClusters");
+  private final ObjectList policies = new ObjectList("SerfHealingPolicies");
+  private final ObjectList healings = new ObjectList("SerfHealings");
   private final SortedMap<String, Map<String, Object>> problems = new TreeMap<>();
 
-  private OperatorFollower(String namespace, String cluster, ClusterFeed feed) {
+  private OperatorFollower(Kubectl kubectl, String namespace, String cluster, ClusterFeed feed) {
+    this.kubectl = kubectl;
     this.namespace = namespace;
     this.cluster = cluster;
     this.feed = feed;
@@ -43,33 +45,23 @@ public final class OperatorFollower implements AutoCloseable {
    *
    * @param cluster name of the SerfCluster
    */
-  public static OperatorFollower start(
+  static OperatorFollower start(
       Kubectl kubectl, String namespace, String cluster, ClusterFeed feed) {
-    var follower = new OperatorFollower(namespace, cluster, feed);
+    var follower = new OperatorFollower(kubectl, namespace, cluster, feed);
     String inNamespace = "namespaces/" + namespace + "/";
-    follower.watches.addAll(
-        List.of(
-            ResourceWatch.start(
-                kubectl,
-                List.of(API + "serfclusters", API + inNamespace + "serfclusters"),
-                "",
-                follower.new ObjectList("SerfClusters", follower.clusters)),
-            ResourceWatch.start(
-                kubectl,
-                List.of(API + "serfhealingpolicies"),
-                "",
-                follower.new ObjectList("SerfHealingPolicies", follower.policies)),
-            ResourceWatch.start(
-                kubectl,
-                List.of(API + "serfhealings"),
-                "",
-                follower.new ObjectList("SerfHealings", follower.healings)),
-            ResourceWatch.start(
-                kubectl,
-                List.of("/api/v1/events", "/api/v1/" + inNamespace + "events"),
-                OPERATORS_EVENTS,
-                follower.new EventList())));
+    follower.watch(follower.clusters, "", API + "serfclusters", API + inNamespace + "serfclusters");
+    follower.watch(follower.policies, "", API + "serfhealingpolicies");
+    follower.watch(follower.healings, "", API + "serfhealings");
+    follower.watch(
+        follower.new EventList(),
+        OPERATORS_EVENTS,
+        "/api/v1/events",
+        "/api/v1/" + inNamespace + "events");
     return follower;
+  }
+
+  private void watch(ResourceWatch.Listener listener, String selector, String... paths) {
+    watches.add(ResourceWatch.start(kubectl, List.of(paths), selector, listener));
   }
 
   @Override
@@ -82,32 +74,33 @@ public final class OperatorFollower implements AutoCloseable {
         new SerfClusterView(
             namespace,
             cluster,
-            List.copyOf(clusters.values()),
-            List.copyOf(policies.values()),
-            List.copyOf(healings.values()),
+            List.copyOf(clusters.objects.values()),
+            List.copyOf(policies.objects.values()),
+            List.copyOf(healings.objects.values()),
             List.copyOf(problems.values()));
     feed.update(before -> before.withKubernetes(view));
   }
 
   private synchronized void setProblem(String resource, String reason) {
-    if (reason.isEmpty()) {
-      problems.remove(resource);
-    } else {
-      Map<String, Object> before = problems.getOrDefault(resource, Map.of());
-      Object since = before.getOrDefault("since", Instant.now().toString());
-      problems.put(resource, Map.of("resource", resource, "since", since, "reason", reason));
-    }
+    Map<String, Object> before = problems.getOrDefault(resource, Map.of());
+    Object since = before.getOrDefault("since", Instant.now().toString());
+    problems.put(resource, Map.of("resource", resource, "since", since, "reason", reason));
+    publish();
+  }
+
+  private synchronized void clearProblem(String resource) {
+    problems.remove(resource);
     publish();
   }
 
   /** The objects of one kind, by namespace and name. */
   private final class ObjectList implements ResourceWatch.Listener {
     private final String resource;
-    private final Map<String, Map<String, Object>> objects; // guarded by the follower
+    private final Map<String, Map<String, Object>> objects =
+        new TreeMap<>(); // guarded by the follower
 
-    private ObjectList(String resource, Map<String, Map<String, Object>> objects) {
+    private ObjectList(String resource) {
       this.resource = resource;
-      this.objects = objects;
     }
 
     @Override
@@ -135,6 +128,11 @@ public final class OperatorFollower implements AutoCloseable {
     @Override
     public void onProblem(String message) {
       setProblem(resource, message);
+    }
+
+    @Override
+    public void onRecovery() {
+      clearProblem(resource);
     }
   }
 
@@ -196,6 +194,11 @@ public final class OperatorFollower implements AutoCloseable {
     @Override
     public void onProblem(String message) {
       setProblem("Events", message);
+    }
+
+    @Override
+    public void onRecovery() {
+      clearProblem("Events");
     }
   }
 }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** By RPC, with commands that HashiCorp's agents know, too. */
-public final class RemoteAgent implements FollowedAgent {
+public final class RemoteAgent implements AutoCloseable {
   /** Not coalesced, if the agent supports that. */
   private static final String ALL_EVENTS = "raw:*";
 
@@ -28,41 +28,36 @@ public final class RemoteAgent implements FollowedAgent {
   private final RpcClient client;
   private final Runnable afterwards;
 
-  private RemoteAgent(RpcOptions options, String name, RpcClient client, Runnable afterwards) {
+  /**
+   * Connects to the agent.
+   *
+   * @param name how the page refers to the agent
+   * @param afterwards runs when the connection is closed, but not if this constructor fails
+   */
+  RemoteAgent(RpcOptions options, String name, Runnable afterwards) {
     this.options = options;
     this.name = name;
-    this.client = client;
+    this.client = RpcClient.connect(options);
     this.afterwards = afterwards;
   }
 
   /**
    * @throws RpcException if the agent cannot be reached or refuses the client
    */
-  public static FollowedAgent connect(RpcOptions options) {
-    return connect(options, options.address(), () -> {});
+  public static RemoteAgent connect(RpcOptions options) {
+    return new RemoteAgent(options, options.address(), () -> {});
   }
 
-  /**
-   * @param name as the user would name the agent
-   * @param afterwards called when the connection is closed
-   * @throws RpcException as {@link #connect(RpcOptions)}, without a call of {@code afterwards}
-   */
-  public static FollowedAgent connect(RpcOptions options, String name, Runnable afterwards) {
-    return new RemoteAgent(options, name, RpcClient.connect(options), afterwards);
-  }
-
-  @Override
-  public String name() {
+  String name() {
     return name;
   }
 
-  @Override
-  public List<RpcMember> members() {
+  List<RpcMember> members() {
     return client.members();
   }
 
-  @Override
-  public List<Optional<RpcCoordinate>> coordinates(List<String> names) {
+  /** Returns one result for each name, in order. It is empty if the member has no coordinate. */
+  List<Optional<RpcCoordinate>> coordinates(List<String> names) {
     List<CompletableFuture<Optional<RpcCoordinate>>> answers =
         names.stream().map(name -> client.async(c -> c.coordinate(name))).toList();
     try {
@@ -72,8 +67,12 @@ public final class RemoteAgent implements FollowedAgent {
     }
   }
 
-  @Override
-  public List<Map<String, Object>> onEvent(Consumer<RpcEvent> handler) {
+  /**
+   * Streams events to the handler, which must not block. Key changes are reported as queries.
+   *
+   * @return the earlier events that are still in the agent's log, as JSON objects, oldest first
+   */
+  List<Map<String, Object>> onEvent(Consumer<RpcEvent> handler) {
     Instant now = Instant.now();
     var log = new AgentLog(handler);
     try {
@@ -87,8 +86,7 @@ public final class RemoteAgent implements FollowedAgent {
   }
 
   /** By another connection: an agent answers one request of a client after the other. */
-  @Override
-  public RpcComparison compareViews() {
+  RpcComparison compareViews() {
     var patient = options.withTimeouts(options.connectTimeout(), COMPARISON_TIMEOUT);
     try (RpcClient other = RpcClient.connect(patient)) {
       return other.compareViews();

@@ -53,7 +53,7 @@ class PacketCommandTest {
         .isEqualTo(
             """
             line 3: an odd number of hexadecimal digits, 3 (is the last one missing?)
-            line 4: column 1 is no hexadecimal digit
+            line 4: column 1 is not a hexadecimal digit
             """);
   }
 
@@ -70,7 +70,7 @@ class PacketCommandTest {
     assertThat(kserf.err())
         .isEqualTo(
             "line 1: no installed keys could decrypt the message"
-                + " (try another -key or -label, or none where nothing is encrypted)\n");
+                + " (try another -key or -label, or no key if the gossip is not encrypted)\n");
   }
 
   @Test
@@ -153,7 +153,7 @@ class PacketCommandTest {
 
   @Test
   void aLineThatIsTooLongIsReportedAndSkipped() {
-    String long1 = "00".repeat(PacketDecoder.MAX_PACKET_BYTES + 1);
+    String long1 = "00".repeat(PacketCommand.MAX_PACKET_BYTES + 1);
     assertThat(decode(long1 + "\n" + NACK)).isEqualTo(1);
     assertThat(kserf.err())
         .isEqualTo("line 1: more than 65,536 bytes (a TCP stream needs -stream)\n");
