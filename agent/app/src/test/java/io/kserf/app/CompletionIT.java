@@ -8,25 +8,21 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code completion} as the launcher runs it. */
 class CompletionIT {
   @TempDir Path directory;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"bash", "zsh", "fish"})
-  void theAgentsFlagsAreListedWithoutTheEngineOnTheClassPath(String shell)
-      throws IOException, InterruptedException {
-    try (var kserf = AgentProcess.kserf(directory, "completion", shell)) {
+  @Test
+  void theAgentsFlagsAreOffered() throws IOException, InterruptedException {
+    try (var kserf = AgentProcess.kserf(directory, "__complete", "agent", "-")) {
       assertThat(kserf.exit()).as(kserf.errors()).isZero();
-      assertThat(kserf.text()).contains("gossip-extra-bytes").contains("lan", "wan", "fast");
+      assertThat(kserf.text()).contains("-gossip-extra-bytes");
     }
   }
 
   @Test
-  void theListOfCommandsNeedsNoEngineEither() throws IOException, InterruptedException {
+  void theHelpListsTheCommands() throws IOException, InterruptedException {
     try (var kserf = AgentProcess.kserf(directory, "--help")) {
       assertThat(kserf.exit()).isZero();
       assertThat(kserf.errors()).contains("    packet  ", "    version  ");

@@ -22,23 +22,9 @@ import java.util.Optional;
  * faster. {@code agent/bin/kserf-aot} runs it.
  */
 public final class CommandAotTrainingRun {
-  private static final byte[] LOOPBACK = {127, 0, 0, 1};
-  private static final List<RpcMember> MEMBERS =
-      List.of(
-          new RpcMember(
-              "aot-training",
-              LOOPBACK,
-              7946,
-              Map.of("a", "b"),
-              "alive",
-              "",
-              1,
-              5,
-              2,
-              2,
-              5,
-              4,
-              false));
+  private static final byte[] IP = {127, 0, 0, 1};
+  private static final RpcMember MEMBER =
+      new RpcMember("aot", IP, 7946, Map.of("a", "b"), "alive", "", 1, 5, 2, 2, 5, 4, false);
 
   private CommandAotTrainingRun() {}
 
@@ -78,12 +64,10 @@ public final class CommandAotTrainingRun {
   private static byte[] answer(RpcCall call) {
     return switch (call.request()) {
       case RpcRequest.Members _, RpcRequest.MembersFiltered _ ->
-          RpcEncoder.response(call.seq(), "", new RpcResponse.MemberList(MEMBERS));
+          RpcEncoder.response(call.seq(), "", new RpcResponse.MemberList(List.of(MEMBER)));
       case RpcRequest.Stats _ ->
           RpcEncoder.response(
-              call.seq(),
-              "",
-              new RpcResponse.Stats(Map.of("agent", Map.of("name", "aot-training"))));
+              call.seq(), "", new RpcResponse.Stats(Map.of("agent", Map.of("name", "aot"))));
       default -> RpcEncoder.response(call.seq(), "");
     };
   }

@@ -30,7 +30,7 @@ import java.util.zip.ZipOutputStream;
  * occur.
  */
 final class SupportBundle {
-  static final String REDACTED = "(secret)";
+  private static final String REDACTED = "(secret)";
 
   private static final List<String> COMMANDS =
       List.of("members -detailed", "info", "reachability -verbose");

@@ -50,6 +50,22 @@ class CliTest {
     assertThat(kserf.out()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"memebers", "help memebers", "kubectl memebers", "kubectl -n a member", "mem"})
+  void aMistypedCommandIsReportedWithTheNearestKnownOne(String words) {
+    assertThat(kserf.run(List.of(words.split(" ")))).isEqualTo(127);
+    assertThat(kserf.err())
+        .containsPattern("Unknown command 'mem\\w*'. Did you mean 'members'\\?\n$");
+    assertThat(kserf.out()).isEmpty();
+  }
+
+  @Test
+  void nothingIsSuggestedIfNoCommandIsSimilar() {
+    assertThat(kserf.run(List.of("frobnicate"))).isEqualTo(127);
+    assertThat(kserf.err()).endsWith("Unknown command 'frobnicate'.\n");
+  }
+
   @Test
   void theVersionFlagIsAcceptedAnywhere() {
     assertThat(kserf.run(List.of("event", "--", "-v"))).isZero();

@@ -2,18 +2,20 @@ package io.kserf.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.cli.Completion.Entry;
+import io.kserf.cli.command.AgentFlags;
 import io.kserf.daemon.flags.CompletionCandidates;
-import io.kserf.daemon.flags.GoFlags;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcResponse;
 import io.kserf.swim.Log;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -26,58 +28,71 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
 class CompletionTest {
-  private static final String[] NAMES = {"web 1", "$(touch pwned)", "db"};
+  /** Members choose their own names, so a name may contain spaces and shell commands. */
+  private static final String[] NAMES = {"web 1", "$(touch pwned)", "db:1"};
 
-  /** Prints what bash would offer for the last of the words, without the escapes. */
-  private static final String BASH =
-      """
-      source ./completion
-      complete -p kserf > /dev/null || exit
-      offered() {
-        COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
-        _kserf
-        for word in "${COMPREPLY[@]}"; do printf '%s\\n' "${word//\\\\/}"; done
-      }
-      offered\s""";
-
-  /** Prints what the functions of zsh's completion system are called with. */
-  private static final String ZSH =
-      """
-      compdef() { registered="$*" }
-      _describe() { print -rl -- "${(@P)2}" }
-      _arguments() { print -rl -- "$@" }
-      compadd() { print -rl -- "${(@P)2}" }
-      source ./completion
-      [[ $registered == '_kserf kserf' ]] || exit
-      offered() { words=("$@") CURRENT=$#; _kserf }
-      """;
+  /** For each shell, a script that prints what the shell offers for the last of the words. */
+  private static final Map<String, String> SCRIPTS =
+      Map.of(
+          "bash",
+          """
+          source ./completion
+          complete -p kserf > /dev/null || exit
+          COMP_WORDS=(%s) && COMP_CWORD=$((${#COMP_WORDS[@]} - 1)) && _kserf
+          for word in "${COMPREPLY[@]}"; do echo "${word//\\\\/}"; done
+          """,
+          "zsh",
+          """
+          compdef() { registered="$*" }
+          compset() { prefix=${words[CURRENT]%%%%=*}= }
+          _describe() { for word in "${(@P)2}"; print -r -- "$prefix${${word%%:Description}//\\\\/}" }
+          _files() { [[ $1 == -/ ]] && print -rl conf*(/) || print -rl conf* }
+          source ./completion
+          [[ $registered == '_kserf kserf' ]] || exit
+          words=(%s) && CURRENT=$#words && _kserf
+          """,
+          "fish",
+          """
+          source ./completion
+          complete -C (string join ' ' -- %s) | string replace -r '/?(\\t.*)?$' ''
+          """);
 
   @TempDir Path folder;
 
-  private List<String> bash(String words) throws Exception {
-    return Shell.of("bash", folder).run(BASH + words);
+  private static List<String> commands() {
+    return List.copyOf(Cli.SYNOPSES.keySet());
   }
 
-  private List<String> fish(String words) throws Exception {
-    String script = "source ./completion; complete -C '%s'".formatted(words);
-    return Shell.of("fish", folder).run(script).stream()
-        .map(line -> line.split("\t", 2)[0])
-        .toList();
+  private static String[] flagsOf(String command) {
+    return Cli.command(command).orElseThrow().flags(new AgentFlags(Map.of())).all().stream()
+        .map(flag -> "-" + flag.name())
+        .toArray(String[]::new);
   }
 
-  private static List<Entry> entries() {
-    return Cli.entries();
+  /** Returns kserf's response to these words. A trailing space starts an empty word. */
+  private static List<String> response(String words, Map<String, String> environment) {
+    var kserf = new CliRunner(environment);
+    assertThat(kserf.run(List.of(("__complete " + words).split(" ", -1)))).isZero();
+    assertThat(kserf.err()).isEmpty();
+    return kserf.out().lines().toList();
   }
 
-  private static String[] flagsOf(Entry command) {
-    return command.flags().stream().map(flag -> "-" + flag.name()).toArray(String[]::new);
+  private static List<String> candidates(String words) {
+    List<String> lines = response(words, Map.of("SERF_RPC_ADDR", "127.0.0.1:1"));
+    assertThat(lines).startsWith("words");
+    return lines.subList(1, lines.size());
+  }
+
+  private List<String> offered(String shell, String words, String response) throws Exception {
+    Files.writeString(folder.resolve("response"), response + "\n");
+    return Shell.of(shell, folder).run(SCRIPTS.get(shell).formatted("kserf " + words));
   }
 
   @ParameterizedTest
-  @MethodSource("entries")
-  void theFlagsToOfferAreThoseOfTheHelp(Entry command) {
+  @MethodSource("commands")
+  void theFlagsToOfferAreThoseOfTheHelp(String command) {
     var kserf = new CliRunner(Map.of());
-    kserf.run(List.of("help", command.name()));
+    kserf.run(List.of("help", command));
     var documented = new TreeSet<String>();
     var flag = Pattern.compile("(?:^ +|: |, )(-[a-z][a-z0-9-]*)").matcher("");
     kserf
@@ -87,118 +102,84 @@ class CompletionTest {
     assertThat(documented).containsExactlyInAnyOrder(flagsOf(command));
   }
 
-  @Test
-  void bashOffersEveryCommandAndEveryFlagOfEach() throws Exception {
-    var script = new StringBuilder(BASH + "kserf ''\n");
-    List<String> expected = new ArrayList<>(entries().stream().map(Entry::name).toList());
-    for (Entry command : entries()) {
-      script.append("offered kserf ").append(command.name()).append(" -\n");
-      expected.addAll(List.of(flagsOf(command)));
-    }
-    assertThat(Shell.of("bash", folder).run(script.toString())).isEqualTo(expected);
+  @ParameterizedTest
+  @MethodSource("commands")
+  void everyCommandAndAllOfItsFlagsAreOffered(String command) {
+    assertThat(candidates("")).contains(command + "\t" + Cli.SYNOPSES.get(command));
+    assertThat(candidates("help " + command)).anyMatch(line -> line.startsWith(command + "\t"));
+    assertThat(candidates(command + " -")).containsExactly(flagsOf(command));
   }
 
   @Test
-  void zshOffersEveryCommandAndEveryFlagOfEach() throws Exception {
-    Shell zsh = Shell.of("zsh", folder);
-    assertThat(zsh.run(ZSH + "offered kserf ''"))
-        .isEqualTo(entries().stream().map(e -> e.name() + ":" + e.synopsis()).toList());
-    for (Entry command : entries()) {
-      assertThat(zsh.run(ZSH + "offered kserf %s ''".formatted(command.name())))
-          .filteredOn(word -> word.matches("\\*?-[a-z].*"))
-          .map(word -> word.replaceAll("^\\*|=:.*", ""))
-          .containsExactly(flagsOf(command));
-    }
+  void valuesAreOfferedForEveryFormOfAFlagWhereverTheShellSplitsIt() {
+    assertThat(candidates("members -format ")).containsExactly("text", "json");
+    assertThat(candidates("members --format ")).containsExactly("text", "json");
+    assertThat(candidates("members -format =")).containsExactly("text", "json");
+    assertThat(candidates("members -format = j")).containsExactly("json");
+    assertThat(candidates("members -format=j")).containsExactly("json");
+    assertThat(candidates("members -format = json -status f")).containsExactly("failed");
+    assertThat(candidates("members -h --wa")).containsExactly("-watch");
+    assertThat(candidates("agent -profile ")).containsExactly("lan", "wan", "local", "fast");
+    assertThat(candidates("event -coalesce = f")).containsExactly("false");
+    assertThat(candidates("packet ")).containsExactly("decode");
+    assertThat(candidates("packet decode -s")).containsExactly("-stream");
+    assertThat(candidates("completion ")).containsExactly("bash", "zsh", "fish");
+    assertThat(response("agent -config-file ", Map.of())).containsExactly("files");
+    assertThat(response("agent -config-dir=c", Map.of())).containsExactly("directories");
   }
 
-  @Test
-  void fishOffersEveryCommandAndEveryFlagOfEach() throws Exception {
-    assertThat(fish("kserf "))
-        .containsExactlyInAnyOrder(entries().stream().map(Entry::name).toArray(String[]::new));
-    for (Entry command : entries()) {
-      assertThat(fish("kserf %s -".formatted(command.name())))
-          .filteredOn(word -> word.startsWith("-")) // It also offers words with a dash within.
-          .containsExactlyInAnyOrder(flagsOf(command));
-    }
-  }
-
-  @Test
-  void everyFlagIsInTheScriptsOfShellsThatThisMachineMayLack() {
-    String zsh = new ZshCompletion().script(entries());
-    String fish = new FishCompletion().script(entries());
-    for (Entry command : entries()) {
-      String start = "\n    " + command.name() + ")\n";
-      String ofCommand = zsh.substring(zsh.indexOf(start), zsh.indexOf(";;", zsh.indexOf(start)));
-      for (GoFlags.Flag flag : command.flags()) {
-        String name = flag.name();
-        assertThat(ofCommand).contains(flag.isToggle() ? "'-" + name + "'" : "'*-" + name + "=:");
-        assertThat(fish)
-            .containsPattern("-n '__kserf_at %s' -o %s[ \n]".formatted(command.name(), name));
-      }
-    }
-  }
-
-  @Test
-  void bashOffersValuesInBothFormsOfAFlagWhereverItSplitsWords() throws Exception {
-    assertThat(bash("kserf members -format ''")).containsExactly("text", "json");
-    assertThat(bash("kserf members --format ''")).containsExactly("text", "json");
-    assertThat(bash("kserf members -format =")).containsExactly("text", "json");
-    assertThat(bash("kserf members -format = j")).containsExactly("json");
-    assertThat(bash("kserf members -format=j")).containsExactly("-format=json");
-    assertThat(bash("kserf members -status f")).containsExactly("failed");
-    assertThat(bash("kserf agent -profile ''")).containsExactly("lan", "wan", "local", "fast");
-    assertThat(bash("kserf event -coalesce = f")).containsExactly("false");
-    assertThat(bash("kserf packet ''")).containsExactly("decode");
-    assertThat(bash("kserf packet decode -s")).containsExactly("-stream");
-    assertThat(bash("kserf completion ''")).containsExactly("bash", "zsh", "fish");
-  }
-
-  @Test
-  void bashOffersNothingWhereAnyValueIsAllowed() throws Exception {
-    assertThat(bash("kserf members -rpc-addr ''")).isEmpty();
-    assertThat(bash("kserf event -coalesce ''")).isEmpty();
-    assertThat(bash("kserf bogus ''")).isEmpty();
-  }
-
-  @Test
-  void bashOffersFilesAndFolders() throws Exception {
-    Files.createDirectory(folder.resolve("conf d"));
-    Files.createFile(folder.resolve("conf.json"));
-    assertThat(bash("kserf agent -config-file conf"))
-        .containsExactlyInAnyOrder("conf d", "conf.json");
-    assertThat(bash("kserf agent -config-dir conf")).containsExactly("conf d");
+  @ParameterizedTest
+  @ValueSource(strings = {"members -rpc-addr ", "event -coalesce ", "bogus ", "rtt "})
+  void nothingIsOfferedForFreeValuesOrWithoutAnAgent(String words) {
+    assertThat(candidates(words)).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"rtt", "force-leave", "query -node", "members -name"})
-  void bashOffersNamesOfMembersAndExpandsNone(String command) throws Exception {
-    assertThat(bash("kserf " + command + " ''")).containsExactly(NAMES);
-    assertThat(bash("kserf " + command + " d")).containsExactly("db");
+  void namesOfMembersComeFromTheAgent(String command) throws Exception {
+    List<RpcMember> members =
+        Stream.of("web 1", "db", "web\nfiles")
+            .map(
+                name ->
+                    new RpcMember(
+                        name, new byte[4], 1, Map.of(), "alive", "", 1, 5, 2, 2, 5, 5, false))
+            .toList();
+    var list = new RpcResponse.MemberList(members);
+    try (var agent =
+        new ScriptedAgent((call, out) -> out.write(RpcEncoder.response(call.seq(), "", list)))) {
+      assertThat(response(command + " w", agent.environment()))
+          .containsExactly("words", "web 1", "web?files");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bash", "zsh", "fish"})
+  void aShellOffersTheCandidatesAndExpandsNone(String shell) throws Exception {
+    assertThat(offered(shell, "rtt ''", "words\n" + String.join("\n", NAMES)))
+        .containsExactlyInAnyOrder(NAMES);
+    assertThat(folder.resolve("request")).hasContent("[__complete][rtt][]");
+    assertThat(offered(shell, "me", "words\nmembers\tDescription")).containsExactly("members");
+    assertThat(offered(shell, "members -format=j", "words\njson")).containsExactly("-format=json");
+    assertThat(offered(shell, "members -rpc-addr ''", "words")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bash", "zsh", "fish"})
+  void aShellOffersFilesAndDirectories(String shell) throws Exception {
+    Files.createDirectory(folder.resolve("conf d"));
+    Files.createFile(folder.resolve("conf.json"));
+
+    assertThat(offered(shell, "agent -config-file conf", "files"))
+        .containsExactlyInAnyOrder("conf d", "conf.json");
+    assertThat(offered(shell, "agent -config-dir conf", "directories")).containsExactly("conf d");
   }
 
   @Test
   void bashEscapesWhatItInserts() throws Exception {
-    List<String> raw =
-        Shell.of("bash", folder).run(BASH.replace("${word//\\\\/}", "$word") + "kserf rtt w");
-    assertThat(raw).containsExactly("web\\ 1");
-  }
+    Files.writeString(folder.resolve("response"), "words\nweb 1\n");
+    String script = SCRIPTS.get("bash").replace("${word//\\\\/}", "$word").formatted("kserf rtt w");
 
-  @Test
-  void zshOffersNamesOfMembersAndExpandsNone() throws Exception {
-    Shell zsh = Shell.of("zsh", folder);
-    assertThat(zsh.run(ZSH + "offered kserf rtt ''")).endsWith("*:member:_kserf_members");
-    assertThat(zsh.run(ZSH + "kserf=kserf; _kserf_members")).containsExactly(NAMES);
-    assertThat(zsh.run(ZSH + "offered kserf members ''"))
-        .contains("*-format=:value:(text json)", "-watch");
-  }
-
-  @Test
-  void fishOffersValuesAndNamesOfMembers() throws Exception {
-    assertThat(fish("kserf members -format ")).containsExactlyInAnyOrder("text", "json");
-    assertThat(fish("kserf members -format=j")).containsExactly("-format=json");
-    assertThat(fish("kserf rtt ")).containsExactlyInAnyOrder(NAMES);
-    assertThat(fish("kserf query -node ")).containsExactlyInAnyOrder(NAMES);
-    assertThat(fish("kserf members -rpc-addr ")).isEmpty();
+    assertThat(Shell.of("bash", folder).run(script)).containsExactly("web\\ 1");
   }
 
   @Test
@@ -211,7 +192,7 @@ class CompletionTest {
   void anUnknownShellIsRefused() {
     var kserf = new CliRunner(Map.of());
     assertThat(kserf.run(List.of("completion", "tcsh"))).isEqualTo(1);
-    assertThat(kserf.out()).startsWith("Unknown shell: tcsh. Known ones are bash, zsh and fish.\n");
+    assertThat(kserf.out()).startsWith("Unknown shell: tcsh. Use bash, zsh or fish.\n");
     assertThat(kserf.run(List.of("completion"))).isEqualTo(1);
     assertThat(kserf.out()).contains("One shell must be specified: bash, zsh or fish.\n");
   }

@@ -107,7 +107,7 @@ class DocumentedCommandsTest {
   }
 
   private static GoFlags flags(String command) {
-    return Cli.flags(command, new AgentFlags(Map.of())).orElseThrow();
+    return Cli.command(command).orElseThrow().flags(new AgentFlags(Map.of()));
   }
 
   private static void parse(List<String> words) {

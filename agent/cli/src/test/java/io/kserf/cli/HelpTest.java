@@ -28,14 +28,11 @@ class HelpTest {
   private static final Pattern WORD = Pattern.compile("'[^']*'|[^\\s')]+");
 
   private static List<String> commands() {
-    return Cli.entries().stream()
-        .map(Completion.Entry::name)
-        .filter(name -> !name.equals("help"))
-        .toList();
+    return List.copyOf(Cli.SYNOPSES.keySet());
   }
 
   private static Help help(String command) {
-    return Cli.help(command).orElseThrow();
+    return Cli.command(command).orElseThrow().help();
   }
 
   @ParameterizedTest
@@ -86,7 +83,7 @@ class HelpTest {
   }
 
   private static void parse(String command, List<String> flags) {
-    Cli.flags(command, new AgentFlags(Map.of())).orElseThrow().parse(flags);
+    Cli.command(command).orElseThrow().flags(new AgentFlags(Map.of())).parse(flags);
   }
 
   /** The output of the command when no agent listens at the address. */

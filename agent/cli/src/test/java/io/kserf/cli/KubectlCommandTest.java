@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** With a stand-in for kubectl; the tests of deploy/e2e have a real one, and a real kubelet. */
 @DisabledOnOs(OS.WINDOWS)
@@ -141,22 +143,41 @@ class KubectlCommandTest {
     assertThat(kserf.run(List.of("kubectl", "members"))).isEqualTo(1);
 
     assertThat(kserf.out())
-        .isEqualTo("no agent runs here\nthere are several SerfClusters here: a, b\n");
+        .isEqualTo(
+            "no agent is running in this namespace\nthis namespace has several SerfClusters: a, b\n");
     assertThat(kserf.err())
         .contains("choose the namespace with -n", "choose one with -serfcluster");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-n fleet members, --namespace=fleet",
+    "--namespace fleet --context=prod members, --namespace=fleet --context=prod",
+    "--kubeconfig /k --as admin --request-timeout=5s members, --kubeconfig=/k --as=admin --request-timeout=5s",
+    "--insecure-skip-tls-verify members, --insecure-skip-tls-verify=true",
+    "members -name web -n fleet --context prod, --namespace=fleet --context=prod",
+    "-n fleet event -- -n other, --namespace=fleet"
+  })
+  void kubectlsFlagsArePassedOnFromBeforeAndAfterTheCommand(String words, String passed)
+      throws Exception {
+    kubectl("*) ;;");
+
+    kserf.run(List.of(("kubectl " + words).split(" ")));
+
+    assertThat(folder.resolve("calls")).content().startsWith(passed + " get pods ");
   }
 
   @Test
   void commandsThatNeedNoAgentAreRefused() {
     assertThat(kserf.run(List.of("kubectl", "keygen"))).isEqualTo(1);
     assertThat(kserf.out())
-        .startsWith("'keygen' connects to no agent: use one of event, force-leave, ");
+        .startsWith("'keygen' does not connect to an agent: use one of event, force-leave, ");
   }
 
   @Test
   void withoutKubectlTheErrorContainsThePathThatWasTried() {
     assertThat(kserf.run(List.of("kubectl", "members"))).isEqualTo(1);
     assertThat(kserf.out()).isEqualTo("cannot run " + folder.resolve("kubectl") + "\n");
-    assertThat(kserf.err()).contains("its own path into KUBECTL");
+    assertThat(kserf.err()).contains("set KUBECTL to its path");
   }
 }

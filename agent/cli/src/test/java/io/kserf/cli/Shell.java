@@ -13,15 +13,9 @@ import java.util.Map;
 
 /** A real shell that has read the completion which {@code kserf} prints for it. */
 record Shell(String program, Path folder) {
-  /** Any member chooses its own name, so names may contain blanks and shell commands. */
-  private static final String MEMBERS =
-      """
-      #!/bin/sh
-      [ "$1" = members ] || exit 1
-      echo 'web 1            10.0.0.1:7946  alive  role=web'
-      echo '$(touch pwned)   10.0.0.2:7946  failed'
-      echo 'db               10.0.0.3:7946  alive'
-      """;
+  /** Stands in for kserf: records its arguments, and prints the prepared response. */
+  private static final String STAND_IN =
+      "#!/bin/sh\nprintf '[%s]' \"$@\" > request\ncat response\n";
 
   /**
    * @param folder an empty one to work in
@@ -38,7 +32,7 @@ record Shell(String program, Path folder) {
     Files.writeString(folder.resolve("completion"), kserf.out());
     Path standIn = folder.resolve("kserf");
     if (!Files.exists(standIn)) {
-      ProgramFile.write(standIn, MEMBERS);
+      ProgramFile.write(standIn, STAND_IN);
     }
     return new Shell(program, folder);
   }

@@ -50,13 +50,10 @@ public final class InfoCommand implements Command {
 
   private static String text(Map<String, Map<String, String>> sections) {
     var text = new StringBuilder();
-    sections.forEach(
-        (name, entries) -> {
-          text.append(name).append(":\n");
-          entries.forEach(
-              (key, value) ->
-                  text.append('\t').append(key).append(" = ").append(value).append('\n'));
-        });
+    for (var section : sections.entrySet()) {
+      text.append(section.getKey()).append(":\n");
+      section.getValue().forEach((key, value) -> text.append("\t" + key + " = " + value + "\n"));
+    }
     return text.toString();
   }
 }

@@ -8,7 +8,6 @@ import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.flags.Help;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcException;
 import io.kserf.rpc.protocol.RpcCoordinate;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -58,22 +57,14 @@ public final class RttCommand implements Command {
   }
 
   private static String ownName(RpcClient client) {
-    try {
-      return client.stats().getOrDefault("agent", Map.of()).getOrDefault("name", "");
-    } catch (RpcException e) {
-      throw CommandException.of("Error querying agent", e);
-    }
+    var stats = CommandException.onFailure("Error querying agent", client::stats);
+    return stats.getOrDefault("agent", Map.of()).getOrDefault("name", "");
   }
 
   private static RpcCoordinate coordinate(RpcClient client, String node) {
-    try {
-      return client
-          .coordinate(node)
-          .orElseThrow(
-              () -> new CommandException("Could not find a coordinate for node \"" + node + "\""));
-    } catch (RpcException e) {
-      throw CommandException.of("Error getting coordinates", e);
-    }
+    return CommandException.onFailure("Error getting coordinates", () -> client.coordinate(node))
+        .orElseThrow(
+            () -> new CommandException("Could not find a coordinate for node \"" + node + "\""));
   }
 
   private static String millis(Duration rtt) {

@@ -11,6 +11,9 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A command's input and output, apart from the agent.
@@ -45,6 +48,19 @@ public record CommandConsole(
   /** The same with all output in one place. */
   public CommandConsole withOutput(PrintStream place) {
     return new CommandConsole(in, place, place, environment, interrupts, terminal);
+  }
+
+  /**
+   * Runs a step, and prints the notice to standard error if the step takes more than two seconds.
+   */
+  public <T> T withNotice(String notice, Supplier<T> step) {
+    var later = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
+    var pending = CompletableFuture.runAsync(() -> err.println(notice), later);
+    try {
+      return step.get();
+    } finally {
+      pending.cancel(false);
+    }
   }
 
   // Names and payloads are UTF-8 whatever the locale says.

@@ -4,28 +4,28 @@ import io.kserf.cli.json.GoJson;
 import io.kserf.daemon.flags.CompletionCandidates;
 import java.util.function.Supplier;
 
-/** {@code -format}: text for people, or JSON. */
+/** The values of {@code -format}: text or JSON. */
 public final class OutputFormat {
-  private static final String TEXT = "text";
-  private static final String JSON = "json";
+  public static final String DEFAULT = "text";
+  public static final CompletionCandidates CANDIDATES = CompletionCandidates.words(DEFAULT, "json");
 
   private OutputFormat() {}
 
-  public static final String DEFAULT = TEXT;
-  public static final CompletionCandidates CANDIDATES = CompletionCandidates.words(TEXT, JSON);
-
-  public static boolean isKnown(String format) {
-    return CANDIDATES.words().contains(format);
-  }
-
   public static boolean isJson(String format) {
-    return format.equals(JSON);
+    return format.equals("json");
   }
 
-  /** Prints the text without surrounding blanks, and with one line end. */
+  /** Fails with the message of {@code serf query} if the format is unknown. */
+  public static void check(String format) {
+    if (!CANDIDATES.words().contains(format)) {
+      throw new CommandException("Invalid format: " + format);
+    }
+  }
+
+  /** Prints the result without surrounding whitespace, followed by one newline. */
   public static void print(
       String format, CommandConsole console, Supplier<String> text, Supplier<Object> json) {
-    if (!isKnown(format)) {
+    if (!CANDIDATES.words().contains(format)) {
       throw new CommandException("Encoding error: Invalid output format \"" + format + "\"");
     }
     console.out().println((isJson(format) ? GoJson.of(json.get()) : text.get()).strip());

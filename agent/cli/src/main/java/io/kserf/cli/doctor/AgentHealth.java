@@ -3,68 +3,86 @@ package io.kserf.cli.doctor;
 import static io.kserf.cli.doctor.Finding.ok;
 import static io.kserf.cli.doctor.Finding.warn;
 
-import java.util.ArrayList;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.swim.Address;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** Checks an agent's health by its own statistics. */
-final class AgentHealth {
-  /** Serf itself warns of queues from this length on. */
-  static final long DEEP_QUEUE = 128;
+/** Assesses an agent's health from its own statistics and member list. */
+record AgentHealth(Map<String, Map<String, String>> stats, List<RpcMember> members) {
+  /** Serf logs a warning for queues of this length. */
+  private static final long DEEP_QUEUE = 128;
 
   private static final List<String> QUEUES = List.of("intent_queue", "event_queue", "query_queue");
 
-  private AgentHealth() {}
-
-  static List<Finding> of(LocalAgentView agent) {
-    var findings = new ArrayList<Finding>();
-    findings.add(health(agent));
-    findings.add(members(agent));
-    findings.add(
-        agent.isEncrypted()
-            ? ok("encryption", "gossip is encrypted")
-            : warn(
-                "encryption",
-                "gossip is not encrypted",
-                "any host that reaches the port can join and read: give every member a key (kserf keygen)"));
-    findings.add(queues(agent));
-    return findings;
+  List<Finding> findings() {
+    Finding rpc = ok("rpc", "the agent '%s' responds".formatted(name()));
+    return List.of(rpc, health(), membership(), encryption(), queues());
   }
 
-  private static Finding health(LocalAgentView agent) {
-    long score = agent.statistic("health_score");
+  private Finding health() {
+    long score = statistic("health_score");
     return score == 0
-        ? ok("health", "health score 0: no probe failed of late")
+        ? ok("health", "health score 0: no recent probe failed")
         : warn(
             "health",
-            "health score %d of 7: this member misses answers to its probes".formatted(score),
-            "is this host short of CPU time, or its network lossy? kserf doctor -peer tests the way to others");
+            "health score %d of 7: some of this member's probes get no response".formatted(score),
+            "check this host for CPU starvation and packet loss; kserf doctor -peer tests the path to other members");
   }
 
-  private static Finding members(LocalAgentView agent) {
+  private Finding membership() {
     String found =
-        "%d alive, %d failed, %d left"
-            .formatted(agent.count("alive"), agent.count("failed"), agent.count("left"));
-    if (agent.count("failed") > 0) {
+        "%d alive, %d failed, %d left".formatted(count("alive"), count("failed"), count("left"));
+    if (count("failed") > 0) {
       return warn(
           "members",
           found,
-          "kserf members -status failed names them, kserf doctor -peer HOST tests the way;"
-              + " kserf force-leave those that are gone for good");
+          "list them with kserf members -status failed, test the path with kserf doctor -peer HOST,"
+              + " and use kserf force-leave for members that will not return");
     }
-    return agent.count("alive") > 1
+    return count("alive") > 1
         ? ok("members", found)
-        : warn("members", "alone: " + found, "kserf join a member, or start with -retry-join");
+        : warn("members", "alone: " + found, "run kserf join, or start the agent with -retry-join");
   }
 
-  private static Finding queues(LocalAgentView agent) {
+  private Finding encryption() {
+    return stat("serf", "encrypted").equals("true")
+        ? ok("encryption", "gossip is encrypted")
+        : warn("encryption", "gossip is not encrypted", PeerKey.ENCRYPTION_REMEDY);
+  }
+
+  private Finding queues() {
     String found =
-        "%d intents, %d events, %d queries wait to be gossiped"
-            .formatted(QUEUES.stream().map(agent::statistic).toArray());
-    return QUEUES.stream().anyMatch(queue -> agent.statistic(queue) >= DEEP_QUEUE)
-        ? warn(
-            "queues",
-            found,
-            "more is sent than gossip carries: send less, or allow more by -gossip-extra-bytes")
+        "%d intents, %d events and %d queries are waiting to be gossiped"
+            .formatted(QUEUES.stream().map(this::statistic).toArray());
+    return QUEUES.stream().anyMatch(queue -> statistic(queue) >= DEEP_QUEUE)
+        ? warn("queues", found, "gossip cannot keep up: send less, or raise -gossip-extra-bytes")
         : ok("queues", found);
+  }
+
+  Optional<Address> gossipAddress() {
+    return members.stream()
+        .filter(member -> member.name().equals(name()))
+        .map(member -> Address.of(member.addr(), member.port()))
+        .findFirst();
+  }
+
+  private String name() {
+    return stat("agent", "name");
+  }
+
+  private long count(String status) {
+    return members.stream().filter(member -> member.status().equals(status)).count();
+  }
+
+  /** Returns a number from the {@code serf} section, or 0 if it is missing or invalid. */
+  long statistic(String name) {
+    String text = stat("serf", name);
+    return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+  }
+
+  private String stat(String section, String name) {
+    return stats.getOrDefault(section, Map.of()).getOrDefault(name, "");
   }
 }

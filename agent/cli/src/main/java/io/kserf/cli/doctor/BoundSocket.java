@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,12 @@ record BoundSocket(Transport transport, Address address, long inode, long drops)
   private static final int INODE_COLUMN = 9;
   private static final int DROPS_COLUMN = 12;
 
-  /** All sockets of one transport; empty if the system has no such list. */
+  /** Returns the socket that receives what is sent to this address. */
+  static Optional<BoundSocket> find(Path proc, Transport transport, Address address) {
+    return all(proc, transport).stream().filter(socket -> socket.receives(address)).findFirst();
+  }
+
+  /** Returns all sockets of one transport, or none if the system does not list them. */
   static List<BoundSocket> all(Path proc, Transport transport) {
     var sockets = new ArrayList<BoundSocket>();
     for (String file : List.of(transport.text(), transport.text() + "6")) {
@@ -83,11 +89,6 @@ record BoundSocket(Transport transport, Address address, long inode, long drops)
   }
 
   private static boolean isAny(Address address) {
-    for (byte b : address.ip()) {
-      if (b != 0) {
-        return false;
-      }
-    }
-    return true;
+    return Arrays.equals(address.ip(), new byte[address.ip().length]);
   }
 }

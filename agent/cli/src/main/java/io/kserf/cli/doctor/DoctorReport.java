@@ -9,11 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 
-/** Prints the findings of {@link Doctor}: each as a line at once, or all as JSON at the end. */
+/**
+ * Prints the findings of {@code kserf doctor}: each one as a line right away, or all as JSON at the
+ * end.
+ */
 final class DoctorReport {
-  private static final String REMEDY = "      -> ";
-
   private final CommandConsole console;
   private final boolean asJson;
   private final List<Finding> findings = new ArrayList<>();
@@ -23,50 +25,44 @@ final class DoctorReport {
     this.asJson = asJson;
   }
 
-  /** Returns the exit code. */
-  int run(DoctorOptions options) {
-    new Doctor(options, this::add, this::progress).examine();
-    printSummary();
+  /** Runs a check and adds its findings. */
+  void check(String subject, Supplier<List<Finding>> check) {
+    withProgress(subject, check).forEach(this::add);
+  }
+
+  /** Runs a step, and tells the user what it is checking if it takes more than two seconds. */
+  <T> T withProgress(String subject, Supplier<T> step) {
+    return console.withNotice("(still checking " + Terminal.clean(subject) + ")", step);
+  }
+
+  void add(Finding finding) {
+    findings.add(finding);
+    print("%-4s  %s: %s".formatted(finding.verdict().text(), finding.check(), finding.found()));
+    if (!finding.remedy().isEmpty()) {
+      print("      -> " + finding.remedy());
+    }
+  }
+
+  /** Prints the summary and returns the exit code. */
+  int finish() {
+    print(
+        "%d ok, %d warn, %d FAIL"
+            .formatted(count(Verdict.OK), count(Verdict.WARN), count(Verdict.FAIL)));
+    if (asJson) {
+      Map<String, Object> json = new LinkedHashMap<>();
+      json.put("checks", findings.stream().map(DoctorReport::json).toList());
+      for (Verdict verdict : Verdict.values()) {
+        json.put(text(verdict), count(verdict));
+      }
+      console.out().println(GoJson.of(json));
+    }
     return findings.stream().anyMatch(Finding::isFailure) ? 1 : 0;
   }
 
-  private void add(Finding finding) {
-    findings.add(finding);
-    if (asJson) {
-      return;
-    }
-    console
-        .out()
-        .println(
-            "%-4s  %s: %s"
-                .formatted(
-                    finding.verdict().text(),
-                    Terminal.clean(finding.check()),
-                    Terminal.clean(finding.found())));
-    if (!finding.remedy().isEmpty()) {
-      console.out().println(REMEDY + Terminal.clean(finding.remedy()));
-    }
-  }
-
-  private void progress(String what) {
-    console.err().println("(still looking at " + Terminal.clean(what) + ")");
-  }
-
-  private void printSummary() {
+  private void print(String line) {
     if (!asJson) {
-      console
-          .out()
-          .println(
-              "%d ok, %d warn, %d FAIL"
-                  .formatted(count(Verdict.OK), count(Verdict.WARN), count(Verdict.FAIL)));
-      return;
+      console.out().println(Terminal.clean(line));
     }
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("checks", findings.stream().map(DoctorReport::json).toList());
-    for (Verdict verdict : Verdict.values()) {
-      json.put(text(verdict), count(verdict));
-    }
-    console.out().println(GoJson.of(json));
   }
 
   private long count(Verdict verdict) {

@@ -1,28 +1,23 @@
 package io.kserf.cli.doctor;
 
+import java.util.Locale;
+
 /**
  * The result of one check. Texts may contain what peers have sent, including control characters.
  *
  * @param check such as {@code udp 10.0.0.9:7946}
  * @param remedy what to do about it; empty only where all is well
  */
-public record Finding(Verdict verdict, String check, String found, String remedy) {
-  /** The severity. */
-  public enum Verdict {
-    OK("ok"),
-    /** Works, but may not for long, or not everywhere. */
-    WARN("warn"),
-    FAIL("FAIL");
+record Finding(Verdict verdict, String check, String found, String remedy) {
+  enum Verdict {
+    OK,
+    /** It works, but perhaps not for long or not everywhere. */
+    WARN,
+    FAIL;
 
-    private final String text;
-
-    Verdict(String text) {
-      this.text = text;
-    }
-
-    /** As it is printed. */
-    public String text() {
-      return text;
+    /** Returns the text to print. Only failures are in upper case, so that they stand out. */
+    String text() {
+      return this == FAIL ? name() : name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -38,7 +33,7 @@ public record Finding(Verdict verdict, String check, String found, String remedy
     return new Finding(Verdict.FAIL, check, found, remedy);
   }
 
-  public boolean isFailure() {
+  boolean isFailure() {
     return verdict == Verdict.FAIL;
   }
 }

@@ -16,8 +16,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** Checks the system's limits for the agent: open files, the receive buffer, and the MTU. */
-final class LimitsCheck implements Check {
+/**
+ * Checks the system limits that apply to the agent: open files, the receive buffer and the MTU.
+ *
+ * @param gossip the agent's gossip address
+ */
+record LimitsCheck(Path proc, Address gossip) {
   /** An agent at its limits has 512 RPC connections, and 127 streams of gossip. */
   static final long ENOUGH_FILES = 1_024;
 
@@ -26,28 +30,8 @@ final class LimitsCheck implements Check {
 
   private static final int IP_UDP_HEADERS_BYTES = 48;
 
-  private final Path proc;
-  private final Address gossip;
-
-  /**
-   * @param gossip where the agent gossips
-   */
-  LimitsCheck(Path proc, Address gossip) {
-    this.proc = proc;
-    this.gossip = gossip;
-  }
-
-  @Override
-  public String subject() {
-    return "the agent's limits";
-  }
-
-  @Override
-  public List<Finding> run() {
-    Optional<BoundSocket> socket =
-        BoundSocket.all(proc, Transport.UDP).stream()
-            .filter(udp -> udp.receives(gossip))
-            .findFirst();
+  List<Finding> run() {
+    Optional<BoundSocket> socket = BoundSocket.find(proc, Transport.UDP, gossip);
     var findings = new ArrayList<Finding>();
     socket
         .flatMap(udp -> SocketOwner.of(proc, udp))
@@ -71,21 +55,22 @@ final class LimitsCheck implements Check {
   }
 
   static Finding openFiles(String soft) {
-    String found = "the agent may open %s".formatted(soft);
+    String found = "the agent's limit is %s".formatted(soft);
     return soft.equals("unlimited") || Long.parseLong(soft) >= ENOUGH_FILES
         ? ok("open files", found)
         : warn(
             "open files",
             found,
-            "allow %d: LimitNOFILE in its systemd unit, or ulimit -n".formatted(ENOUGH_FILES));
+            "raise the limit to %d with LimitNOFILE in the systemd unit, or with ulimit -n"
+                .formatted(ENOUGH_FILES));
   }
 
   private Finding receiveBuffer(BoundSocket socket) {
-    String found = "%,d packets were dropped as it was full".formatted(socket.drops());
+    String found = "%,d packets were dropped because the buffer was full".formatted(socket.drops());
     OptionalLong bufferLimit = bufferLimit();
     if (bufferLimit.isPresent() && bufferLimit.getAsLong() < RECEIVE_BUFFER_BYTES) {
       found +=
-          "; the agent asks for %,d bytes and gets %,d"
+          "; the agent requests %,d bytes but gets %,d"
               .formatted(RECEIVE_BUFFER_BYTES, bufferLimit.getAsLong());
     }
     return socket.drops() == 0
@@ -93,7 +78,7 @@ final class LimitsCheck implements Check {
         : warn(
             "receive buffer",
             found,
-            "sysctl net.core.rmem_max=%d, then restart the agent; if that is so, give it more CPU time"
+            "run sysctl net.core.rmem_max=%d and restart the agent; if that is already set, give the agent more CPU"
                 .formatted(RECEIVE_BUFFER_BYTES));
   }
 
@@ -121,13 +106,13 @@ final class LimitsCheck implements Check {
 
   static Finding mtu(String card, int bytes) {
     int needed = UdpPing.LARGEST_PACKET_BYTES + IP_UDP_HEADERS_BYTES;
-    String found = "%,d bytes at %s".formatted(bytes, card);
+    String found = "%,d bytes on %s".formatted(bytes, card);
     return bytes >= needed
         ? ok("mtu", found)
         : warn(
             "mtu",
             found,
-            "gossip's packets need %,d, and are sent in fragments: raise it, if the way takes more"
+            "gossip packets need %,d bytes and are being fragmented: raise the MTU if the network allows it"
                 .formatted(needed));
   }
 }

@@ -2,74 +2,40 @@ package io.kserf.cli.doctor;
 
 import io.kserf.swim.Address;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Checks whether the name of a peer has addresses. */
-final class NameCheck implements Check {
-  /** A name with more addresses is a service of many pods: it is enough to check a few. */
-  static final int MAX_ADDRESSES = 4;
+/** Checks that the name of a peer resolves. */
+final class NameCheck {
+  /**
+   * A name with more addresses is typically a Service with many pods, so checking a few is enough.
+   */
+  private static final int MAX_ADDRESSES = 4;
 
-  private final String host;
-  private final int port;
-  private List<InetSocketAddress> addresses = List.of();
+  private NameCheck() {}
 
-  NameCheck(String host, int port) {
-    this.host = host;
-    this.port = port;
-  }
-
-  @Override
-  public String subject() {
-    return "the addresses of " + host;
-  }
-
-  @Override
-  public List<Finding> run() {
-    String check = "name " + host;
-    InetAddress[] all;
+  /** Returns the addresses to check next. */
+  static List<InetAddress> resolve(String host, Consumer<Finding> report) {
     try {
-      all = InetAddress.getAllByName(host);
+      List<InetAddress> all = List.of(InetAddress.getAllByName(host));
+      List<InetAddress> checked = all.subList(0, Math.min(all.size(), MAX_ADDRESSES));
+      String found =
+          checked.stream()
+              .map(ip -> Address.of(ip.getAddress(), 0).ipText())
+              .collect(Collectors.joining(", "));
+      if (all.size() > MAX_ADDRESSES) {
+        found += " and %d more, which are not checked".formatted(all.size() - MAX_ADDRESSES);
+      }
+      if (!host.contains(":") && !found.equals(host)) {
+        report.accept(Finding.ok("name " + host, "resolves to " + found));
+      }
+      return checked;
     } catch (UnknownHostException e) {
-      return List.of(
-          Finding.fail(
-              check,
-              "has no address",
-              "is it spelled right, and does this host's resolver (/etc/resolv.conf, /etc/hosts) know it?"));
+      String remedy = "check the spelling, and this host's resolver (/etc/resolv.conf, /etc/hosts)";
+      report.accept(Finding.fail("name " + host, "has no address", remedy));
+      return List.of();
     }
-    addresses =
-        Arrays.stream(all)
-            .limit(MAX_ADDRESSES)
-            .map(address -> new InetSocketAddress(address, port))
-            .toList();
-    var findings = new ArrayList<Finding>();
-    if (!isLiteral(all)) {
-      findings.add(Finding.ok(check, "is " + texts(all)));
-    }
-    return findings;
-  }
-
-  private boolean isLiteral(InetAddress[] all) {
-    return all.length == 1 && (host.indexOf(':') >= 0 || all[0].getHostAddress().equals(host));
-  }
-
-  private static String texts(InetAddress[] all) {
-    String first =
-        Arrays.stream(all)
-            .limit(MAX_ADDRESSES)
-            .map(address -> Address.of(address.getAddress(), 0).ipText())
-            .collect(Collectors.joining(", "));
-    return all.length <= MAX_ADDRESSES
-        ? first
-        : "%s and %d more, which are not checked".formatted(first, all.length - MAX_ADDRESSES);
-  }
-
-  /** After {@link #run}; empty if there is none. */
-  List<InetSocketAddress> addresses() {
-    return addresses;
   }
 }

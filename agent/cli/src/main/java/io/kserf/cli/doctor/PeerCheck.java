@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * Checks the path to one address of a peer: TCP, keys, UDP, and packets as large as gossip's. Skips
  * steps whose result follows from the earlier ones.
  */
-final class PeerCheck implements Check {
+final class PeerCheck {
   /** Members wait 10 s for TCP. This check waits less, because a user waits for it. */
   static final Duration TCP_TIMEOUT = Duration.ofSeconds(3);
 
@@ -66,13 +66,7 @@ final class PeerCheck implements Check {
     this.address = Address.of(peer.getAddress().getAddress(), peer.getPort()).toString();
   }
 
-  @Override
-  public String subject() {
-    return "the way to " + address;
-  }
-
-  @Override
-  public List<Finding> run() {
+  List<Finding> run() {
     var findings = new ArrayList<Finding>();
     StreamAnswer answer = tcp.send(PING, peer);
     findings.add(checkTcp(answer));
@@ -105,18 +99,18 @@ final class PeerCheck implements Check {
       case StreamAnswer.Refused _ ->
           fail(
               check,
-              "the connection was refused: the host is up, but no process listens at the port",
+              "the connection was refused: the host is up, but nothing listens on the port",
               "is the agent running there, bound to this address and port (-bind, -advertise)?");
       case StreamAnswer.Hung _ ->
           fail(
               check,
-              "connected, and no answer in " + tcpTimeout.toSeconds() + " s",
-              "the agent there hangs or is suspended, or a proxy holds the connection");
+              "connected, but no answer within " + tcpTimeout.toSeconds() + " s",
+              "the peer's agent hangs or is paused, or a proxy accepted the connection");
       case StreamAnswer.Silent _ ->
           fail(
               check,
-              "no connection in " + tcpTimeout.toSeconds() + " s",
-              "the host is down, or a firewall drops %d/tcp on the way".formatted(peer.getPort()));
+              "no connection within " + tcpTimeout.toSeconds() + " s",
+              "the host is down, or a firewall drops %d/tcp".formatted(peer.getPort()));
       case StreamAnswer.Broken(String why) ->
           fail(check, "no connection: " + why, "is there a route to this address?");
       case StreamAnswer.Answered _ -> ok(check, "answered");
@@ -132,7 +126,7 @@ final class PeerCheck implements Check {
           fail(
               check,
               "%d pings were not answered, while TCP works".formatted(ATTEMPTS),
-              "let %d/udp pass in both directions: a firewall, a security group or a port mapping has TCP only"
+              "allow %d/udp in both directions: a firewall, security group or port mapping may allow only TCP"
                   .formatted(peer.getPort())));
     }
     return List.of(checkRoundTrip(check, ack.get()), checkPacketSize(ack.get().roundTrip()));
@@ -145,14 +139,14 @@ final class PeerCheck implements Check {
       return warn(
           check,
           found + ", but from " + Address.of(from.getAddress(), 0).ipText(),
-          "members know the agent by the address that it answers from: set -advertise or -bind to one of the two");
+          "the peer responds from a different address: set its -advertise or -bind to one of the two");
     }
     return ack.packets() == 1
         ? ok(check, found)
         : warn(
             check,
             "%s, after %d pings were lost".formatted(found, ack.packets() - 1),
-            "packets get lost on the way, or the agent there is short of CPU time");
+            "the network is losing packets, or the peer's agent is short of CPU");
   }
 
   private Finding checkPacketSize(Duration roundTrip) {
@@ -166,15 +160,16 @@ final class PeerCheck implements Check {
             bytes -> quick.ask(peer, bytes, ATTEMPTS).isPresent());
     if (sizes.allArrived()) {
       return ok(
-          check, "packets of %,d bytes arrive, as large as gossip's".formatted(sizes.arrived()));
+          check,
+          "packets of %,d bytes arrive, the largest that gossip sends".formatted(sizes.arrived()));
     }
     int headers =
         peer.getAddress() instanceof Inet6Address ? IPV6_HEADERS_BYTES : IPV4_HEADERS_BYTES;
     return fail(
         check,
-        "packets of up to %,d bytes arrive, those of %,d do not: the way's MTU is about %,d"
+        "packets of up to %,d bytes arrive, but packets of %,d do not: the path MTU is about %,d"
             .formatted(sizes.arrived(), sizes.lost(), sizes.arrived() + headers),
-        "gossip fills packets of %,d bytes: raise the MTU of the way (tunnel, overlay) to %,d or more, or let fragments and ICMP pass"
+        "gossip sends packets of up to %,d bytes: raise the path MTU (tunnel, overlay) to %,d or more, or allow fragments and ICMP"
             .formatted(UdpPing.LARGEST_PACKET_BYTES, UdpPing.LARGEST_PACKET_BYTES + headers));
   }
 
@@ -193,12 +188,11 @@ final class PeerCheck implements Check {
     return udp.ask(peer, 0, ATTEMPTS).isPresent()
         ? warn(
             check,
-            "answered, while TCP is not",
-            "let %d/tcp pass: joins and the exchange of whole states need it"
-                .formatted(peer.getPort()))
+            "answered, but TCP gets no answer",
+            "allow %d/tcp: joins and push/pull syncs need it".formatted(peer.getPort()))
         : fail(
             check,
             "%d pings were not answered either".formatted(ATTEMPTS),
-            "is this the address of a host that is up? A member with another key would not answer, either");
+            "check that the host is up; a member with a different key would not answer either");
   }
 }

@@ -18,9 +18,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /**
- * Compares a peer's clock with this one, by the {@code Date} header of its agent's HTTP responses.
+ * Compares a peer's clock with this host's, using the {@code Date} header of an HTTP response.
+ *
+ * @param address the {@code -http-addr} of the peer's agent
  */
-final class PeerClockCheck implements Check {
+record PeerClockCheck(String address, Clock clock) {
   /**
    * More than the difference between two synchronised clocks and the error of the header's date.
    */
@@ -31,24 +33,7 @@ final class PeerClockCheck implements Check {
   /** The header has whole seconds: on average half a second more has passed. */
   private static final Duration HALF_A_SECOND = Duration.ofMillis(500);
 
-  private final String address;
-  private final Clock clock;
-
-  /**
-   * @param address {@code host:port} of the agent's {@code -http-addr}
-   */
-  PeerClockCheck(String address, Clock clock) {
-    this.address = address;
-    this.clock = clock;
-  }
-
-  @Override
-  public String subject() {
-    return "the clock at " + address;
-  }
-
-  @Override
-  public List<Finding> run() {
+  List<Finding> run() {
     String check = "clock " + address;
     try {
       var uri = URI.create("http://" + address + "/q/health/live");
@@ -64,8 +49,8 @@ final class PeerClockCheck implements Check {
       return List.of(
           fail(
               check,
-              "no answer by HTTP: " + (e.getMessage() == null ? "refused" : e.getMessage()),
-              "is it the address of -http-addr there?"));
+              "no HTTP response: " + (e.getMessage() == null ? "refused" : e.getMessage()),
+              "check that this is the peer's -http-addr"));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return List.of();
@@ -77,15 +62,15 @@ final class PeerClockCheck implements Check {
     try {
       there = ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
     } catch (DateTimeException e) {
-      return warn(check, "the answer has no date", "is it the address of -http-addr there?");
+      return warn(check, "the response has no date", "check that this is the peer's -http-addr");
     }
     Instant here = before.plus(Duration.between(before, after).dividedBy(2));
     Duration ahead = Duration.between(here, there.plus(HALF_A_SECOND));
     String found =
-        "%.1f s %s of this one, to half a second"
-            .formatted(ahead.abs().toMillis() / 1e3, ahead.isNegative() ? "behind" : "ahead");
+        "%.1f s %s this host, accurate to 0.5 s"
+            .formatted(ahead.abs().toMillis() / 1e3, ahead.isNegative() ? "behind" : "ahead of");
     return ahead.abs().compareTo(MAX_DIFFERENCE) <= 0
         ? ok(check, found)
-        : warn(check, found, "synchronise both hosts by NTP (systemd-timesyncd, chrony)");
+        : warn(check, found, "synchronise both hosts with NTP (systemd-timesyncd, chrony)");
   }
 }

@@ -9,6 +9,10 @@ import io.kserf.spectator.StreamAnswer;
 
 /** Compares a peer's keys with ours, by its answer over TCP: its error shows what differs. */
 final class PeerKey {
+  static final String ENCRYPTION_REMEDY =
+      "any host that can reach the port can join and read gossip: give every member a key (kserf keygen)";
+
+  /** memberlist reports errors to its peer only as text. */
   private static final String NOT_CONFIGURED = "encryption is not configured";
 
   private PeerKey() {}
@@ -19,10 +23,7 @@ final class PeerKey {
       case StreamAnswer.Answered _ when credentials.keyring().isEnabled() ->
           ok(check, "the peer has our key " + credentials.primaryFingerprint());
       case StreamAnswer.Answered _ ->
-          warn(
-              check,
-              "gossip is not encrypted there",
-              "any host that reaches the port can join and read: give every member a key (kserf keygen)");
+          warn(check, "gossip is not encrypted there", ENCRYPTION_REMEDY);
       case StreamAnswer.UnknownKey _ -> unknownKey(check, credentials);
       case StreamAnswer.Rejected(String error, boolean underOurKey) ->
           rejected(check, error, underOurKey, credentials);
@@ -30,13 +31,13 @@ final class PeerKey {
           fail(
               check,
               "the peer closed the connection without an answer",
-              "-label must be the cluster's; or its agent does not listen to this host (-cidr-allowed);"
-                  + " or it is no gossip port");
+              "-label may differ from the cluster's, the peer may not allow this host (-cidr-allowed),"
+                  + " or this may not be a gossip port");
       case StreamAnswer.NotMemberlist(String why) ->
           fail(
               check,
               "the peer does not speak memberlist: " + why,
-              "another program has the port; the agent's own is in -bind, by default 7946");
+              "another program is using this port; the agent's port is set by -bind, and defaults to 7946");
       case StreamAnswer.Refused _,
           StreamAnswer.Silent _,
           StreamAnswer.Hung _,
@@ -50,11 +51,11 @@ final class PeerKey {
         ? fail(
             check,
             "the peer has other keys than ours, " + credentials.primaryFingerprint(),
-            "compare kserf keys -list there and here; give -encrypt or -keyring-file of that cluster")
+            "compare kserf keys -list on both hosts, and pass that cluster's -encrypt or -keyring-file")
         : fail(
             check,
             "gossip is encrypted there, and no key was given",
-            "give -encrypt KEY or -keyring-file FILE; the agent here needs the same key");
+            "pass -encrypt KEY or -keyring-file FILE; this host's agent needs the same key");
   }
 
   private static Finding rejected(
@@ -63,15 +64,15 @@ final class PeerKey {
       return fail(
           check,
           "gossip is not encrypted there, and a key was given",
-          "start that agent with the same key, or check without one");
+          "start the peer with the same key, or run this check without a key");
     }
     if (underOurKey) {
       return fail(
           check,
           "the peer knows one of our keys, but not the primary one, "
               + credentials.primaryFingerprint(),
-          "a change of keys is half done: kserf keys -install it, then -use it");
+          "a key rotation is incomplete: run kserf keys -install and then -use with the primary key");
     }
-    return fail(check, "the peer refused: " + error, "its log says more");
+    return fail(check, "the peer refused: " + error, "see the peer's log");
   }
 }

@@ -5,14 +5,14 @@ package io.kserf.cli.doctor;
  *
  * @param host a name or an IP address, without brackets
  */
-public record PeerName(String host, int port) {
+record PeerName(String host, int port) {
   static final int DEFAULT_PORT = 7946;
   private static final int MAX_PORT = 65_535;
 
   /**
    * @throws IllegalArgumentException if it is none
    */
-  public static PeerName parse(String text) {
+  static PeerName parse(String text) {
     int bracket = text.startsWith("[") ? text.indexOf(']') : -1;
     int colon = text.indexOf(':', Math.max(bracket, 0));
     boolean bare = colon < 0 || bracket < 0 && colon != text.lastIndexOf(':');

@@ -17,36 +17,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks which process has the agent's ports: only the agent may have them. */
-final class PortCheck implements Check {
+/**
+ * Checks that no process other than the agent holds the agent's ports.
+ *
+ * @param gossip the agent's gossip address, or the one that it would use
+ * @param rpc the agent's RPC address, if that is a TCP port on this host
+ * @param agentRuns whether the agent responded, even with an error
+ */
+record PortCheck(Path proc, Address gossip, Optional<Address> rpc, boolean agentRuns) {
   private static final String PORT_TAKEN_REMEDY =
-      "stop that process, or give the agent another port by -bind; Docker Swarm and MetalLB's"
+      "stop that process, or move the agent to another port with -bind; Docker Swarm and MetalLB's"
           + " speaker use 7946 as well";
 
-  private final Path proc;
-  private final Address gossip;
-  private final Optional<Address> rpc;
-  private final boolean agentRuns;
-
-  /**
-   * @param gossip where the agent gossips, or would
-   * @param rpc where its RPC listens, if that is a port of this host
-   * @param agentRuns whether the agent has answered, even with an error
-   */
-  PortCheck(Path proc, Address gossip, Optional<Address> rpc, boolean agentRuns) {
-    this.proc = proc;
-    this.gossip = gossip;
-    this.rpc = rpc;
-    this.agentRuns = agentRuns;
-  }
-
-  @Override
-  public String subject() {
-    return "the owner of port " + gossip.port();
-  }
-
-  @Override
-  public List<Finding> run() {
+  List<Finding> run() {
     var findings = new ArrayList<Finding>();
     Optional<SocketOwner> agent = rpc.flatMap(at -> owner(Transport.TCP, at));
     boolean inUse = agentRuns || agent.isPresent() && hasGossipPorts(agent);
@@ -69,24 +52,19 @@ final class PortCheck implements Check {
     return "port %d/%s".formatted(address.port(), transport.text());
   }
 
-  private Optional<BoundSocket> socket(Transport transport, Address address) {
-    return BoundSocket.all(proc, transport).stream()
-        .filter(socket -> socket.receives(address))
-        .findFirst();
-  }
-
   private Optional<SocketOwner> owner(Transport transport, Address address) {
-    return socket(transport, address).flatMap(socket -> SocketOwner.of(proc, socket));
+    return BoundSocket.find(proc, transport, address)
+        .flatMap(socket -> SocketOwner.of(proc, socket));
   }
 
   private Finding checkPortInUse(Transport transport, Optional<SocketOwner> agent) {
     String check = check(transport, gossip);
-    Optional<BoundSocket> socket = socket(transport, gossip);
+    Optional<BoundSocket> socket = BoundSocket.find(proc, transport, gossip);
     if (socket.isEmpty()) {
       return warn(
           check,
-          "no process has it here, although the agent answers by RPC",
-          "the agent is in another network namespace or on another host: look there");
+          "no process on this host holds the port, although the agent responds to RPC",
+          "the agent is in another network namespace or on another host: run this check there");
     }
     Optional<SocketOwner> owner = SocketOwner.of(proc, socket.get());
     if (owner.isPresent() && agent.isPresent() && !owner.equals(agent)) {
@@ -95,7 +73,7 @@ final class PortCheck implements Check {
           "belongs to %s, not to the agent, %s".formatted(owner.get(), agent.get()),
           PORT_TAKEN_REMEDY);
     }
-    return ok(check, owner.map(it -> "belongs to " + it).orElse("is in use, as it should be"));
+    return ok(check, owner.map(it -> "belongs to " + it).orElse("is in use, as expected"));
   }
 
   private Finding checkPortFree(Transport transport, Address address) {
@@ -109,7 +87,7 @@ final class PortCheck implements Check {
         return fail(
             check,
             "cannot be bound on " + address.ipText() + ": " + why,
-            "is it an address of this host?");
+            "check that the address belongs to this host");
       }
       String process =
           owner(transport, address).map(Object::toString).orElse("a process of another user");

@@ -9,22 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks whether all members of the peers' cluster answer, and see the same members. */
-final class ViewCheck implements Check {
-  private final SpectatorConfig config;
-
-  ViewCheck(SpectatorConfig config) {
-    this.config = config;
-  }
-
-  @Override
-  public String subject() {
-    return "whether the members agree";
-  }
+/** Checks that all members of the peers' cluster respond, and that they see the same members. */
+record ViewCheck(SpectatorConfig config) {
 
   /** Without a finding if no member answers: the checks of the peers tell why. */
-  @Override
-  public List<Finding> run() {
+  List<Finding> run() {
     try {
       return findings(new ViewCollector(config).compare(), config.seeds());
     } catch (SerfException e) {
@@ -56,7 +45,7 @@ final class ViewCheck implements Check {
                 findings.add(
                     Finding.warn(
                         "member " + name,
-                        "alive for others, but does not answer: " + reason,
+                        "other members consider it alive, but it does not respond: " + reason,
                         "run kserf doctor -peer with its address"));
               }
             });

@@ -56,13 +56,13 @@ public record TargetPod(
     List<String> clusters = pods.stream().map(TargetPod::cluster).distinct().sorted().toList();
     if (clusters.size() > 1) {
       throw new CommandException(
-          "there are several SerfClusters here: " + String.join(", ", clusters),
+          "this namespace has several SerfClusters: " + String.join(", ", clusters),
           "choose one with -serfcluster");
     }
     if (pods.isEmpty()) {
       throw new CommandException(
-          "no agent runs here" + (node.isEmpty() ? "" : " on node " + node),
-          "kubectl get serfclusters --all-namespaces lists them: choose the namespace with -n");
+          "no agent is running in this namespace" + (node.isEmpty() ? "" : " on node " + node),
+          "find the cluster with kubectl get serfclusters --all-namespaces, and choose the namespace with -n");
     }
     List<TargetPod> ready = pods.stream().filter(TargetPod::ready).toList();
     return ready.isEmpty() ? pods : ready;

@@ -11,16 +11,14 @@ import io.kserf.rpc.protocol.RpcComparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** {@code members -compare}: whether all members see the same cluster. */
 final class MemberComparison {
-  private static final int PROGRESS_SECONDS = 2;
 
   private MemberComparison() {}
 
@@ -79,15 +77,8 @@ final class MemberComparison {
   }
 
   private static RpcComparison ask(Supplier<RpcComparison> source, CommandConsole console) {
-    var late =
-        CompletableFuture.runAsync(
-            () -> console.err().println("Asking all members. A difference has to last for 20 s."),
-            CompletableFuture.delayedExecutor(PROGRESS_SECONDS, TimeUnit.SECONDS));
-    try {
-      return source.get();
-    } finally {
-      late.cancel(false);
-    }
+    return console.withNotice(
+        "Querying all members. Differences shorter than 20 s are ignored.", source);
   }
 
   private static Object json(RpcComparison comparison) {
@@ -96,15 +87,11 @@ final class MemberComparison {
       groups.add(
           new TreeMap<>(Map.of("members", group.members(), "alive", new TreeMap<>(group.alive()))));
     }
-    return new TreeMap<>(
-        Map.of(
-            "groups",
-            groups,
-            "lines",
-            comparison.lines(),
-            "silent",
-            new TreeMap<>(comparison.silent()),
-            "unanimous",
-            comparison.isUnanimous()));
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("groups", groups);
+    json.put("lines", comparison.lines());
+    json.put("silent", new TreeMap<>(comparison.silent()));
+    json.put("unanimous", comparison.isUnanimous());
+    return json;
   }
 }

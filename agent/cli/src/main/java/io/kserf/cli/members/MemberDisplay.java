@@ -14,7 +14,7 @@ interface MemberDisplay {
    * @param events the events since the last call
    * @param members the current list
    */
-  void show(List<MemberEventQueue.MemberEvent> events, List<RpcMember> members);
+  void show(List<MemberWatch.MemberEvent> events, List<RpcMember> members);
 
   /**
    * Shows a notice about the whole list, as long as there is one.

@@ -1,6 +1,6 @@
 package io.kserf.cli.members;
 
-import io.kserf.cli.members.MemberEventQueue.MemberEvent;
+import io.kserf.cli.members.MemberWatch.MemberEvent;
 import io.kserf.cli.terminal.Columns;
 import io.kserf.cli.terminal.Terminal;
 import io.kserf.rpc.protocol.RpcMember;

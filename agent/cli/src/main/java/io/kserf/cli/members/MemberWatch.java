@@ -3,81 +3,95 @@ package io.kserf.cli.members;
 import io.kserf.cli.command.CommandConsole;
 import io.kserf.cli.command.CommandException;
 import io.kserf.rpc.RpcException;
+import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Shows the members again after each change. Events only trigger the update. The members come from
- * the agent's list, which is filtered, and also shows changes whose events were dropped.
+ * Shows the members again after each change. Events only trigger an update. The members always come
+ * from the full list, which is filtered and also reflects changes whose events were dropped.
  */
 final class MemberWatch {
-  /**
-   * Events of several members often come together, and a list of thousands must not be requested
-   * for each of them.
-   */
+  static final String EVENTS =
+      "raw:member-join,member-leave,member-failed,member-update,member-reap"
+          + ",member-unreachable,member-reachable";
+
+  /** Further events are dropped until the next update. */
+  private static final int MAX_EVENTS = 4096;
+
+  /** Events often arrive in bursts, and a list of thousands must not be requested for each one. */
   private static final Duration BATCH_PERIOD = Duration.ofMillis(100);
 
-  /** No event reports that a member has begun to leave, or that an agent hangs. */
+  /** No event reports that a member has started to leave, or that the agent hangs. */
   private static final Duration MAX_UPDATE_INTERVAL = Duration.ofSeconds(10);
 
-  /** How long the notice that the connection is closed may take on a busy host. */
-  private static final Duration CLOSE_NOTICE_TIMEOUT = Duration.ofSeconds(5);
+  record MemberEvent(String event, RpcMember member) {}
 
-  private final MemberEventQueue queue;
-  private final Supplier<List<RpcMember>> listMembers;
-  private final MemberDisplay view;
-  private final CommandConsole console;
+  private final BlockingQueue<MemberEvent> events = new LinkedBlockingQueue<>(MAX_EVENTS);
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final CountDownLatch interrupted = new CountDownLatch(1);
 
   /**
-   * @param queue has begun already, so that no change falls between the first list and it
-   * @param listMembers requests the list from the agent
+   * Accepts an event from any thread. Subscribe before {@link #run}, so that no change is missed.
    */
-  MemberWatch(
-      MemberEventQueue queue,
-      Supplier<List<RpcMember>> listMembers,
-      MemberDisplay view,
-      CommandConsole console) {
-    this.queue = queue;
-    this.listMembers = listMembers;
-    this.view = view;
-    this.console = console;
+  void onEvent(RpcEvent record) {
+    if (record instanceof RpcEvent.Members(String event, List<RpcMember> members)) {
+      members.forEach(member -> events.offer(new MemberEvent(event, member)));
+      wakeUp();
+    }
+  }
+
+  /** Triggers an update, which also detects a closed connection. */
+  void wakeUp() {
+    wakeUps.release();
   }
 
   /**
-   * Blocks until the interrupt, or until the output is not read any more.
+   * Runs until the user interrupts it or the output is closed, and returns the exit code.
    *
-   * @throws CommandException if the agent closes the connection
-   * @throws RpcException if the agent refuses a request
+   * @throws CommandException if the agent closes the connection after the first list
+   * @throws RpcException if a request fails in any other way
    */
-  int run() {
-    view.show(queue.take(), listMembers.get());
-    while (!console.out().checkError()) {
-      switch (queue.await(BATCH_PERIOD, MAX_UPDATE_INTERVAL)) {
-        case RUNNING -> update();
-        case INTERRUPTED -> {
-          view.end();
+  int run(Supplier<List<RpcMember>> members, MemberDisplay display, CommandConsole console) {
+    console.interrupts().onInterrupt(this::interrupt);
+    display.show(takeEvents(), members.get());
+    try {
+      while (!console.out().checkError()) {
+        wakeUps.tryAcquire(MAX_UPDATE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        if (interrupted.await(BATCH_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
+          display.end();
           return 0;
         }
-        case CONNECTION_LOST -> throw CommandException.agentGone();
+        display.show(takeEvents(), members.get());
       }
+    } catch (RpcException e) {
+      throw e.connectionClosed() ? CommandException.agentGone() : e;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
     return 1;
   }
 
-  private void update() {
-    List<MemberEventQueue.MemberEvent> events = queue.take();
-    List<RpcMember> members;
-    try {
-      members = listMembers.get();
-    } catch (RpcException e) {
-      // A call fails shortly before the queue is notified that the connection is closed.
-      if (e.refused() || !queue.endsWithin(CLOSE_NOTICE_TIMEOUT)) {
-        throw e;
-      }
-      return;
+  private void interrupt() {
+    interrupted.countDown();
+    wakeUp();
+  }
+
+  private List<MemberEvent> takeEvents() {
+    wakeUps.drainPermits();
+    if (interrupted.getCount() == 0) {
+      wakeUp(); // The interrupt's permit must not be lost.
     }
-    view.show(events, members);
+    List<MemberEvent> taken = new ArrayList<>();
+    events.drainTo(taken);
+    return taken;
   }
 }

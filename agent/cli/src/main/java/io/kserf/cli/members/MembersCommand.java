@@ -102,11 +102,11 @@ public final class MembersCommand implements Command {
     }
     Map<String, String> tagFilters = Tag.parseAll(tags);
     if (watch && OutputFormat.isJson(format)) {
-      throw new CommandException("-watch shows text only, not -format=" + format);
+      throw new CommandException("-watch cannot be used with -format=" + format);
     }
-    if (compare && (!tagFilters.isEmpty() || !status.isEmpty() || !name.isEmpty())) {
-      throw new CommandException(
-          "-compare is about all members, and cannot be combined with -name, -status or -tag");
+    boolean filtered = !tagFilters.isEmpty() || !status.isEmpty() || !name.isEmpty();
+    if (compare && filtered) {
+      throw new CommandException("-compare cannot be used with -name, -status or -tag");
     }
     if (compare && spectate.areGiven()) {
       return compare(() -> SpectatorClient.compare(spectate), console);
@@ -120,14 +120,14 @@ public final class MembersCommand implements Command {
         return compare(client::compareViews, console);
       }
       if (watch) {
-        var events = MemberEventQueue.subscribe(client, console.interrupts());
-        return new MemberWatch(
-                events, () -> client.members(tagFilters, status, name), view(console), console)
-            .run();
+        var watcher = new MemberWatch();
+        client.onClosed(watcher::wakeUp);
+        client.stream(MemberWatch.EVENTS, watcher::onEvent);
+        return watcher.run(() -> client.members(tagFilters, status, name), view(console), console);
       }
       members = client.members(tagFilters, status, name);
     } catch (RpcException e) {
-      throw failure(e, !tagFilters.isEmpty() || !status.isEmpty() || !name.isEmpty());
+      throw failure(e, filtered);
     }
     print(members, console);
     return 0;
@@ -142,15 +142,15 @@ public final class MembersCommand implements Command {
   private int spectate(MembersFiltered filter, CommandConsole console) {
     try (var cluster = SpectatorClient.start(spectate, Log.silent())) {
       if (watch) {
-        var events = new MemberEventQueue(console.interrupts());
-        cluster.stream(events::add);
+        var watcher = new MemberWatch();
+        cluster.stream(watcher::onEvent);
         MemberDisplay view = view(console);
         Supplier<List<RpcMember>> listMembers =
             () -> {
               view.setNotice(cluster.outage());
               return cluster.members(filter);
             };
-        return new MemberWatch(events, listMembers, view, console).run();
+        return watcher.run(listMembers, view, console);
       }
       print(cluster.members(filter), console);
       return 0;
@@ -165,11 +165,11 @@ public final class MembersCommand implements Command {
   private CommandException failure(RpcException e, boolean filtered) {
     CommandException failure = CommandException.of("Error retrieving members", e);
     if (compare && e.reason().contains("Unsupported command")) {
-      return failure.withAdvice("HashiCorp's agents do not compare members: use -spectate=HOST");
+      return failure.withAdvice("HashiCorp's agent cannot compare views: use -spectate=HOST");
     }
     return filtered && e.connectionClosed()
         ? failure.withAdvice(
-            "the agent hung up, as it does when a filter is no regular expression: "
+            "the agent closes the connection if a filter is not a valid regular expression: "
                 + "check -name, -status, -tag and -role")
         : failure;
   }
@@ -189,10 +189,10 @@ public final class MembersCommand implements Command {
   }
 
   private List<String> cells(RpcMember m, String shownStatus, Map<String, String> shownTags) {
-    String tagText = spectate.areGiven() ? MemberDescription.of(m.tags()).orElse("") : "";
-    if (tagText.isEmpty()) {
-      tagText = text(shownTags);
-    }
+    String tagText =
+        spectate.areGiven()
+            ? MemberDescription.of(m.tags()).orElse(text(shownTags))
+            : text(shownTags);
     List<String> cells = List.of(m.name(), m.address(), shownStatus, tagText);
     if (!detailed) {
       return cells;

@@ -4,7 +4,6 @@ import io.kserf.cli.command.AgentFlags;
 import io.kserf.cli.command.Command;
 import io.kserf.cli.command.CommandConsole;
 import io.kserf.cli.command.CommandException;
-import io.kserf.cli.terminal.Interrupts;
 import io.kserf.cli.terminal.Terminal;
 import io.kserf.daemon.agent.ConsulEvent;
 import io.kserf.daemon.config.AgentConfig;
@@ -68,10 +67,13 @@ public final class MonitorCommand implements Command {
     }
     try (RpcClient client = agent.connect()) {
       // Before the first line: once one is seen, the user may interrupt.
-      var interrupted = interruptedBeforeLost(client, console.interrupts());
+      var interrupted = new CompletableFuture<Boolean>();
+      client.onClosed(() -> interrupted.complete(false));
+      console.interrupts().onInterrupt(() -> interrupted.complete(true));
       // Both callbacks run on the connection's thread, so that an event's lines stay together.
       client.stream("*", record -> print(out, fields(record)));
-      monitor(client, out);
+      CommandException.onFailure(
+          "Error starting monitor", () -> client.monitor(logLevel, out::println));
       if (interrupted.join()) {
         return 0;
       }
@@ -104,22 +106,6 @@ public final class MonitorCommand implements Command {
         out.println("[" + level + "] " + Terminal.clean(message.get()));
       }
     };
-  }
-
-  private void monitor(RpcClient client, PrintStream out) {
-    try {
-      client.monitor(logLevel, out::println);
-    } catch (RpcException e) {
-      throw CommandException.of("Error starting monitor", e);
-    }
-  }
-
-  private static CompletableFuture<Boolean> interruptedBeforeLost(
-      RpcClient client, Interrupts interrupts) {
-    var interrupted = new CompletableFuture<Boolean>();
-    client.onClosed(() -> interrupted.complete(false));
-    interrupts.onInterrupt(() -> interrupted.complete(true));
-    return interrupted;
   }
 
   private static void print(PrintStream out, Map<String, String> fields) {

@@ -1,9 +1,15 @@
 package io.kserf.cli.members;
 
+import io.kserf.cli.command.CommandException;
+import io.kserf.daemon.agent.SpectatorSetup;
 import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.daemon.flags.GoFlags;
+import io.kserf.spectator.GossipSystem;
+import io.kserf.spectator.SpectatorConfig;
+import io.kserf.swim.Log;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The flags of commands that can also look into a cluster without an agent. Does not use classes of
@@ -12,14 +18,15 @@ import java.util.List;
 final class SpectateFlags {
   static final String HELP =
       """
-      -spectate=HOST[:PORT]     Asks this member of any cluster, without joining it, instead of an
-                                agent; may be repeated. Default port: 7946; Consul's is 8301 or
-                                8302, Nomad's 4648.
-      -as=SYSTEM                What it runs: serf (default; also Consul and Nomad), alertmanager,
-                                or memberlist for others, such as MetalLB, Loki, Mimir and Tempo.
-      -encrypt=KEY              Key of that cluster, base64.
-      -keyring-file=FILE        Keys of that cluster.
-      -label=NAME               Label of that cluster, if it has one.
+      -spectate=HOST[:PORT]     Reads the cluster from this member, without an agent and without
+                                joining; may be repeated. Default port: 7946. Consul uses 8301 or
+                                8302, and Nomad uses 4648.
+      -as=SYSTEM                What that cluster runs: serf (the default, also for Consul and
+                                Nomad), alertmanager, or memberlist (MetalLB, Loki, Mimir, Tempo
+                                and others).
+      -encrypt=KEY              That cluster's encryption key, in base64.
+      -keyring-file=FILE        That cluster's keyring file.
+      -label=NAME               That cluster's label, if it has one.
       """;
 
   private static final CompletionCandidates SYSTEMS =
@@ -45,23 +52,16 @@ final class SpectateFlags {
     return !seeds.isEmpty();
   }
 
-  List<String> seeds() {
-    return seeds;
+  SpectatorConfig config(Log log) {
+    return SpectatorSetup.config(seeds, encryptKey, keyringFile, label, log).withSystem(system());
   }
 
-  String system() {
-    return system;
-  }
-
-  String encryptKey() {
-    return encryptKey;
-  }
-
-  String keyringFile() {
-    return keyringFile;
-  }
-
-  String label() {
-    return label;
+  private GossipSystem system() {
+    return Stream.of(GossipSystem.values())
+        .filter(known -> known.text().equals(system))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new CommandException("-as takes serf, alertmanager or memberlist, not " + system));
   }
 }

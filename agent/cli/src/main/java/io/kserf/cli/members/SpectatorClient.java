@@ -23,20 +23,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Tells commands about a cluster what an agent would, without joining it. */
-final class SpectatorClient implements AutoCloseable {
-  private final Spectator spectator;
-
-  private SpectatorClient(Spectator spectator) {
-    this.spectator = spectator;
-  }
-
+record SpectatorClient(Spectator spectator) implements AutoCloseable {
   /**
    * @param log gets the reasons of members that do not answer
    * @throws CommandException if no member answers
    */
   static SpectatorClient start(SpectateFlags flags, Log log) {
     try {
-      return new SpectatorClient(Spectator.start(config(flags, log)));
+      return new SpectatorClient(Spectator.start(flags.config(log)));
     } catch (SerfException | SwimException e) {
       throw failure(e);
     }
@@ -49,7 +43,7 @@ final class SpectatorClient implements AutoCloseable {
    */
   static RpcComparison compare(SpectateFlags flags) {
     try {
-      return RpcMembers.comparison(new ViewCollector(config(flags, Log.silent())).compare());
+      return RpcMembers.comparison(new ViewCollector(flags.config(Log.silent())).compare());
     } catch (SerfException | SwimException e) {
       throw failure(e);
     } catch (InterruptedException e) {
@@ -60,24 +54,11 @@ final class SpectatorClient implements AutoCloseable {
 
   private static CommandException failure(RuntimeException e) {
     String reason = String.valueOf(e.getMessage());
-    var failure = new CommandException("Error looking into the cluster: " + reason);
+    var failure = new CommandException("Error reading the cluster: " + reason);
     return reason.contains("does not run Serf")
-        ? failure.withAdvice("-as=alertmanager or -as=memberlist reads clusters without Serf")
+        ? failure.withAdvice(
+            "use -as=alertmanager or -as=memberlist for clusters that do not run Serf")
         : failure;
-  }
-
-  private static GossipSystem system(String text) {
-    return Stream.of(GossipSystem.values())
-        .filter(system -> system.text().equals(text))
-        .findFirst()
-        .orElseThrow(
-            () -> new CommandException("-as takes serf, alertmanager or memberlist, not " + text));
-  }
-
-  private static SpectatorConfig config(SpectateFlags flags, Log log) {
-    return SpectatorSetup.config(
-            flags.seeds(), flags.encryptKey(), flags.keyringFile(), flags.label(), log)
-        .withSystem(system(flags.system()));
   }
 
   /**

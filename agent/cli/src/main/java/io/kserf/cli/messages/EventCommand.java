@@ -70,16 +70,13 @@ public final class EventCommand implements Command {
   public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     var event = NamedPayload.of(args, "An event");
     if (nodes.isEmpty() && tags.isEmpty()) {
-      rejectIf(
-          format.isPresent(), "-format needs -tag or -node: other events are not acknowledged");
-      rejectIf(
-          timeout.isPresent(), "-timeout needs -tag or -node: other events are not acknowledged");
+      rejectIf(format.isPresent(), "-format needs -tag or -node: only targeted events have acks");
+      rejectIf(timeout.isPresent(), "-timeout needs -tag or -node: only targeted events have acks");
       return sendToAll(event, agent, console);
     }
-    rejectIf(
-        coalesce.isPresent(), "-coalesce is not for events with -node or -tag: each is handed on");
+    rejectIf(coalesce.isPresent(), "-coalesce cannot be used with -node or -tag");
     String outputFormat = format.orElse(OutputFormat.DEFAULT);
-    rejectIf(!OutputFormat.isKnown(outputFormat), "Invalid format: " + outputFormat);
+    OutputFormat.check(outputFormat);
     var targeted =
         new TargetedEvent(event, nodes, Tag.parseAll(tags), timeout.orElse(Duration.ZERO));
     try (RpcClient client = agent.connect()) {

@@ -1,20 +1,28 @@
 package io.kserf.cli.messages;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.kserf.cli.command.AgentFlags;
 import io.kserf.cli.command.Command;
 import io.kserf.cli.command.CommandConsole;
 import io.kserf.cli.command.CommandException;
 import io.kserf.cli.command.OutputFormat;
 import io.kserf.cli.command.Tag;
+import io.kserf.cli.json.GoJson;
 import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.flags.Help;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcQuery;
+import io.kserf.rpc.protocol.RpcQueryRecord;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 public final class QueryCommand implements Command {
   private static final int MAX_RELAY_FACTOR = 255;
@@ -25,6 +33,8 @@ public final class QueryCommand implements Command {
   private Duration timeout = Duration.ZERO;
   private boolean noAck;
   private int relayFactor;
+  private int ackCount;
+  private int responseCount;
 
   @Override
   public Help help() {
@@ -70,12 +80,11 @@ public final class QueryCommand implements Command {
   public int run(List<String> args, AgentFlags agent, CommandConsole console) {
     RpcQuery query = query(args);
     try (RpcClient client = agent.connect()) {
-      if (!OutputFormat.isKnown(format)) {
-        throw new CommandException("Invalid format: " + format);
-      }
-      return run(query, client, console);
-    } catch (RpcException e) {
-      throw CommandException.of("Error sending query", e);
+      OutputFormat.check(format);
+      var answers = new ResponseQueue(query, client, console.interrupts(), "Error sending query");
+      return OutputFormat.isJson(format)
+          ? printJson(answers, console.out())
+          : printText(query.name(), answers, console.out());
     }
   }
 
@@ -84,31 +93,56 @@ public final class QueryCommand implements Command {
     if (relayFactor < 0 || relayFactor > MAX_RELAY_FACTOR) {
       throw new CommandException("Relay factor must be between 0 and 255");
     }
+    Map<String, String> filters = Tag.parseAll(tags);
     return new RpcQuery(
-        named.name(),
-        named.payload(),
-        nodes,
-        Tag.parseAll(tags),
-        !noAck,
-        relayFactor,
-        timeout,
-        false);
+        named.name(), named.payload(), nodes, filters, !noAck, relayFactor, timeout, false);
   }
 
-  private int run(RpcQuery query, RpcClient client, CommandConsole console) {
-    QueryOutput output =
-        OutputFormat.isJson(format)
-            ? new QueryOutput.AsJson(console.out())
-            : new QueryOutput.AsText(console.out(), query.name(), query.requestAck());
-    var answers = ResponseQueue.send(query, client, console.interrupts());
-    output.dispatched();
-    return switch (answers.forEach(output::answer)) {
-      case DONE -> {
-        output.done();
-        yield 0;
-      }
-      case INTERRUPTED -> 1;
-      case CONNECTION_LOST -> throw new CommandException("Error sending query: client closed");
-    };
+  /** Prints each ack and response as it arrives, and the totals at the end. */
+  private int printText(String name, ResponseQueue answers, PrintStream out) {
+    out.println("Query '" + name + "' dispatched");
+    if (!answers.forEach(answer -> print(answer, out))) {
+      return 1;
+    }
+    if (!noAck) {
+      out.println("Total Acks: " + ackCount);
+    }
+    out.println("Total Responses: " + responseCount);
+    return 0;
+  }
+
+  private void print(RpcQueryRecord answer, PrintStream out) {
+    if (answer instanceof RpcQueryRecord.Ack(String from)) {
+      ackCount++;
+      out.println("Ack from '" + from + "'");
+    } else if (answer instanceof RpcQueryRecord.Response response) {
+      responseCount++;
+      byte[] payload = response.payload();
+      boolean hasNewline = payload.length > 0 && payload[payload.length - 1] == '\n';
+      out.print("Response from '" + response.from() + "': ");
+      out.write(payload, 0, payload.length - (hasNewline ? 1 : 0));
+      out.println();
+    }
+  }
+
+  /** Prints one object when the query has ended. */
+  private static int printJson(ResponseQueue answers, PrintStream out) {
+    List<String> acks = new ArrayList<>();
+    Map<String, String> responses = new TreeMap<>();
+    Consumer<RpcQueryRecord> collect =
+        answer -> {
+          if (answer instanceof RpcQueryRecord.Ack(String from)) {
+            acks.add(from);
+          } else if (answer instanceof RpcQueryRecord.Response response) {
+            responses.put(response.from(), new String(response.payload(), UTF_8));
+          }
+        };
+    if (!answers.forEach(collect)) {
+      return 1;
+    }
+    Map<String, @Nullable Object> json = new TreeMap<>(Map.of("Responses", responses));
+    json.put("Acks", acks.isEmpty() ? null : acks);
+    out.println(GoJson.of(json));
+    return 0;
   }
 }

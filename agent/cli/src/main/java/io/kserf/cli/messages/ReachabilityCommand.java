@@ -7,7 +7,6 @@ import io.kserf.cli.command.CommandException;
 import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.flags.Help;
 import io.kserf.rpc.RpcClient;
-import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcQuery;
 import io.kserf.rpc.protocol.RpcMember;
 import io.kserf.rpc.protocol.RpcQueryRecord;
@@ -23,12 +22,15 @@ public final class ReachabilityCommand implements Command {
       """
 
       What to check:
-      * Each node's bind address and port must be reachable from all others, by UDP and TCP.
-      * An advertised address must lead to the bind address.
-      * No node may sit behind a network address translation that the others do not know of.
-      * Firewalls must let gossip pass, 7946/udp and 7946/tcp unless configured otherwise.""";
+      * Each node's bind address and port must be reachable from all other nodes, over UDP and TCP.
+      * An advertised address must be routed to the bind address.
+      * A node behind NAT must advertise an address that the other nodes can reach.
+      * Firewalls must allow gossip, which uses 7946/udp and 7946/tcp by default.""";
 
+  private final Set<String> acked = new TreeSet<>();
   private boolean verbose;
+  private boolean hasDuplicates;
+  private long lastAckNanos;
 
   @Override
   public Help help() {
@@ -53,113 +55,71 @@ public final class ReachabilityCommand implements Command {
 
   @Override
   public int run(List<String> args, AgentFlags agent, CommandConsole console) {
-    try (RpcClient client = agent.connect()) {
-      Set<String> live = liveMembers(client, console.out());
-      return ping(client, console, live);
-    } catch (RpcException e) {
-      throw CommandException.of("Error sending query", e);
-    }
-  }
-
-  private static Set<String> liveMembers(RpcClient client, PrintStream out) {
-    List<RpcMember> members;
-    try {
-      members = client.members();
-    } catch (RpcException e) {
-      throw CommandException.of("Error getting members", e);
-    }
-    Set<String> live = new TreeSet<>();
-    members.stream()
-        .filter(member -> member.status().equals("alive"))
-        .forEach(member -> live.add(member.name()));
-    out.println("Total members: " + members.size() + ", live members: " + live.size());
-    return live;
-  }
-
-  private int ping(RpcClient client, CommandConsole console, Set<String> live) {
     PrintStream out = console.out();
-    var answers =
-        ResponseQueue.send(RpcQuery.of("_serf_ping", new byte[0]), client, console.interrupts());
-    out.println("Starting reachability test...");
-    var acks = new Acks(out, verbose);
-    switch (answers.forEach(acks::answer)) {
-      case INTERRUPTED -> {
+    try (RpcClient client = agent.connect()) {
+      List<RpcMember> members =
+          CommandException.onFailure("Error getting members", client::members);
+      Set<String> live = new TreeSet<>();
+      members.stream().filter(it -> it.status().equals("alive")).forEach(it -> live.add(it.name()));
+      out.println("Total members: " + members.size() + ", live members: " + live.size());
+      var ping = RpcQuery.of("_serf_ping", new byte[0]);
+      var answers = new ResponseQueue(ping, client, console.interrupts(), "Error sending query");
+      out.println("Starting reachability test...");
+      long start = System.nanoTime();
+      lastAckNanos = start;
+      if (!answers.forEach(answer -> onAnswer(answer, out))) {
         out.println("Test interrupted");
         return 1;
       }
-      case CONNECTION_LOST -> throw new CommandException("Error sending query: client closed");
-      case DONE -> {}
+      if (verbose) {
+        out.println(
+            "Query time: %s sec, time to last response: %s sec"
+                .formatted(seconds(System.nanoTime() - start), seconds(lastAckNanos - start)));
+      }
+      return report(live, out);
     }
-    if (verbose) {
-      acks.printTimes();
-    }
-    return acks.report(live);
   }
 
-  /** The members that have answered, and when. */
-  private static final class Acks {
-    private final PrintStream out;
-    private final boolean verbose;
-    private final Set<String> from = new TreeSet<>();
-    private final long startNanos = System.nanoTime();
-    private long lastNanos = startNanos;
-    private boolean duplicates;
-
-    Acks(PrintStream out, boolean verbose) {
-      this.out = out;
-      this.verbose = verbose;
-    }
-
-    void answer(RpcQueryRecord answer) {
-      if (!(answer instanceof RpcQueryRecord.Ack(String node))) {
-        return;
-      }
-      lastNanos = System.nanoTime();
+  private void onAnswer(RpcQueryRecord answer, PrintStream out) {
+    if (answer instanceof RpcQueryRecord.Ack(String node)) {
+      lastAckNanos = System.nanoTime();
       if (verbose) {
         out.println("\tAck from '" + node + "'");
       }
-      if (!from.add(node)) {
-        duplicates = true;
+      if (!acked.add(node)) {
+        hasDuplicates = true;
         out.println("Duplicate response from '" + node + "'");
       }
     }
+  }
 
-    void printTimes() {
-      out.println(
-          "Query time: %s sec, time to last response: %s sec"
-              .formatted(seconds(System.nanoTime()), seconds(lastNanos)));
-    }
-
-    int report(Set<String> live) {
-      if (duplicates) {
-        out.println("Two members may share a name, or something on the way repeats packets.");
-        return 1;
-      }
-      if (from.equals(live)) {
-        out.println("Successfully contacted all live nodes");
-        return 0;
-      }
-      if (from.size() > live.size()) {
-        out.println("Received more acks than live nodes! Acks from non-live nodes:");
-        printNames(from, live);
-        out.println("This agent may not know all members yet, or the cluster is changing.");
-      } else {
-        out.println("Received less acks than live nodes! Missing acks from:");
-        printNames(live, from);
-        out.println("Gossip to or from these nodes gets lost, or they have just failed.");
-      }
-      out.println(ADVICE);
+  private int report(Set<String> live, PrintStream out) {
+    if (hasDuplicates) {
+      out.println("Two members may have the same name, or the network is duplicating packets.");
       return 1;
     }
-
-    private void printNames(Set<String> names, Set<String> except) {
-      names.stream().filter(name -> !except.contains(name)).forEach(n -> out.println("\t" + n));
+    if (acked.equals(live)) {
+      out.println("Successfully contacted all live nodes");
+      return 0;
     }
-
-    private String seconds(long nanos) {
-      return BigDecimal.valueOf(nanos - startNanos, 9)
-          .setScale(2, RoundingMode.HALF_EVEN)
-          .toPlainString();
+    if (acked.size() > live.size()) {
+      out.println("Received more acks than live nodes! Acks from non-live nodes:");
+      printNames(acked, live, out);
+      out.println("This agent may not know all members yet, or the cluster is changing.");
+    } else {
+      out.println("Received less acks than live nodes! Missing acks from:");
+      printNames(live, acked, out);
+      out.println("Gossip to or from these nodes is being lost, or they have just failed.");
     }
+    out.println(ADVICE);
+    return 1;
+  }
+
+  private static void printNames(Set<String> names, Set<String> except, PrintStream out) {
+    names.stream().filter(name -> !except.contains(name)).forEach(name -> out.println("\t" + name));
+  }
+
+  private static String seconds(long nanos) {
+    return BigDecimal.valueOf(nanos, 9).setScale(2, RoundingMode.HALF_EVEN).toPlainString();
   }
 }

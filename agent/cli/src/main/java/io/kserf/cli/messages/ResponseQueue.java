@@ -1,83 +1,90 @@
 package io.kserf.cli.messages;
 
+import io.kserf.cli.command.CommandException;
 import io.kserf.cli.terminal.Interrupts;
 import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcQuery;
 import io.kserf.rpc.protocol.RpcQueryRecord;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
- * Passes the answers to a query from the connection's thread to the command's thread, until the
- * query is done, the user interrupts it, or the connection is closed.
+ * Passes the acks and responses of a query from the connection's thread to the command's thread,
+ * until the query ends, the user interrupts it, or the connection is closed.
  */
 final class ResponseQueue {
-  /** Why the answers ended. */
-  enum End {
+  private enum End {
     DONE,
     INTERRUPTED,
     CONNECTION_LOST
   }
 
-  private sealed interface Item {
-    record Answer(RpcQueryRecord answer) implements Item {}
+  private final BlockingQueue<RpcQueryRecord> records = new LinkedBlockingQueue<>();
+  private final CompletableFuture<End> end = new CompletableFuture<>();
+  private final String errorPrefix;
 
-    record Ended(End end) implements Item {}
-  }
-
-  private final BlockingQueue<Item> items = new LinkedBlockingQueue<>();
-
-  private ResponseQueue() {}
-
-  /** Sends the query. */
-  static ResponseQueue send(RpcQuery query, RpcClient client, Interrupts interrupts) {
-    var queue = new ResponseQueue();
-    client.onClosed(() -> queue.items.add(new Item.Ended(End.CONNECTION_LOST)));
-    client.query(query, answer -> queue.items.add(item(answer)));
-    interrupts.onInterrupt(() -> queue.items.add(new Item.Ended(End.INTERRUPTED)));
-    return queue;
-  }
-
-  /** Blocks until the end. */
-  End forEach(Consumer<RpcQueryRecord> answers) {
-    return until(
-        answer -> {
-          answers.accept(answer);
-          return false;
-        });
-  }
-
-  /** Blocks until {@code enough} accepts an answer, which counts as done, or until the end. */
-  End until(Predicate<RpcQueryRecord> enough) {
+  /**
+   * Sends the query.
+   *
+   * @param errorPrefix the start of the message if the query fails
+   */
+  ResponseQueue(RpcQuery query, RpcClient client, Interrupts interrupts, String errorPrefix) {
+    this.errorPrefix = errorPrefix;
+    client.onClosed(() -> finish(End.CONNECTION_LOST));
     try {
-      while (true) {
-        switch (items.take()) {
-          case Item.Answer(RpcQueryRecord answer) -> {
-            if (enough.test(answer)) {
-              return End.DONE;
-            }
-          }
-          case Item.Ended(End end) -> {
-            return end;
-          }
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return End.INTERRUPTED;
+      client.query(query, this::add);
+    } catch (RpcException e) {
+      throw CommandException.of(errorPrefix, e);
+    }
+    interrupts.onInterrupt(() -> finish(End.INTERRUPTED));
+  }
+
+  // As in Serf's command line, a record without a sender also ends the query.
+  private void add(RpcQueryRecord record) {
+    switch (record) {
+      case RpcQueryRecord.Ack ack when !ack.from().isEmpty() -> records.add(ack);
+      case RpcQueryRecord.Response response when !response.from().isEmpty() ->
+          records.add(response);
+      default -> finish(End.DONE);
     }
   }
 
-  // An answer without a sender ends a query as well, as in Serf's own command line.
-  private static Item item(RpcQueryRecord answer) {
-    boolean ends =
-        switch (answer) {
-          case RpcQueryRecord.Ack(String from) -> from.isEmpty();
-          case RpcQueryRecord.Response response -> response.from().isEmpty();
-          case RpcQueryRecord.Done() -> true;
-        };
-    return ends ? new Item.Ended(End.DONE) : new Item.Answer(answer);
+  private void finish(End reason) {
+    end.complete(reason);
+    records.add(new RpcQueryRecord.Done());
+  }
+
+  /**
+   * Waits for the next ack or response. Returns nothing when the query has ended or was
+   * interrupted.
+   *
+   * @throws CommandException if the connection was lost
+   */
+  Optional<RpcQueryRecord> next() {
+    try {
+      RpcQueryRecord record = records.take();
+      if (!(record instanceof RpcQueryRecord.Done)) {
+        return Optional.of(record);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      finish(End.INTERRUPTED);
+    }
+    if (end.join() == End.CONNECTION_LOST) {
+      throw new CommandException(errorPrefix + ": client closed");
+    }
+    return Optional.empty();
+  }
+
+  /** Passes on all records. Returns false if the user interrupted the query. */
+  boolean forEach(Consumer<RpcQueryRecord> receiver) {
+    for (var record = next(); record.isPresent(); record = next()) {
+      receiver.accept(record.get());
+    }
+    return end.join() == End.DONE;
   }
 }

@@ -16,65 +16,89 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Sends an event to some members only. The agent's list determines which members should acknowledge
- * it; the command ends when all have.
+ * An event for selected members. The agent's member list determines who should acknowledge it, and
+ * the command exits as soon as all of them have.
  *
- * @param tags regular expressions for whole values
- * @param timeout how long to wait for acks; zero for the agent's default
+ * @param tags regular expressions that must match whole values
+ * @param timeout how long to wait for acks, or zero for the agent's default
  */
 record TargetedEvent(
     NamedPayload event, List<String> nodes, Map<String, String> tags, Duration timeout) {
+  private static final String NO_ACK_ADVICE =
+      "(acks can be lost, so the event may still have arrived: try a longer -timeout, or kserf reachability)";
 
   /** Returns the exit code. */
   int send(RpcClient client, CommandConsole console, String format) {
-    Set<String> expected = expectedMembers(client);
-    if (expected.isEmpty()) {
+    Set<String> missing = expectedMembers(client);
+    if (missing.isEmpty()) {
       throw new CommandException("No alive member matches: the event was not sent");
     }
     nodes.stream()
-        .filter(node -> !expected.contains(node))
-        .forEach(
+        .filter(node -> !missing.contains(node))
+        .map(
             node ->
-                console
-                    .err()
-                    .println(
-                        "(not for '"
-                            + Terminal.clean(node)
-                            + "': no alive member of that name matches)"));
-    var acks = new Acks(expected, console, OutputFormat.isJson(format));
-    ResponseQueue answers;
-    try {
-      answers = ResponseQueue.send(query(), client, console.interrupts());
-    } catch (RpcException e) {
-      throw CommandException.of("Error sending event", e);
+                "(skipping '" + Terminal.clean(node) + "': no alive member with that name matches)")
+        .forEach(console.err()::println);
+    boolean asJson = OutputFormat.isJson(format);
+    Consumer<String> text = asJson ? _ -> {} : console.out()::println;
+    var answers = new ResponseQueue(query(), client, console.interrupts(), "Error sending event");
+    text.accept("Event '%s' dispatched to %s".formatted(event.name(), members(missing.size())));
+    // Acks from unexpected members are counted too.
+    Set<String> acked = new TreeSet<>();
+    while (!missing.isEmpty()) {
+      Optional<RpcQueryRecord> answer = answers.next();
+      if (answer.isEmpty()) {
+        break;
+      }
+      if (answer.get() instanceof RpcQueryRecord.Ack(String node) && acked.add(node)) {
+        missing.remove(node);
+        text.accept("Ack from '" + Terminal.clean(node) + "'");
+      }
     }
-    acks.dispatched();
-    if (answers.until(acks::completedBy) == ResponseQueue.End.CONNECTION_LOST) {
-      throw new CommandException("Error sending event: client closed");
+    text.accept(
+        "Acknowledged by " + acked.size() + " of " + members(acked.size() + missing.size()));
+    missing.forEach(node -> text.accept("No ack from '" + Terminal.clean(node) + "'"));
+    if (asJson) {
+      console.out().println(json(acked, missing));
     }
-    return acks.report();
+    if (missing.isEmpty()) {
+      return 0;
+    }
+    console.err().println(NO_ACK_ADVICE);
+    return 1;
+  }
+
+  private String json(Set<String> acked, Set<String> missing) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("name", event.name());
+    json.put("expected", Stream.concat(acked.stream(), missing.stream()).sorted().toList());
+    json.put("acknowledged", List.copyOf(acked));
+    json.put("missing", List.copyOf(missing));
+    return GoJson.of(json);
+  }
+
+  private static String members(int count) {
+    return count + (count == 1 ? " member" : " members");
   }
 
   private Set<String> expectedMembers(RpcClient client) {
-    List<RpcMember> members;
     try {
-      members = client.members(expressions("(?:", ")"), "alive", "");
+      return client.members(expressions("(?:", ")"), "alive", "").stream()
+          .map(RpcMember::name)
+          .filter(name -> nodes.isEmpty() || nodes.contains(name))
+          .collect(toCollection(TreeSet::new));
     } catch (RpcException e) {
-      throw tags.isEmpty()
-          ? CommandException.of("Error retrieving members", e)
-          : CommandException.of("Error retrieving members", e)
-              .withAdvice("is each -tag a regular expression? The agent hangs up if one is not");
+      String advice = "the agent closes the connection if a -tag is not a valid regular expression";
+      throw CommandException.of("Error retrieving members", e)
+          .withAdvice(tags.isEmpty() ? e.advice() : advice);
     }
-    return members.stream()
-        .map(RpcMember::name)
-        .filter(name -> nodes.isEmpty() || nodes.contains(name))
-        .collect(toCollection(TreeSet::new));
   }
 
   private RpcQuery query() {
@@ -90,64 +114,5 @@ record TargetedEvent(
     Map<String, String> expressions = new LinkedHashMap<>();
     tags.forEach((tag, expression) -> expressions.put(tag, before + expression + after));
     return expressions;
-  }
-
-  /** The members that have acknowledged the event, and those that should. */
-  private final class Acks {
-    private final Set<String> missing;
-    private final Set<String> from = new TreeSet<>();
-    private final CommandConsole console;
-    private final boolean asJson;
-
-    Acks(Set<String> expected, CommandConsole console, boolean asJson) {
-      this.missing = new TreeSet<>(expected);
-      this.console = console;
-      this.asJson = asJson;
-    }
-
-    void dispatched() {
-      printLine("Event '%s' dispatched to %s", event.name(), members(missing.size()));
-    }
-
-    /** Whether all expected acks have arrived. Acks of unexpected members are counted as well. */
-    boolean completedBy(RpcQueryRecord answer) {
-      if (answer instanceof RpcQueryRecord.Ack(String node) && from.add(node)) {
-        missing.remove(node);
-        printLine("Ack from '%s'", Terminal.clean(node));
-      }
-      return missing.isEmpty();
-    }
-
-    int report() {
-      printLine("Acknowledged by %d of %s", from.size(), members(from.size() + missing.size()));
-      missing.forEach(node -> printLine("No ack from '%s'", Terminal.clean(node)));
-      if (asJson) {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("name", event.name());
-        json.put("expected", Stream.concat(from.stream(), missing.stream()).sorted().toList());
-        json.put("acknowledged", List.copyOf(from));
-        json.put("missing", List.copyOf(missing));
-        console.out().println(GoJson.of(json));
-      }
-      if (missing.isEmpty()) {
-        return 0;
-      }
-      console.out().flush();
-      console
-          .err()
-          .println(
-              "(the event may have arrived even without an ack, because acks can get lost: try a longer -timeout, or kserf reachability)");
-      return 1;
-    }
-
-    private void printLine(String format, Object... values) {
-      if (!asJson) {
-        console.out().println(format.formatted(values));
-      }
-    }
-
-    private static String members(int count) {
-      return count + (count == 1 ? " member" : " members");
-    }
   }
 }

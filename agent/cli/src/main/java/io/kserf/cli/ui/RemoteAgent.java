@@ -93,7 +93,7 @@ public final class RemoteAgent implements AutoCloseable {
     } catch (RpcException e) {
       throw e.reason().contains("Unsupported command")
           ? new IllegalStateException(
-              "HashiCorp's agents do not compare members: use kserf members -compare -spectate=HOST",
+              "HashiCorp's agent cannot compare views: use kserf members -compare -spectate=HOST",
               e)
           : e;
     }

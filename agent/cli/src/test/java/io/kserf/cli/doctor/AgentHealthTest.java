@@ -13,12 +13,12 @@ class AgentHealthTest {
   private static final Map<String, String> HEALTHY =
       Map.of("encrypted", "true", "health_score", "0", "event_queue", "3");
 
-  private static LocalAgentView agent(Map<String, String> serf, String... statuses) {
+  private static AgentHealth agent(Map<String, String> serf, String... statuses) {
     List<RpcMember> members =
         java.util.stream.IntStream.range(0, statuses.length)
             .mapToObj(i -> member("web" + i, statuses[i]))
             .toList();
-    return new LocalAgentView(Map.of("agent", Map.of("name", "web0"), "serf", serf), members);
+    return new AgentHealth(Map.of("agent", Map.of("name", "web0"), "serf", serf), members);
   }
 
   private static RpcMember member(String name, String status) {
@@ -26,8 +26,8 @@ class AgentHealthTest {
     return new RpcMember(name, ip, 7946, Map.of(), status, "", 1, 5, 2, 2, 5, 5, false);
   }
 
-  private static List<String> complaints(LocalAgentView agent) {
-    return AgentHealth.of(agent).stream()
+  private static List<String> complaints(AgentHealth agent) {
+    return agent.findings().stream()
         .filter(finding -> finding.verdict() != Verdict.OK)
         .peek(finding -> assertThat(finding.remedy()).isNotEmpty())
         .map(Finding::check)
@@ -54,7 +54,7 @@ class AgentHealthTest {
 
   @Test
   void missingAndInvalidFiguresCountAsZero() {
-    LocalAgentView agent = agent(Map.of("health_score", "many"), "alive", "alive");
+    AgentHealth agent = agent(Map.of("health_score", "many"), "alive", "alive");
 
     assertThat(agent.statistic("health_score")).isZero();
     assertThat(agent.statistic("event_queue")).isZero();

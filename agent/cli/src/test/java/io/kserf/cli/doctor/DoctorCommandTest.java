@@ -56,8 +56,8 @@ class DoctorCommandTest {
       String out = run(agent.environment(), 0).out();
 
       assertThat(out)
-          .contains("ok    rpc: the agent of 'web1?' answers\n")
-          .contains("warn  members: alone: 1 alive, 0 failed, 0 left\n      -> kserf join")
+          .contains("ok    rpc: the agent 'web1?' responds\n")
+          .contains("warn  members: alone: 1 alive, 0 failed, 0 left\n      -> run kserf join")
           .containsPattern("\n\\d+ ok, \\d+ warn, 0 FAIL\n$");
     }
   }
@@ -79,8 +79,7 @@ class DoctorCommandTest {
       String out = run(agent.environment(), 1).out();
 
       assertThat(out)
-          .startsWith(
-              "FAIL  rpc: Authentication required\n      -> give the agent's token by -rpc-auth")
+          .startsWith("FAIL  rpc: Authentication required\n      -> pass the agent's token")
           .doesNotContain("no agent answers");
     }
   }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FileChecksTest {
   private static final String KEY = "AAAAAAAAAAAAAAAAAAAAAA==";
 
+  private final List<Finding> findings = new ArrayList<>();
+  private final FileChecks checks = new FileChecks(findings::add);
+
   @TempDir Path folder;
 
   private Path file(String text, String permissions) throws IOException {
@@ -27,26 +31,31 @@ class FileChecksTest {
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
   }
 
-  private static Finding only(Check check) {
-    List<Finding> findings = check.run();
+  private static Finding only(List<Finding> findings) {
     assertThat(findings).hasSize(1);
     return findings.getFirst();
   }
 
+  private Finding keyring(Path file) {
+    findings.clear();
+    checks.keyring(file);
+    return only(findings);
+  }
+
   @Test
   void aGoodKeyringIsNamedByFingerprints() throws IOException {
-    var check = new KeyringCheck(file("[\"" + KEY + "\"]", "rw-------"));
+    var keyring = checks.keyring(file("[\"" + KEY + "\"]", "rw-------"));
 
-    Finding finding = only(check);
+    Finding finding = only(findings);
 
     assertThat(finding.verdict()).isEqualTo(Verdict.OK);
     assertThat(finding.found()).contains("sha256:").doesNotContain(KEY);
-    assertThat(check.keyring().isEnabled()).isTrue();
+    assertThat(keyring.isEnabled()).isTrue();
   }
 
   @Test
   void aKeyringThatOthersMayReadIsWarnedOf() throws IOException {
-    Finding finding = only(new KeyringCheck(file("[\"" + KEY + "\"]", "rw-r-----")));
+    Finding finding = keyring(file("[\"" + KEY + "\"]", "rw-r-----"));
 
     assertThat(finding.verdict()).isEqualTo(Verdict.WARN);
     assertThat(finding.remedy()).startsWith("chmod 600 ");
@@ -54,34 +63,33 @@ class FileChecksTest {
 
   @Test
   void anInvalidKeyringIsReportedWithTheReason() throws IOException {
-    assertThat(only(new KeyringCheck(folder.resolve("none"))).found()).contains("no such file");
-    assertThat(only(new KeyringCheck(file("{}", "rw-------"))).found())
-        .contains("expected a list of strings");
-    assertThat(only(new KeyringCheck(file("[]", "rw-------"))).found()).contains("has no keys");
-    assertThat(only(new KeyringCheck(file("[\"" + KEY + "\", \"short\"]", "rw-------"))).found())
+    assertThat(keyring(folder.resolve("none")).found()).contains("no such file");
+    assertThat(keyring(file("{}", "rw-------")).found()).contains("expected a list of strings");
+    assertThat(keyring(file("[]", "rw-------")).found()).contains("has no keys");
+    assertThat(keyring(file("[\"" + KEY + "\", \"short\"]", "rw-------")).found())
         .contains("key 2: illegal base64 data at input byte 4")
         .doesNotContain("short");
-    assertThat(only(new KeyringCheck(file("[\"AAAA\"]", "rw-------"))).found())
+    assertThat(keyring(file("[\"AAAA\"]", "rw-------")).found())
         .contains("key 1: key size must be 16, 24 or 32 bytes");
   }
 
   @Test
   void aConfigurationThatTheAgentRefusesFailsWithTheSameMessage() throws IOException {
-    var check =
-        new ConfigCheck(List.of(file("{\"profile\": \"moon\"}", "rw-------").toString()), Map.of());
+    var config =
+        checks.config(List.of(file("{\"profile\": \"moon\"}", "rw-------").toString()), Map.of());
 
-    assertThat(only(check).found()).isEqualTo("Unknown profile: moon");
-    assertThat(check.config()).isEmpty();
+    assertThat(only(findings).found()).isEqualTo("Unknown profile: moon");
+    assertThat(config).isEmpty();
   }
 
   @Test
   void aValidConfigurationIsKeptAndTheAgentsNotesBecomeWarnings() throws IOException {
-    var check =
-        new ConfigCheck(
+    var config =
+        checks.config(
             List.of(file("{\"rejoin_after_leave\": true}", "rw-------").toString()), Map.of());
 
-    assertThat(check.run()).extracting(Finding::verdict).containsExactly(Verdict.OK, Verdict.WARN);
-    assertThat(check.config()).isPresent();
+    assertThat(findings).extracting(Finding::verdict).containsExactly(Verdict.OK, Verdict.WARN);
+    assertThat(config).isPresent();
   }
 
   @Test
@@ -95,14 +103,14 @@ class FileChecksTest {
   void withoutTheKernelsAnswerFilesOfTimeDaemonsAreUsed() throws IOException {
     assertThat(clock(Optional.empty()).found()).startsWith("cannot detect");
     Files.createDirectories(folder.resolve("chrony"));
-    assertThat(clock(Optional.empty()).found()).isEqualTo("chrony is there");
+    assertThat(clock(Optional.empty()).found()).isEqualTo("chrony is in use");
     Files.createFile(
         Files.createDirectories(folder.resolve("systemd/timesync")).resolve("synchronized"));
     assertThat(clock(Optional.empty()).found()).startsWith("systemd-timesyncd");
   }
 
   private Finding clock(Optional<KernelClock> kernel) {
-    return only(new ClockCheck(folder, () -> kernel));
+    return only(new ClockCheck(folder, kernel).run());
   }
 
   @Test

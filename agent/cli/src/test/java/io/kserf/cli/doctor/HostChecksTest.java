@@ -121,7 +121,7 @@ class HostChecksTest {
   @Test
   void anAddressOfAnotherHostCannotBeBound() {
     assertThat(ports(Address.ipv4(192, 0, 2, 1, 7946), Optional.empty(), false).getFirst().remedy())
-        .isEqualTo("is it an address of this host?");
+        .isEqualTo("check that the address belongs to this host");
   }
 
   @Test

@@ -145,7 +145,7 @@ class PeerCheckTest {
 
       assertThat(verdicts(findings)).containsExactly("ok tcp", "warn key", "FAIL udp");
       assertThat(findings.getLast().remedy())
-          .startsWith("let %d/udp pass".formatted(proxy.address().getPort()));
+          .startsWith("allow %d/udp".formatted(proxy.address().getPort()));
       await().untilAsserted(() -> assertThat(proxy.datagrams()).isEqualTo(3));
     }
   }
@@ -156,7 +156,7 @@ class PeerCheckTest {
       List<Finding> findings = findings(proxy.address(), cluster());
 
       assertThat(verdicts(findings)).containsExactly("ok tcp", "warn key", "ok udp", "FAIL mtu");
-      assertThat(findings.getLast().found()).contains(": the way's MTU is about 1,2");
+      assertThat(findings.getLast().found()).contains(": the path MTU is about 1,2");
       assertThat(findings.getLast().remedy()).contains("to 1,428 or more");
       assertThat(proxy.datagrams()).isLessThan(40);
     }

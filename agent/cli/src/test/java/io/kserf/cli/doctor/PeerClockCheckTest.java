@@ -27,8 +27,8 @@ class PeerClockCheckTest {
         .isEqualTo(
             Finding.warn(
                 "clock",
-                "3.0 s ahead of this one, to half a second",
-                "synchronise both hosts by NTP (systemd-timesyncd, chrony)"));
+                "3.0 s ahead of this host, accurate to 0.5 s",
+                "synchronise both hosts with NTP (systemd-timesyncd, chrony)"));
     assertThat(at("14:00:00").found()).startsWith("3600.0 s behind");
   }
 

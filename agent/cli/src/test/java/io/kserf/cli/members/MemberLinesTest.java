@@ -3,7 +3,7 @@ package io.kserf.cli.members;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.cli.members.MemberEventQueue.MemberEvent;
+import io.kserf.cli.members.MemberWatch.MemberEvent;
 import io.kserf.rpc.protocol.RpcMember;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -164,13 +164,13 @@ class MembersWatchTest {
   void jsonCannotBeWatched() {
     var kserf = new CliRunner(Map.of("SERF_RPC_ADDR", "127.0.0.1:1"));
     assertThat(kserf.run(List.of("members", "-watch", "-format=json"))).isEqualTo(1);
-    assertThat(kserf.out()).isEqualTo("-watch shows text only, not -format=json\n");
+    assertThat(kserf.out()).isEqualTo("-watch cannot be used with -format=json\n");
   }
 
   @Test
   void someMembersOnlyCannotBeCompared() {
     var kserf = new CliRunner(Map.of("SERF_RPC_ADDR", "127.0.0.1:1"));
     assertThat(kserf.run(List.of("members", "-compare", "-name=web.*"))).isEqualTo(1);
-    assertThat(kserf.out()).startsWith("-compare is about all members");
+    assertThat(kserf.out()).startsWith("-compare cannot be used with -name");
   }
 }

@@ -117,7 +117,8 @@ class TargetedEventTest {
       var kserf = new CliRunner(agent.environment());
       assertThat(kserf.run(List.of("event", "-node=web2", "-node=gone", "deploy"))).isZero();
       assertThat(kserf.out()).endsWith("Acknowledged by 1 of 1 member\n");
-      assertThat(kserf.err()).isEqualTo("(not for 'gone': no alive member of that name matches)\n");
+      assertThat(kserf.err())
+          .isEqualTo("(skipping 'gone': no alive member with that name matches)\n");
     }
   }
 
@@ -177,7 +178,7 @@ class TargetedEventTest {
   @Test
   void flagsThatCannotBeCombinedAreRefusedBeforeAnyRequest() {
     assertThat(outputOf("-coalesce", "-tag=env=prod", "deploy"))
-        .isEqualTo("-coalesce is not for events with -node or -tag: each is handed on\n");
+        .isEqualTo("-coalesce cannot be used with -node or -tag\n");
     assertThat(outputOf("-timeout=3s", "deploy")).startsWith("-timeout needs -tag or -node");
     assertThat(outputOf("-format=json", "deploy")).startsWith("-format needs -tag or -node");
     assertThat(outputOf("-format=xml", "-node=a", "deploy")).isEqualTo("Invalid format: xml\n");

@@ -1,8 +1,5 @@
 package io.kserf.interop;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 import io.kserf.interop.Hosts.Side;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +15,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Checks what {@code kserf doctor} reports about agents of both kinds, and about the network path
@@ -136,7 +135,7 @@ class DoctorIT {
 
     assertThat(result.output())
         .contains("ok    configuration: ", " keyring file: ")
-        .contains("ok    rpc: the agent of 'web1' answers", "ok    encryption: ")
+        .contains("ok    rpc: the agent 'web1' responds", "ok    encryption: ")
         .contains("ok    port 7946/tcp: ", "ok    port 7946/udp: ")
         .contains("warn  members: alone");
     assertThat(result.exitCode()).isZero();
@@ -168,7 +167,7 @@ class DoctorIT {
     awaitFailure(
         () -> doctor(here, "-peer=" + peer.address()),
         "ok    udp ",
-        "do not: the way's MTU is about 1,2");
+        "do not: the path MTU is about 1,2");
   }
 
   private static void in(HostAddress hostAddress, String... command) {

@@ -1,9 +1,9 @@
-package io.kserf.cli.kubectl;
+package io.kserf.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kserf.cli.SupportBundle;
+import io.kserf.cli.kubectl.Kubectl;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -19,23 +19,23 @@ class SupportBundleTest {
   @Test
   void secretsAreRedactedEverywhere() throws IOException {
     var file = folder.resolve("fleet-report.zip");
-    try (var bundle = new SupportBundle(file, List.of("s3cret", "", "k3y"))) {
-      bundle.add("agents.log", "token=s3cret, key k3y, s3cret");
-    }
+    var bundle = new SupportBundle(new Kubectl("echo", List.of("token=s3cret, key k3y, s3cret")));
+    bundle.addKubernetesState("fleet");
+    bundle.save(file, List.of("s3cret", "", "k3y"));
 
     try (var zip = new ZipFile(file.toFile())) {
       var content = zip.getInputStream(zip.getEntry("agents.log")).readAllBytes();
       assertThat(new String(content, StandardCharsets.UTF_8))
-          .isEqualTo("token=(secret), key (secret), (secret)");
+          .startsWith("token=(secret), key (secret), (secret) logs");
     }
   }
 
   @Test
   void whatTheUserMayNotReadIsReplacedByTheError() throws IOException {
     var file = folder.resolve("fleet-report.zip");
-    try (var bundle = new SupportBundle(file, List.of())) {
-      bundle.describe("fleet", new Kubectl(folder.resolve("none").toString(), List.of()));
-    }
+    var bundle = new SupportBundle(new Kubectl(folder.resolve("none").toString(), List.of()));
+    bundle.addKubernetesState("fleet");
+    bundle.save(file, List.of());
 
     try (var zip = new ZipFile(file.toFile())) {
       assertThat(zip.size()).isEqualTo(9);
@@ -48,9 +48,10 @@ class SupportBundleTest {
   @Test
   void anExistingReportIsNotOverwritten() throws IOException {
     var file = folder.resolve("fleet-report.zip");
-    new SupportBundle(file, List.of()).close();
+    var bundle = new SupportBundle(new Kubectl("kubectl", List.of()));
+    bundle.save(file, List.of());
 
-    assertThatThrownBy(() -> new SupportBundle(file, List.of()))
+    assertThatThrownBy(() -> bundle.save(file, List.of()))
         .isInstanceOf(FileAlreadyExistsException.class);
   }
 }
