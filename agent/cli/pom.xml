@@ -85,7 +85,7 @@
         <directory>src/test/resources</directory>
       </testResource>
       <testResource>
-        <!-- Gossip that was captured from HashiCorp's serf -->
+        <!-- Gossip captured from HashiCorp's serf -->
         <directory>../swim/src/test/resources</directory>
         <includes>
           <include>vectors/udp-*.json</include>
@@ -100,7 +100,7 @@
         </includes>
       </testResource>
       <testResource>
-        <!-- Files that HashiCorp's agent has written -->
+        <!-- Files written by HashiCorp's agent -->
         <directory>../serf/src/test/resources</directory>
         <includes>
           <include>vectors/files.json</include>

@@ -10,7 +10,9 @@ import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.flags.Help;
 import java.util.List;
 
-/** Only for {@code kserf help}: the launcher starts the agent, which is another main class. */
+/**
+ * Provides only the agent's help and flags. The launcher starts the agent from another main class.
+ */
 final class AgentHelpCommand implements Command {
   @Override
   public Help help() {

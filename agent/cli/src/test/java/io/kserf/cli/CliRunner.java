@@ -31,7 +31,7 @@ public final class CliRunner {
     this.terminal = terminal;
   }
 
-  /** Returns the standard output of a command without the last line end, whatever its exit code. */
+  /** Returns a command's standard output without the trailing newline, whatever its exit code. */
   public static String outputOf(List<String> words) {
     var command = new CliRunner(Map.of());
     command.run(words);
@@ -43,7 +43,7 @@ public final class CliRunner {
     return run(words, "");
   }
 
-  /** Likewise, with a text on standard input. */
+  /** Runs a command with this text on standard input, and returns the exit code. */
   public int run(List<String> words, String in) {
     return new Cli(
             new CommandConsole(

@@ -56,7 +56,7 @@ class DocumentedCommandsTest {
     while (blocks.find()) {
       boolean showsOutput = blocks.group(2).startsWith("$ ");
       if (blocks.group(2).startsWith("#!")) {
-        continue; // A script, which has tests of its own.
+        continue; // This is a script, which has its own tests.
       }
       blocks
           .group(2)

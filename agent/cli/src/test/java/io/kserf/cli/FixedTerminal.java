@@ -3,7 +3,7 @@ package io.kserf.cli;
 import io.kserf.cli.terminal.Terminal;
 import java.util.Optional;
 
-/** A terminal of this size, or none. */
+/** A terminal of a fixed size, or no terminal if the size is empty. */
 public record FixedTerminal(Optional<Size> fixed) implements Terminal {
   @Override
   public boolean isInteractive() {

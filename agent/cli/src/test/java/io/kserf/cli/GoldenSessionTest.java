@@ -23,7 +23,8 @@ class GoldenSessionTest {
             file ->
                 RecordedCommands.of(file).stream()
                     .filter(vector -> vector.has("cli"))
-                    // Ends with an interrupt, and its recording is abridged: see MonitorTest.
+                    // This run ends with an interrupt and its recording is abridged, so MonitorTest
+                    // covers it.
                     .filter(vector -> !vector.get("name").asText().equals("monitor"))
                     .map(vector -> Named.of(file + " " + vector.get("name").asText(), vector)));
   }

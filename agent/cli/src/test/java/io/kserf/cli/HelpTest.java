@@ -22,7 +22,7 @@ class HelpTest {
   /** Commands whose flags follow a subcommand. */
   private static final Set<String> WITH_A_WORD_FIRST = Set.of("packet");
 
-  /** Their examples would start an agent, or send packets. */
+  /** The examples of these commands would start an agent or send packets. */
   private static final Set<String> NOT_TO_BE_RUN = Set.of("agent", "doctor");
 
   private static final Pattern WORD = Pattern.compile("'[^']*'|[^\\s')]+");

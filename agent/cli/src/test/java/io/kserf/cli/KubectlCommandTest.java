@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With a stand-in for kubectl; the tests of deploy/e2e have a real one, and a real kubelet. */
+/** Uses a fake kubectl. The tests in deploy/e2e use a real kubectl and a real kubelet. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
 class KubectlCommandTest {
@@ -51,8 +51,8 @@ class KubectlCommandTest {
   }
 
   /**
-   * Writes the stand-in. Each line of {@code cases} is a shell pattern for the arguments and what
-   * to do for them.
+   * Writes the fake kubectl. Each line of {@code cases} is a branch of a shell case statement that
+   * matches its arguments.
    */
   private void kubectl(String cases) throws IOException {
     ProgramFile.write(

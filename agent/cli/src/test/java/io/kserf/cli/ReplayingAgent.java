@@ -47,7 +47,7 @@ final class ReplayingAgent implements AutoCloseable {
   private void serve() {
     try (Socket client = server.accept()) {
       if (sessions.isEmpty()) {
-        client.setSoLinger(true, 0); // recorded against an agent that reset the connection
+        client.setSoLinger(true, 0); // The recorded agent reset the connection.
         return;
       }
       for (JsonNode step : sessions.get(0)) {

@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A real shell that has read the completion which {@code kserf} prints for it. */
+/** A real shell, with the completion script that {@code kserf} generates for it. */
 record Shell(String program, Path folder) {
   /** Stands in for kserf: records its arguments, and prints the prepared response. */
   private static final String STAND_IN =
       "#!/bin/sh\nprintf '[%s]' \"$@\" > request\ncat response\n";
 
   /**
-   * @param folder an empty one to work in
+   * @param folder an empty working directory
    */
   static Shell of(String name, Path folder) throws IOException {
     String program =
@@ -37,7 +37,7 @@ record Shell(String program, Path folder) {
     return new Shell(program, folder);
   }
 
-  /** Runs the script after the completion, and returns all lines that it prints. */
+  /** Runs the script, and returns all lines that it prints. */
   List<String> run(String script) throws IOException, InterruptedException {
     // Includes standard error, as no output is expected there.
     var builder =

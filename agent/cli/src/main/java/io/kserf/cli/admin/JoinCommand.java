@@ -13,9 +13,8 @@ import java.util.List;
 
 public final class JoinCommand implements Command {
   /**
-   * Kserf's agents answer soon. HashiCorp's try each address for up to 10 s, one after the other,
-   * and a name may have many. An agent that hangs is detected earlier, because it does not accept
-   * the connection.
+   * Kserf's agent responds quickly, but HashiCorp's tries each address in turn for up to 10 s, and
+   * a name may have many addresses. A hung agent is detected earlier, by the connect timeout.
    */
   private static final Duration CALL_TIMEOUT = Duration.ofMinutes(10);
 

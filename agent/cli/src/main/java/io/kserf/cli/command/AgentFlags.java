@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The flags that select a command's agent and the connection to it: {@code -rpc-addr}, {@code
- * -rpc-auth} and {@code -rpc-tls-…}.
+ * The flags that select an agent and configure the connection to it: {@code -rpc-addr}, {@code
+ * -rpc-auth} and {@code -rpc-tls-*}.
  */
 public final class AgentFlags {
   public static final String HELP =
@@ -33,10 +33,10 @@ public final class AgentFlags {
   private static final String DEFAULT_ADDRESS = "127.0.0.1:7373";
   private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Environment variable with the connect timeout in seconds, for slow paths to the agent. */
+  /** The environment variable that sets the connect timeout in seconds, for slow connections. */
   public static final String CONNECT_TIMEOUT_VARIABLE = "KSERF_RPC_TIMEOUT";
 
-  /** Long enough for a key or tag change; {@code serf} would wait for ever. */
+  /** This is long enough for a key or tag change. {@code serf} has no timeout at all. */
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(60);
 
   private String address;
@@ -76,7 +76,7 @@ public final class AgentFlags {
     var options =
         RpcOptions.of(address).withAuthKey(authKey).withTimeouts(connectTimeout, callTimeout);
     boolean plain = (tlsCa + tlsCertificate + tlsKey + tlsServerName).isEmpty();
-    // Without TLS no class for it is loaded.
+    // A plain connection must not load any TLS classes.
     return plain ? options : options.withTls(tls());
   }
 
@@ -92,7 +92,7 @@ public final class AgentFlags {
     return address;
   }
 
-  /** For callers that handle an {@link RpcException} themselves. */
+  /** Connects to the agent, for callers that handle an {@link RpcException} themselves. */
   public RpcClient dial() {
     return dial(connectTimeout);
   }

@@ -16,11 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A command's input and output, apart from the agent.
+ * A command's standard streams, environment and terminal.
  *
- * @param in not buffered; only {@code packet} reads it
- * @param out for all output, including errors: scripts for Serf expect them there
- * @param err for invalid arguments, help, and advice that Serf does not print
+ * @param in standard input, unbuffered
+ * @param out receives all output, including errors, because scripts written for Serf expect them
+ *     there
+ * @param err receives invalid flags, help, and advice that Serf does not print
  */
 public record CommandConsole(
     InputStream in,
@@ -40,12 +41,11 @@ public record CommandConsole(
         new ProcessTerminal(environment));
   }
 
-  /** The same with another environment. */
   public CommandConsole withEnvironment(Map<String, String> other) {
     return new CommandConsole(in, out, err, other, interrupts, terminal);
   }
 
-  /** The same with all output in one place. */
+  /** Returns a console that writes both output and errors to one stream. */
   public CommandConsole withOutput(PrintStream place) {
     return new CommandConsole(in, place, place, environment, interrupts, terminal);
   }
@@ -63,7 +63,7 @@ public record CommandConsole(
     }
   }
 
-  // Names and payloads are UTF-8 whatever the locale says.
+  // Names and payloads are UTF-8, regardless of the locale.
   private static PrintStream utf8(FileOutputStream out) {
     return new PrintStream(out, true, StandardCharsets.UTF_8);
   }

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code key=value} on the command line; the value may hold further {@code =}. */
+/** Parses {@code key=value} arguments. The value may itself contain {@code =}. */
 public final class Tag {
   private Tag() {}
 

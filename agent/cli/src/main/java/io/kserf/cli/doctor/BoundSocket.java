@@ -12,13 +12,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A socket of this host that takes connections or packets, as Linux lists it in {@code /proc/net}.
+ * A listening TCP socket or a UDP socket on this host, as Linux lists it in {@code /proc/net}.
  *
  * @param inode identifies the socket among the open files of processes
- * @param drops datagrams that were lost because they were not read fast enough
+ * @param drops the number of packets that were dropped because they were not read fast enough
  */
 record BoundSocket(Transport transport, Address address, long inode, long drops) {
-  /** TCP or UDP; the text is in lower case. */
   enum Transport {
     TCP,
     UDP;
@@ -46,13 +45,13 @@ record BoundSocket(Transport transport, Address address, long inode, long drops)
       try (Stream<String> lines = Files.lines(proc.resolve("net").resolve(file))) {
         lines.skip(1).flatMap(line -> parse(transport, line).stream()).forEach(sockets::add);
       } catch (IOException e) {
-        // Another system than Linux, or one without IPv6.
+        // This system is not Linux, or has no IPv6.
       }
     }
     return sockets;
   }
 
-  /** Parses a line after the heading; empty if it is a connection, or has an unknown format. */
+  /** Parses one line of the table. Returns nothing for a TCP connection or an unknown format. */
   static Optional<BoundSocket> parse(Transport transport, String line) {
     String[] fields = line.strip().split("\\s+");
     try {
@@ -71,7 +70,7 @@ record BoundSocket(Transport transport, Address address, long inode, long drops)
     }
   }
 
-  /** Words of four bytes, each in the order of this machine, which is little endian. */
+  /** The kernel prints the address as 32-bit words in host byte order, which is little-endian. */
   private static Address address(String text) {
     int colon = text.indexOf(':');
     byte[] words = HexFormat.of().parseHex(text.substring(0, colon));

@@ -13,8 +13,8 @@ import io.kserf.daemon.flags.Help;
 import io.kserf.node.GossipCredentials;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
-import io.kserf.serf.KeyText;
 import io.kserf.serf.SerfException;
+import io.kserf.serf.keys.KeyText;
 import io.kserf.spectator.SpectatorConfig;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
@@ -186,7 +186,7 @@ public final class DoctorCommand implements Command {
         : "check that the agent is running, and that -rpc-addr is its address";
   }
 
-  /** Where an agent of this configuration would gossip. */
+  /** Returns the gossip address that an agent with this configuration would use. */
   private static Address configuredGossipAddress(Optional<AgentConfig> config) {
     try {
       PeerName bind = PeerName.parse(config.map(AgentConfig::bind).orElse("0.0.0.0"));

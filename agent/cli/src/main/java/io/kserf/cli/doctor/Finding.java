@@ -3,10 +3,10 @@ package io.kserf.cli.doctor;
 import java.util.Locale;
 
 /**
- * The result of one check. Texts may contain what peers have sent, including control characters.
+ * The result of one check. Its texts may quote what peers sent, including control characters.
  *
- * @param check such as {@code udp 10.0.0.9:7946}
- * @param remedy what to do about it; empty only where all is well
+ * @param check what was checked, such as {@code udp 10.0.0.9:7946}
+ * @param remedy what the user should do, or empty if the verdict is OK
  */
 record Finding(Verdict verdict, String check, String found, String remedy) {
   enum Verdict {

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The state of the Linux kernel's clock: whether it is synchronised, and how far off it may be at
- * most. Asks {@code adjtimex(2)} and changes nothing.
+ * Whether the Linux kernel's clock is synchronised, and its maximum error, according to {@code
+ * adjtimex(2)}.
  */
 record KernelClock(boolean isSynchronised, long maxErrorMicros) {
   private static final int STRUCT_BYTES = 208;
@@ -19,7 +19,7 @@ record KernelClock(boolean isSynchronised, long maxErrorMicros) {
   private static final int STA_UNSYNC = 0x40;
   private static final int TIME_ERROR = 5;
 
-  /** Empty on other systems, and where a sandbox forbids the call. */
+  /** Returns nothing on other systems, or if a sandbox forbids the system call. */
   static Optional<KernelClock> read() {
     boolean isLinux = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).equals("linux");
     if (!isLinux || ValueLayout.ADDRESS.byteSize() != Long.BYTES) {
@@ -29,7 +29,7 @@ record KernelClock(boolean isSynchronised, long maxErrorMicros) {
       var adjtimex =
           Libc.function(
               "adjtimex", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
-      // All zeros: its first field says what to change.
+      // The first field selects the values to change, so a zeroed struct makes the call read-only.
       MemorySegment timex = arena.allocate(STRUCT_BYTES, Long.BYTES);
       int state = (int) adjtimex.invokeExact(timex);
       if (state < 0) {
@@ -41,7 +41,7 @@ record KernelClock(boolean isSynchronised, long maxErrorMicros) {
               state != TIME_ERROR && (status & STA_UNSYNC) == 0,
               timex.get(ValueLayout.JAVA_LONG, MAX_ERROR_OFFSET)));
     } catch (Throwable e) {
-      return Optional.empty(); // libc lacks the function, or this JVM may not call it.
+      return Optional.empty(); // Either libc lacks the function, or native access is denied.
     }
   }
 }

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
  * @param gossip the agent's gossip address
  */
 record LimitsCheck(Path proc, Address gossip) {
-  /** An agent at its limits has 512 RPC connections, and 127 streams of gossip. */
+  /** A fully loaded agent has 512 RPC connections and 127 gossip streams open. */
   static final long ENOUGH_FILES = 1_024;
 
-  /** What an agent asks for, as HashiCorp's does. */
+  /** The buffer size that both Kserf's and HashiCorp's agents request. */
   private static final long RECEIVE_BUFFER_BYTES = 2 << 20;
 
   private static final int IP_UDP_HEADERS_BYTES = 48;
@@ -50,7 +50,7 @@ record LimitsCheck(Path proc, Address gossip) {
           .map(line -> openFiles(line.split("\\s+")[3]))
           .findFirst();
     } catch (IOException e) {
-      return Optional.empty(); // Another user's process.
+      return Optional.empty(); // The process belongs to another user.
     }
   }
 
@@ -83,8 +83,8 @@ record LimitsCheck(Path proc, Address gossip) {
   }
 
   /**
-   * Reads lines, because the kernel's file must be read in one call: methods that read a whole file
-   * need several.
+   * The kernel returns this file's value only to the first read call. Reading lines uses one call,
+   * whereas the methods that read a whole file use several.
    */
   private OptionalLong bufferLimit() {
     try (Stream<String> lines = Files.lines(proc.resolve("sys/net/core/rmem_max"))) {

@@ -3,22 +3,21 @@ package io.kserf.cli.doctor;
 import java.util.function.IntPredicate;
 
 /**
- * Looks for the largest packet that arrives.
+ * The result of a search for the largest packet that reaches a peer.
  *
- * @param arrived bytes of the largest packet that arrived; {@code 0} if none did
- * @param lost bytes of the smallest packet that was lost, at most {@value #PRECISION_BYTES} more;
- *     {@code 0} if none was lost
+ * @param arrived the size in bytes of the largest packet that arrived
+ * @param lost the size of the smallest packet that was lost, which is at most {@value
+ *     #PRECISION_BYTES} bytes larger, or 0 if none was lost
  */
 record PacketSizes(int arrived, int lost) {
-  /** The precision of the search. */
   static final int PRECISION_BYTES = 8;
 
   /**
-   * Binary search.
+   * Runs a binary search.
    *
    * @param small a size in bytes that is known to arrive
    * @param large the size in bytes that should arrive
-   * @param arrives whether a packet of this size arrives
+   * @param arrives tests whether a packet of the given size arrives
    */
   static PacketSizes search(int small, int large, IntPredicate arrives) {
     if (arrives.test(large)) {

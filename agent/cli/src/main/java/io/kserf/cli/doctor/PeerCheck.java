@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Checks the path to one address of a peer: TCP, keys, UDP, and packets as large as gossip's. Skips
- * steps whose result follows from the earlier ones.
+ * Checks the path to one address of a peer: TCP, encryption keys, UDP and full-size packets. A step
+ * is skipped if its result follows from the earlier steps.
  */
 final class PeerCheck {
-  /** Members wait 10 s for TCP. This check waits less, because a user waits for it. */
+  /** Members wait 10 s for TCP. This check uses a shorter timeout, because a user is waiting. */
   static final Duration TCP_TIMEOUT = Duration.ofSeconds(3);
 
-  /** It names no target, so any member answers it. */
+  /** This ping names no target, so any member answers it. */
   private static final Message PING = new Message.Ping(1, "", null, 0, "");
 
   private static final Duration UDP_TIMEOUT = Duration.ofMillis(700);
@@ -48,8 +48,8 @@ final class PeerCheck {
   }
 
   /**
-   * @param tcpTimeout for the connection, and as long for the answer
-   * @param udpTimeout for the answer to each small ping
+   * @param tcpTimeout how long to wait for the connection, and then again for the response
+   * @param udpTimeout how long to wait for the ack of each small ping
    */
   PeerCheck(
       InetSocketAddress peer,
@@ -174,15 +174,14 @@ final class PeerCheck {
   }
 
   /**
-   * A timeout that is as short as possible, because the search waits for many packets that never
-   * arrive.
+   * Returns the shortest safe timeout, because the search waits for many packets that never arrive.
    */
   private static Duration timeout(Duration roundTrip) {
     Duration timeout = MIN_TIMEOUT.plus(roundTrip.multipliedBy(4));
     return timeout.compareTo(UDP_TIMEOUT) < 0 ? timeout : UDP_TIMEOUT;
   }
 
-  /** TCP packets are dropped: UDP distinguishes a firewall from a host that is down. */
+  /** When TCP packets are dropped, UDP distinguishes a firewall from a host that is down. */
   private Finding checkUdpWithoutTcp() {
     String check = "udp " + address;
     return udp.ask(peer, 0, ATTEMPTS).isPresent()

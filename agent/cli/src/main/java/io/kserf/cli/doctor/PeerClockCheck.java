@@ -24,13 +24,13 @@ import java.util.List;
  */
 record PeerClockCheck(String address, Clock clock) {
   /**
-   * More than the difference between two synchronised clocks and the error of the header's date.
+   * This exceeds the skew between two synchronised clocks plus the rounding error of the header.
    */
   static final Duration MAX_DIFFERENCE = Duration.ofSeconds(2);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** The header has whole seconds: on average half a second more has passed. */
+  /** The header is truncated to whole seconds, so on average it is half a second behind. */
   private static final Duration HALF_A_SECOND = Duration.ofMillis(500);
 
   List<Finding> run() {

@@ -7,7 +7,7 @@ import static io.kserf.cli.doctor.Finding.warn;
 import io.kserf.node.GossipCredentials;
 import io.kserf.spectator.StreamAnswer;
 
-/** Compares a peer's keys with ours, by its answer over TCP: its error shows what differs. */
+/** Compares a peer's keys with ours. The peer's response to a TCP ping shows what differs. */
 final class PeerKey {
   static final String ENCRYPTION_REMEDY =
       "any host that can reach the port can join and read gossip: give every member a key (kserf keygen)";
@@ -17,7 +17,7 @@ final class PeerKey {
 
   private PeerKey() {}
 
-  /** Must not be called if there was no answer. */
+  /** Returns the finding for a peer that responded. Must not be called for other peers. */
   static Finding of(String check, StreamAnswer answer, GossipCredentials credentials) {
     return switch (answer) {
       case StreamAnswer.Answered _ when credentials.keyring().isEnabled() ->

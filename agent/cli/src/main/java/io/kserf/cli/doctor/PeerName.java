@@ -1,7 +1,7 @@
 package io.kserf.cli.doctor;
 
 /**
- * A peer as it is given: {@code HOST[:PORT]}, IPv6 with a port in brackets.
+ * A peer in the form {@code HOST[:PORT]}. An IPv6 address needs brackets if a port follows.
  *
  * @param host a name or an IP address, without brackets
  */
@@ -10,7 +10,7 @@ record PeerName(String host, int port) {
   private static final int MAX_PORT = 65_535;
 
   /**
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if the text is not a valid peer
    */
   static PeerName parse(String text) {
     int bracket = text.startsWith("[") ? text.indexOf(']') : -1;
@@ -28,7 +28,7 @@ record PeerName(String host, int port) {
     return new PeerName(host, port);
   }
 
-  /** As it is given. */
+  /** Returns the form that {@link #parse} accepts. */
   @Override
   public String toString() {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

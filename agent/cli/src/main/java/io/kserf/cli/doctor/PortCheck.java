@@ -42,7 +42,9 @@ record PortCheck(Path proc, Address gossip, Optional<Address> rpc, boolean agent
     return findings;
   }
 
-  /** A process that has the ports for RPC and gossip is an agent, even if it does not answer. */
+  /**
+   * A process that holds both the RPC and gossip ports is an agent, even if it does not respond.
+   */
   private boolean hasGossipPorts(Optional<SocketOwner> process) {
     return Stream.of(Transport.values())
         .allMatch(transport -> owner(transport, gossip).equals(process));

@@ -11,15 +11,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A process of this host that holds a socket.
+ * A process on this host that holds a socket.
  *
- * @param name of its program, as {@code ps} shows it
+ * @param name the program's name, as {@code ps} shows it
  */
 record SocketOwner(long pid, String name) {
 
   /**
-   * Empty if it is another user's process, whose files only root may see. A process that the owner
-   * has just started holds the socket, too, until it runs its own program.
+   * Returns the owner, unless it belongs to another user, whose open files only root can see. A
+   * newly forked child also holds the socket until it calls exec, so children of other holders are
+   * ignored.
    */
   static Optional<SocketOwner> of(Path proc, BoundSocket socket) {
     String wanted = "socket:[" + socket.inode() + "]";
@@ -31,7 +32,7 @@ record SocketOwner(long pid, String name) {
         }
       }
     } catch (IOException e) {
-      // Another system than Linux.
+      // This system is not Linux.
     }
     return holders.stream()
         .filter(process -> !holders.contains(proc.resolve(status(process, "PPid"))))
@@ -47,7 +48,7 @@ record SocketOwner(long pid, String name) {
         }
       }
     } catch (IOException e) {
-      // Another user's, or it has just ended.
+      // The process belongs to another user, or has just exited.
     }
     return false;
   }
@@ -56,7 +57,7 @@ record SocketOwner(long pid, String name) {
     try {
       return Files.readSymbolicLink(file).toString().equals(wanted);
     } catch (IOException e) {
-      return false; // It was closed meanwhile.
+      return false; // The file has just been closed.
     }
   }
 
@@ -64,7 +65,7 @@ record SocketOwner(long pid, String name) {
     return Long.parseLong(process.getFileName().toString());
   }
 
-  /** A field of {@code /proc/PID/status}; "?" if the process has ended. */
+  /** Returns a field of {@code /proc/PID/status}, or "?" if the process has exited. */
   private static String status(Path process, String field) {
     try (Stream<String> lines = Files.lines(process.resolve("status"))) {
       return lines

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Pings over UDP, of any size. They name neither target nor sender, so any member answers to the
- * address they came from, and no member is added to a table.
+ * Sends UDP pings of any size. They name neither a target nor a sender, so any member responds to
+ * their source address and none adds the sender to its member list.
  */
 final class UdpPing {
-  /** The size up to which gossip fills packets. */
+  /** The size of the largest packet that gossip sends. */
   static final int LARGEST_PACKET_BYTES = 1_400;
 
   private static final int MAX_DATAGRAM_BYTES = 65_536;
@@ -33,8 +33,8 @@ final class UdpPing {
   private final PacketCodec codec;
 
   /**
-   * @param timeout for each answer
-   * @param random cryptographically strong
+   * @param timeout how long to wait for each ack
+   * @param random a cryptographically strong generator
    */
   UdpPing(GossipCredentials credentials, Duration timeout, RandomGenerator random) {
     this.timeout = timeout;
@@ -43,18 +43,17 @@ final class UdpPing {
   }
 
   /**
-   * An acknowledgement.
+   * The ack of a ping.
    *
-   * @param from where it came from, which need not be where the ping went
-   * @param packets how many pings it took
+   * @param from the ack's source address, which may differ from the ping's destination
+   * @param packets how many pings were sent
    */
   record Ack(Duration roundTrip, SocketAddress from, int packets) {}
 
   /**
-   * Sends up to {@code attempts} pings of {@code bytes} each, one after the other, until one is
-   * acknowledged.
+   * Sends up to {@code attempts} pings, one at a time, until one is acknowledged.
    *
-   * @param bytes of a datagram; zero for the smallest possible
+   * @param bytes the packet size, or zero for the smallest possible packet
    */
   Optional<Ack> ask(InetSocketAddress peer, int bytes, int attempts) {
     try (var socket = new DatagramSocket()) {
@@ -97,7 +96,7 @@ final class UdpPing {
     }
   }
 
-  /** The packet may also contain gossip, which is dropped. */
+  /** The packet may also carry gossip, which is ignored. */
   private boolean acknowledges(byte[] datagram, long seqNo) {
     boolean[] found = new boolean[1];
     codec.decode(
@@ -114,7 +113,7 @@ final class UdpPing {
     return found[0];
   }
 
-  /** A datagram of {@code bytes}, or of the smallest possible size if that is larger. */
+  /** Returns a ping of the given size, or of the smallest possible size if that is larger. */
   byte[] ping(long seqNo, int bytes) {
     byte[] plain = codec.encode(unpadded(seqNo), false);
     int missing = bytes - plain.length;
@@ -122,7 +121,7 @@ final class UdpPing {
       return plain;
     }
     byte[] padded = codec.encode(padded(seqNo, missing), false);
-    // The field's header takes some of the bytes, and more for a longer value.
+    // The padding field's header also takes space, and its size depends on the padding's length.
     return codec.encode(padded(seqNo, Math.max(0, missing - (padded.length - bytes))), false);
   }
 
@@ -132,7 +131,7 @@ final class UdpPing {
     return out.field("SeqNo").unsigned(seqNo).toByteArray();
   }
 
-  /** Members skip a field that they do not know. */
+  /** Members ignore the padding, as they do with all unknown fields. */
   private static byte[] padded(long seqNo, int padding) {
     var out = new MsgpackWriter().rawByte(PING).mapHeader(3);
     out.field("Node").string("");

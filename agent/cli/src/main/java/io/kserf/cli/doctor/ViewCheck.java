@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Checks that all members of the peers' cluster respond, and that they see the same members. */
 record ViewCheck(SpectatorConfig config) {
 
-  /** Without a finding if no member answers: the checks of the peers tell why. */
+  /** Reports nothing if no member responds, because the peer checks have already explained why. */
   List<Finding> run() {
     try {
       return findings(new ViewCollector(config).compare(), config.seeds());
@@ -25,7 +25,7 @@ record ViewCheck(SpectatorConfig config) {
   }
 
   /**
-   * @param peers have their own checks, which tell why they are silent
+   * @param peers are not reported if they do not respond, because their own checks explain why
    */
   static List<Finding> findings(ViewComparison comparison, List<String> peers) {
     var findings = new ArrayList<Finding>();
@@ -52,7 +52,7 @@ record ViewCheck(SpectatorConfig config) {
     return findings;
   }
 
-  /** Where others see this member; empty if none does. */
+  /** Returns the address at which other members see this one, or an empty string if none does. */
   private static String address(ViewComparison comparison, String name) {
     return comparison.groups().stream()
         .flatMap(group -> Optional.ofNullable(group.alive().get(name)).stream())

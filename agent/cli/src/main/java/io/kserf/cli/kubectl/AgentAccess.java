@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Access to one agent: its address and the client's credentials, as environment variables for
- * commands.
+ * A forwarded port to one agent, and the client credentials for it. The certificates are kept in
+ * temporary files until this object is closed.
  */
 public final class AgentAccess implements AutoCloseable {
   private static final String SECRET_OUTPUT =
@@ -32,7 +32,7 @@ public final class AgentAccess implements AutoCloseable {
     this.portForward = portForward;
     this.token = text(secret, "token");
     try {
-      // With rights for its owner only, as the JDK makes all temporary folders.
+      // The JDK makes temporary directories accessible only to their owner.
       directory = Files.createTempDirectory("kserf-");
       Runtime.getRuntime().addShutdownHook(cleanupHook);
       for (String file : FILES) {
@@ -49,7 +49,7 @@ public final class AgentAccess implements AutoCloseable {
   }
 
   /**
-   * @throws CommandException if the user has no permission, or the agent cannot be reached
+   * @throws CommandException if the user lacks a permission, or the agent cannot be reached
    */
   public static AgentAccess to(TargetPod agent, Kubectl kubectl) {
     String data = kubectl.run("get", "secret", agent.cluster() + "-client", SECRET_OUTPUT);
@@ -75,7 +75,7 @@ public final class AgentAccess implements AutoCloseable {
     return base.withEnvironment(all);
   }
 
-  /** A secret, which is never printed. */
+  /** Returns the RPC token, which must never be printed. */
   public String token() {
     return token;
   }
@@ -87,7 +87,7 @@ public final class AgentAccess implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(cleanupHook);
     } catch (IllegalStateException e) {
-      // The hook runs already.
+      // The JVM is already shutting down.
     }
   }
 
@@ -98,7 +98,7 @@ public final class AgentAccess implements AutoCloseable {
       }
       Files.deleteIfExists(directory);
     } catch (IOException e) {
-      // Only this user can read the files that remain.
+      // Only this user can read any remaining files.
     }
   }
 }

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs the program {@code kubectl}, with the user's login and permissions.
+ * Runs {@code kubectl} with the user's credentials and permissions.
  *
- * @param program its name or path
+ * @param program the name or path of the executable
  * @param flags kubectl's own flags, which select the cluster and the user
  */
 public record Kubectl(String program, List<String> flags) {
@@ -24,9 +24,7 @@ public record Kubectl(String program, List<String> flags) {
     flags = List.copyOf(flags);
   }
 
-  /**
-   * @param environment where the variable KUBECTL may name the program
-   */
+  /** Uses the executable in the KUBECTL environment variable, or else {@code kubectl}. */
   public static Kubectl of(Map<String, String> environment, List<String> flags) {
     return new Kubectl(environment.getOrDefault("KUBECTL", "kubectl"), flags);
   }
@@ -55,8 +53,8 @@ public record Kubectl(String program, List<String> flags) {
   }
 
   /**
-   * For a command that runs on in the background. It ends when the process's input is closed, and
-   * so with this process, however that ends.
+   * Prepares a long-running command. The command stops when its standard input is closed, so it
+   * never outlives this process, even after a crash.
    */
   ProcessBuilder background(String... words) {
     List<String> command = new ArrayList<>(List.of("sh", "-c", BACKGROUND_SCRIPT, "sh"));

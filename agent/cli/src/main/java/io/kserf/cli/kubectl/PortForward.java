@@ -11,7 +11,7 @@ record PortForward(Process process, String address) implements AutoCloseable {
   private static final Pattern PORT = Pattern.compile("Forwarding from 127\\.0\\.0\\.1:(\\d+) ");
 
   /**
-   * Returns when the port accepts connections. kubectl's errors go to standard error.
+   * Returns once the port accepts connections. Errors from kubectl go to standard error.
    *
    * @throws CommandException if the port cannot be forwarded
    */

@@ -12,8 +12,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows objects of the API server with {@code kubectl}, which the server disconnects now and
- * then.
+ * Watches Kubernetes objects with {@code kubectl}, and resumes whenever the API server ends the
+ * watch.
  */
 public final class ResourceWatch implements AutoCloseable {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
@@ -23,7 +23,7 @@ public final class ResourceWatch implements AutoCloseable {
   private final Listener listener;
   private final Thread thread;
 
-  // This object's thread only.
+  // Only the watch thread uses these fields.
   private List<String> paths;
   private String resourceVersion = "";
   private boolean hasFailed;
@@ -32,17 +32,17 @@ public final class ResourceWatch implements AutoCloseable {
   private @Nullable Process process;
   private boolean closed;
 
-  /** Called on one thread. */
+  /** All methods are called on the watch thread. */
   public interface Listener {
     /**
-     * All objects will be reported, as if there had been none before. Called first, and again if
+     * All objects are about to be reported from scratch. This is called first, and again whenever
      * changes were missed.
      */
     void onStart();
 
     /**
-     * @param object as the API server sends it
-     * @param exists false if it was deleted
+     * @param object the object as the API server sent it
+     * @param exists false if the object was deleted
      */
     void onObject(Map<String, Object> object, boolean exists);
 
@@ -62,11 +62,11 @@ public final class ResourceWatch implements AutoCloseable {
   }
 
   /**
-   * Returns at once.
+   * Starts the watch in the background.
    *
-   * @param paths of lists: the first that the user may read is followed
-   * @param selector selects some of the objects, such as {@code fieldSelector=type=Warning}; may be
-   *     empty
+   * @param paths API paths of collections, of which the first that the user may read is watched
+   * @param selector a query parameter such as {@code fieldSelector=type=Warning}, or empty for all
+   *     objects
    */
   public static ResourceWatch start(
       Kubectl kubectl, List<String> paths, String selector, Listener listener) {
@@ -100,14 +100,14 @@ public final class ResourceWatch implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      // Closed.
+      // The watch was closed.
     }
   }
 
   /**
-   * Returns when kubectl has ended.
+   * Runs kubectl until it exits.
    *
-   * @return its error message, if any
+   * @return what kubectl wrote to standard error
    */
   private String follow() throws InterruptedException {
     String version = resourceVersion.isEmpty() ? "" : "&resourceVersion=" + resourceVersion;
@@ -141,7 +141,7 @@ public final class ResourceWatch implements AutoCloseable {
     Map<String, Object> object = object(event.get("object"));
     Object type = event.get("type");
     if ("ERROR".equals(type)) {
-      // Usually because changes since the last version are forgotten.
+      // This usually means that the last resource version has expired.
       resourceVersion = "";
       listener.onStart();
       return;
@@ -151,12 +151,12 @@ public final class ResourceWatch implements AutoCloseable {
       hasFailed = false;
       listener.onRecovery();
     }
-    if (!"BOOKMARK".equals(type)) { // That only has a newer version.
+    if (!"BOOKMARK".equals(type)) { // A bookmark only carries a newer resource version.
       listener.onObject(object, !"DELETED".equals(type));
     }
   }
 
-  /** A JSON object, which must be there. */
+  /** Casts a required JSON value to an object. */
   @SuppressWarnings("unchecked")
   public static Map<String, Object> object(@Nullable Object json) {
     return (Map<String, Object>) Objects.requireNonNull(json);

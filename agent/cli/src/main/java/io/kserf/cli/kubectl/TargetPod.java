@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 /**
  * The pod of an agent.
  *
- * @param namespace of the pod and its SerfCluster
+ * @param namespace the namespace of the pod and its SerfCluster
  * @param cluster the SerfCluster's name
- * @param node the node on which it runs, which is also the member's name
+ * @param node the name of the pod's node, which is also the member's name
  */
 public record TargetPod(
     String namespace, String cluster, String name, String node, int rpcPort, boolean ready) {
@@ -26,20 +26,19 @@ public record TargetPod(
           .collect(Collectors.joining("{\"\\t\"}", "{range .items[*]}", "{\"\\n\"}{end}"));
 
   /**
-   * Chooses an agent to connect to, a ready one if there is any.
+   * Chooses an agent to connect to, preferring one that is ready.
    *
-   * @param cluster a SerfCluster's name; empty if there is only one
-   * @param node a node's name; empty for any
-   * @throws CommandException if there is none, or several clusters
+   * @param cluster the SerfCluster's name, or empty if the namespace has only one
+   * @param node the node's name, or empty for any node
+   * @throws CommandException if no agent matches, or agents of several clusters do
    */
   public static TargetPod choose(String cluster, String node, Kubectl kubectl) {
     return list(cluster, node, kubectl).getFirst();
   }
 
   /**
-   * All that {@link #choose} could choose, at least one.
-   *
-   * @throws CommandException as {@link #choose}
+   * Returns all candidates of {@link #choose}, and fails in the same cases. The list is never
+   * empty.
    */
   public static List<TargetPod> list(String cluster, String node, Kubectl kubectl) {
     var label = "app.kubernetes.io/name=kserf-agent";

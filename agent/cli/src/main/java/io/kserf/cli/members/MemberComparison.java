@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** {@code members -compare}: whether all members see the same cluster. */
+/** {@code members -compare}: reports whether all members have the same view of the cluster. */
 final class MemberComparison {
 
   private MemberComparison() {}
 
-  /** Returns the exit code: 1 if members disagree. */
+  /** Returns the exit code, which is 1 if the members disagree. */
   static int run(Supplier<RpcComparison> source, String format, CommandConsole console) {
     RpcComparison comparison = ask(source, console);
     OutputFormat.print(format, console, () -> text(comparison), () -> json(comparison));
@@ -30,11 +30,11 @@ final class MemberComparison {
   }
 
   /**
-   * {@code -watch}: prints the result again after each change, until it is interrupted or its
-   * output is not read any more.
+   * Implements {@code -watch}: prints the result whenever it changes, until the user interrupts it
+   * or the output is closed.
    *
-   * @param pause between two comparisons
-   * @throws CommandException if at first no member answers
+   * @param pause the time between two comparisons
+   * @throws CommandException if no member responds to the first comparison
    */
   static int watch(Supplier<RpcComparison> source, Duration pause, CommandConsole console) {
     console.interrupts().onInterrupt(Thread.currentThread()::interrupt);

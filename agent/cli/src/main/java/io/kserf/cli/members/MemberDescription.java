@@ -6,13 +6,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a member of Consul or Nomad is, by the tags that these programs give their members: {@code
- * Consul server, dc1, 1.19.2}.
+ * Summarises a Consul or Nomad member from its tags, such as {@code Consul server, dc1, 1.19.2}.
  */
 final class MemberDescription {
   private MemberDescription() {}
 
-  /** Empty for other members. */
+  /** Returns nothing for a member that runs neither Consul nor Nomad. */
   static Optional<String> of(Map<String, String> tags) {
     if (!tags.containsKey("build") || !tags.containsKey("dc")) {
       return Optional.empty();
@@ -27,7 +26,7 @@ final class MemberDescription {
 
   private static String text(String what, Map<String, String> tags, String... places) {
     Stream<String> where = Stream.of(places).map(place -> tags.getOrDefault(place, ""));
-    // A commit may follow the version: 1.19.2:048f1936
+    // The version may be followed by a commit, as in 1.19.2:048f1936.
     String version = tags.getOrDefault("build", "").replaceFirst(":.*", "");
     return Stream.of(Stream.of(what), where, Stream.of(version))
         .flatMap(words -> words)

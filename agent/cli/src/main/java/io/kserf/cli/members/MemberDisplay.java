@@ -17,16 +17,18 @@ interface MemberDisplay {
   void show(List<MemberWatch.MemberEvent> events, List<RpcMember> members);
 
   /**
-   * Shows a notice about the whole list, as long as there is one.
+   * Shows a notice about the whole list.
    *
-   * @param text empty for none
+   * @param text the notice, or empty to remove it
    */
   void setNotice(String text);
 
   /** Called when the user has interrupted the command. */
   void end();
 
-  /** The status to show. Serf has no {@code -watch}, so no script expects only Serf's statuses. */
+  /**
+   * Returns the status to show. Serf has no {@code -watch}, so an extra status breaks no script.
+   */
   static String statusOf(RpcMember member) {
     return member.isUnreachable() ? "unreachable" : member.status();
   }

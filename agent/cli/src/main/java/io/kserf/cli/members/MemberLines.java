@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Prints a line for each member, and then a line for each change, for files and pipes. */
+/**
+ * The display for files and pipes: prints one line for each member, and then one for each change.
+ */
 final class MemberLines implements MemberDisplay {
   static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
@@ -33,8 +35,8 @@ final class MemberLines implements MemberDisplay {
   }
 
   /**
-   * Prints only events of members that are or were in the list, because the agent filters only the
-   * list. Prints the events first, because the list shows their result.
+   * Events are printed first, because the list shows their result. The agent filters the list but
+   * not the events, so events are printed only for members that are or were in the list.
    */
   @Override
   public void show(List<MemberEvent> events, List<RpcMember> members) {
@@ -83,7 +85,7 @@ final class MemberLines implements MemberDisplay {
     out.println(TIME.format(clock.instant()) + GAP + text);
   }
 
-  /** The member's status after the event. The status in the event itself may be older. */
+  /** Returns the member's status after the event. The status inside the event may be outdated. */
   private static String statusAfter(MemberEvent event) {
     return switch (event.event()) {
       case "member-join" -> "alive";

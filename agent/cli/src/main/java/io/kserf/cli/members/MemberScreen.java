@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A table sorted by name that is redrawn in place, and cut to the terminal's size. */
+/** The display for terminals: a table that is sorted by name, cut to fit and redrawn in place. */
 final class MemberScreen implements MemberDisplay {
   private static final String CURSOR_HOME = "\u001b[H";
   private static final String CLEAR_REST_OF_LINE = "\u001b[K";
   private static final String CLEAR_BELOW = "\u001b[J";
 
-  /** From Hangul on, letters may take two columns. */
+  /** Characters from the Hangul block onwards may be two columns wide. */
   private static final int FIRST_WIDE = 0x1100;
 
   private final PrintStream out;
@@ -36,7 +36,7 @@ final class MemberScreen implements MemberDisplay {
   public void show(List<MemberEvent> events, List<RpcMember> members) {
     Terminal.Size size = terminal.size();
     var frame = new StringBuilder(CURSOR_HOME);
-    int maxLines = size.lines() - 1; // The cursor rests below the table.
+    int maxLines = size.lines() - 1; // The last line is kept for the cursor.
     var lines = new ArrayList<String>();
     if (!notice.isEmpty()) {
       lines.add(Terminal.clean(notice));
@@ -56,7 +56,7 @@ final class MemberScreen implements MemberDisplay {
 
   @Override
   public void end() {
-    out.println(); // Behind the ^C that the terminal shows.
+    out.println(); // Moves past the ^C that the terminal echoes.
   }
 
   private List<String> lines(List<RpcMember> members, int maxLines) {
@@ -80,7 +80,7 @@ final class MemberScreen implements MemberDisplay {
     return lines;
   }
 
-  /** Such as {@code 12 more: 9 alive, 3 failed}. */
+  /** Returns a summary such as {@code 12 more: 9 alive, 3 failed}. */
   private static String countByStatus(List<RpcMember> hidden) {
     Map<String, Long> byStatus =
         hidden.stream()
@@ -90,9 +90,7 @@ final class MemberScreen implements MemberDisplay {
         .collect(Collectors.joining(", ", hidden.size() + " more: ", ""));
   }
 
-  /**
-   * Cuts a line to the terminal's width: wrapped lines would push the first ones off the screen.
-   */
+  /** Cuts a line to the terminal's width, because wrapped lines would scroll the table. */
   private static String cut(String line, int columns) {
     int width = 0;
     for (int i = 0; i < line.length(); i += Character.charCount(line.codePointAt(i))) {

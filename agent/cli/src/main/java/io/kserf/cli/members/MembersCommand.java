@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 public final class MembersCommand implements Command {
-  /** Each comparison asks all members for all that they know. */
+  /** Comparisons are expensive, because each one fetches the full state of every member. */
   private static final Duration COMPARISON_PAUSE = Duration.ofMinutes(1);
 
   private final List<String> tags = new ArrayList<>();
@@ -175,7 +175,7 @@ public final class MembersCommand implements Command {
   }
 
   private MemberDisplay view(CommandConsole console) {
-    // Sorted, because an agent may send them in any order, and they would look changed.
+    // Tags are sorted, because the agent sends them in any order and they would appear to change.
     MemberDisplay.Row row = (m, shownStatus) -> cells(m, shownStatus, new TreeMap<>(m.tags()));
     return console.terminal().isInteractive()
         ? new MemberScreen(console.out(), console.terminal(), row)

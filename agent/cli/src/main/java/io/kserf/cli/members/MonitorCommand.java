@@ -66,7 +66,7 @@ public final class MonitorCommand implements Command {
       return spectate(console);
     }
     try (RpcClient client = agent.connect()) {
-      // Before the first line: once one is seen, the user may interrupt.
+      // Users may press Ctrl-C as soon as they see output, so the handler is registered first.
       var interrupted = new CompletableFuture<Boolean>();
       client.onClosed(() -> interrupted.complete(false));
       console.interrupts().onInterrupt(() -> interrupted.complete(true));
@@ -116,7 +116,7 @@ public final class MonitorCommand implements Command {
     out.flush();
   }
 
-  /** Empty if it is no event of Consul. */
+  /** Returns nothing unless this is a Consul event. */
   private static Optional<Map<String, String>> consulFields(RpcEvent record) {
     if (!(record instanceof RpcEvent.User user)) {
       return Optional.empty();

@@ -11,10 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The flags of commands that can also look into a cluster without an agent. Does not use classes of
- * the engine, which only {@code -spectate} has on its class path: {@link SpectatorClient} does.
- */
+/** The flags of the commands that can read a cluster directly, without an agent. */
 final class SpectateFlags {
   static final String HELP =
       """
@@ -47,7 +44,7 @@ final class SpectateFlags {
         .value("label", value -> label = value);
   }
 
-  /** Whether a cluster is asked instead of an agent. */
+  /** Whether the command should read a cluster directly instead of connecting to an agent. */
   boolean areGiven() {
     return !seeds.isEmpty();
   }

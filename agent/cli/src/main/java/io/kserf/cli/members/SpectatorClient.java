@@ -1,7 +1,6 @@
 package io.kserf.cli.members;
 
 import io.kserf.cli.command.CommandException;
-import io.kserf.daemon.agent.SpectatorSetup;
 import io.kserf.daemon.rpc.ConnectionRejectedException;
 import io.kserf.daemon.rpc.RpcEvents;
 import io.kserf.daemon.rpc.RpcMembers;
@@ -11,22 +10,19 @@ import io.kserf.rpc.protocol.RpcMember;
 import io.kserf.rpc.protocol.RpcRequest.MembersFiltered;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfException;
-import io.kserf.spectator.GossipSystem;
 import io.kserf.spectator.Spectator;
-import io.kserf.spectator.SpectatorConfig;
 import io.kserf.spectator.ViewCollector;
 import io.kserf.swim.Log;
 import io.kserf.swim.SwimException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
-/** Tells commands about a cluster what an agent would, without joining it. */
+/** Presents a spectated cluster to commands in the form that an agent's RPC would. */
 record SpectatorClient(Spectator spectator) implements AutoCloseable {
   /**
-   * @param log gets the reasons of members that do not answer
-   * @throws CommandException if no member answers
+   * @param log receives the reason whenever a member does not respond
+   * @throws CommandException if no member responds
    */
   static SpectatorClient start(SpectateFlags flags, Log log) {
     try {
@@ -37,9 +33,9 @@ record SpectatorClient(Spectator spectator) implements AutoCloseable {
   }
 
   /**
-   * Asks all members how they see the cluster.
+   * Collects and compares every member's view of the cluster.
    *
-   * @throws CommandException if no member answers
+   * @throws CommandException if no member responds
    */
   static RpcComparison compare(SpectateFlags flags) {
     try {
@@ -62,7 +58,7 @@ record SpectatorClient(Spectator spectator) implements AutoCloseable {
   }
 
   /**
-   * @throws CommandException if an expression is malformed
+   * @throws CommandException if a filter is not a valid regular expression
    */
   List<RpcMember> members(MembersFiltered filter) {
     try {
@@ -72,9 +68,9 @@ record SpectatorClient(Spectator spectator) implements AutoCloseable {
     }
   }
 
-  /** Hands each event from now on to the receiver, on a thread of its own. */
+  /** Passes all future events to the receiver, on a separate thread. */
   void stream(Consumer<RpcEvent> receiver) {
-    var isFirst = new AtomicBoolean(true); // The join of those that were there already.
+    var isFirst = new AtomicBoolean(true); // The first event lists the existing members.
     spectator
         .events()
         .subscribe(
@@ -89,7 +85,7 @@ record SpectatorClient(Spectator spectator) implements AutoCloseable {
     throw new IllegalStateException("spectators see no queries");
   }
 
-  /** A line for the user if the members may be outdated; else empty. */
+  /** Returns a notice for the user if the member list may be outdated, or else an empty string. */
   String outage() {
     return spectator.outage().map(Throwable::getMessage).orElse("");
   }

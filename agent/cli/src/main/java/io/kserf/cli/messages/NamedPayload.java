@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kserf.cli.command.CommandException;
 import java.util.List;
 
-/** What {@code event} and {@code query} send: {@code NAME [PAYLOAD]}. */
+/** The {@code NAME [PAYLOAD]} arguments of {@code event} and {@code query}. */
 record NamedPayload(String name, byte[] payload) {
   /**
-   * @param what such as {@code An event}
+   * @param what the subject of an error message, such as {@code An event}
    */
   static NamedPayload of(List<String> words, String what) {
     if (words.isEmpty()) {

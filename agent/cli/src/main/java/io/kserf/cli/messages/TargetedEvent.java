@@ -107,8 +107,8 @@ record TargetedEvent(
   }
 
   /**
-   * Adds text around the expressions, so that they match whole values: members search a query's
-   * expressions anywhere in a value, while the agent's list anchors them itself.
+   * Wraps the expressions so that they match whole values. The member list anchors its filters
+   * itself, but a query's filters match any part of a value.
    */
   private Map<String, String> expressions(String before, String after) {
     Map<String, String> expressions = new LinkedHashMap<>();

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Lines of bytes in hexadecimal, with blanks and colons anywhere. Keeps one line's bytes at a time,
- * and never more of a line than is allowed.
+ * Reads lines of hexadecimal bytes, ignoring spaces and colons. Memory use is bounded by the limit
+ * for one line.
  */
 final class HexLines {
   private static final int END = -1;
@@ -28,16 +28,17 @@ final class HexLines {
     this.tooLong = tooLong;
   }
 
-  /** The number of the line that was read last, from 1 on; blank ones count. */
+  /** Returns the number of the last line that was read, starting at 1 and counting blank lines. */
   int number() {
     return number;
   }
 
   /**
-   * Reads on to the next line that is not blank; empty at the end of the input.
+   * Returns the bytes of the next line that is not blank, or an empty array at the end of the
+   * input.
    *
-   * @throws InvalidLineException if it is not hexadecimal, or too long; the next one may be read
-   *     nevertheless
+   * @throws InvalidLineException if the line is not hexadecimal or is too long; reading can
+   *     continue with the next line
    * @throws CommandException if the input cannot be read
    */
   byte[] next() {
@@ -97,7 +98,7 @@ final class HexLines {
     return new InvalidLineException(why);
   }
 
-  /** An invalid line of input; the message says why, and what to try. */
+  /** An invalid line of input. The message says what is wrong and what to try. */
   static final class InvalidLineException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -102,7 +102,7 @@ public final class PacketCommand implements Command {
     }
   }
 
-  /** Errors do not show the text: it may be a key with a typing error. */
+  /** The error does not quote an invalid key, because it may be a real key with a typo. */
   private Keyring keyring() {
     Keyring keyring = Keyring.disabled();
     for (int i = 0; i < keys.size(); i++) {

@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Serf's own messages: what travels as user messages and as the user state of a push/pull. */
+/**
+ * Describes Serf's messages, which memberlist carries as user messages and push/pull user state.
+ */
 final class SerfFields {
   private static final String INTERNAL = "_serf_";
   private static final List<Class<? extends SerfMessage>> QUESTIONS = List.of(KeyRequest.class);
@@ -34,7 +36,7 @@ final class SerfFields {
   private SerfFields() {}
 
   /**
-   * A message with the name of its type, or text and bytes that are not Serf's.
+   * Describes a Serf message. Any other payload is shown as text or bytes.
    *
    * @throws MalformedMessageException if the message is malformed
    */
@@ -79,7 +81,7 @@ final class SerfFields {
     }
   }
 
-  /** Adds the decoded payload if it has one of these types; all others belong to users. */
+  /** Adds the decoded payload if it has one of these types. All other payloads are user data. */
   private static void addPayload(
       FieldMap described, byte @Nullable [] payload, List<Class<? extends SerfMessage>> types) {
     if (payload == null || !SerfMessage.isKnownType(payload)) {
@@ -91,7 +93,7 @@ final class SerfFields {
         described.put("payload_decoded", named(inner));
       }
     } catch (MalformedMessageException e) {
-      // A user's payload that only begins like a message.
+      // This is user data that merely starts like a message.
     }
   }
 

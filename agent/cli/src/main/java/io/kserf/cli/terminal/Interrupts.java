@@ -1,9 +1,7 @@
 package io.kserf.cli.terminal;
 
-/** Ctrl-C, for commands that must print or clean up something before they end. */
+/** Handles Ctrl-C for commands that must print or clean up before they exit. */
 public interface Interrupts {
-  /**
-   * @param action makes the running command return soon; runs on another thread
-   */
+  /** Registers an action that makes the running command return soon. It runs on another thread. */
   void onInterrupt(Runnable action);
 }

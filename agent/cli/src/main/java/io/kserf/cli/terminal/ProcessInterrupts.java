@@ -5,9 +5,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Ctrl-C of this process. By default the JVM would exit with 130. Here the command is notified, and
- * {@code CliMain} ends the process with the command's exit code as soon as it has returned. Other
- * signals end the process as they end {@code serf}.
+ * Handles Ctrl-C for this process. By default the JVM would exit with code 130. Instead, the
+ * command is notified and has two seconds to return its own exit code. Other signals stop the
+ * process, as they stop {@code serf}.
  */
 public final class ProcessInterrupts implements Interrupts {
   private static final int INTERRUPTED = 130;
@@ -24,6 +24,6 @@ public final class ProcessInterrupts implements Interrupts {
     for (long left = TIMEOUT_NANOS; left > 0; left = deadline - System.nanoTime()) {
       LockSupport.parkNanos(left);
     }
-    Runtime.getRuntime().exit(INTERRUPTED); // Not halt: shutdown hooks must clean up.
+    Runtime.getRuntime().exit(INTERRUPTED); // Unlike halt, exit runs the shutdown hooks.
   }
 }

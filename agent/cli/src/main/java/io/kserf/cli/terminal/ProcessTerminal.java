@@ -45,7 +45,7 @@ public final class ProcessTerminal implements Terminal {
         : DEFAULT_SIZE;
   }
 
-  // Not standard input: it need not be this terminal.
+  // Reads /dev/tty, because standard input may be redirected.
   private static String stty() {
     try {
       Process stty =

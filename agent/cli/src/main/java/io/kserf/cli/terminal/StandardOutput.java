@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Ends the process when its output is not read any more, as with {@code | head -1}. The signal
- * SIGPIPE ends {@code serf}; a JVM would go on, and a pipeline waits for all its programs.
+ * Exits when the reader of standard output has gone away, as with {@code | head -1}. SIGPIPE stops
+ * {@code serf} in that case, but a JVM would keep running and block the pipeline.
  */
 public final class StandardOutput extends FileOutputStream {
   /** The exit code that shells report for a program killed by SIGPIPE. */
@@ -23,8 +23,8 @@ public final class StandardOutput extends FileOutputStream {
     try {
       super.write(bytes, from, length);
     } catch (IOException e) {
-      // A full disk may have room again. The error's text may be in any language, so it is not
-      // checked.
+      // A full disk may recover, so errors on regular files are not fatal. The error message
+      // depends on the locale, so it cannot be used to tell the two cases apart.
       if (!Files.isRegularFile(Path.of("/dev/stdout"))) {
         Runtime.getRuntime().exit(BROKEN_PIPE);
       }

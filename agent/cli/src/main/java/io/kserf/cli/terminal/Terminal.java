@@ -2,13 +2,13 @@ package io.kserf.cli.terminal;
 
 /** The terminal that output goes to. */
 public interface Terminal {
-  /** Lines and columns, 1 or more each. */
+  /** Both dimensions are at least 1. */
   record Size(int lines, int columns) {}
 
-  /** Whether there is one; otherwise the output goes into a file or a pipe. */
+  /** Whether the output goes to a terminal rather than a file or a pipe. */
   boolean isInteractive();
 
-  /** As it is now. */
+  /** Returns the current size. */
   Size size();
 
   /**

@@ -20,15 +20,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Reports the cluster as one agent sees it. Requests the members after each event, and at least
- * once in each {@link #POLL_INTERVAL}. If the agent is lost, it keeps the last state, and connects
- * again.
+ * Publishes the cluster as one agent sees it. The members are requested after each event, and at
+ * least once per {@link #POLL_INTERVAL}. If the connection is lost, the last state is kept while
+ * the follower reconnects.
  */
 public final class AgentFollower implements AutoCloseable {
-  /** Events often come together, and the list is not requested for each of them. */
+  /** Events often arrive in bursts, and the list should not be requested for each one. */
   private static final Duration MIN_REST = Duration.ofMillis(50);
 
-  /** Lists of large clusters take long: the agent has this many times as long for other work. */
+  /**
+   * Listing a large cluster is slow, so the follower then pauses for this multiple of that time.
+   */
   private static final int REST_FACTOR = 4;
 
   /** HashiCorp's agent can report events several seconds late, so the members are also polled. */
@@ -36,10 +38,10 @@ public final class AgentFollower implements AutoCloseable {
 
   private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(1);
 
-  /** Coordinates change slowly: at each poll only one in so many members is asked for. */
+  /** Coordinates change slowly, so refreshing all of them is spread over this many polls. */
   private static final int POLLS_PER_ROUND = 20;
 
-  /** An RPC client can have a thousand requests under way. */
+  /** An RPC client allows about a thousand outstanding requests. */
   private static final int MAX_COORDINATES_PER_POLL = 500;
 
   private final Supplier<RemoteAgent> connector;
@@ -48,7 +50,7 @@ public final class AgentFollower implements AutoCloseable {
   private final Thread thread;
   private volatile RemoteAgent followed;
 
-  // This object's thread only.
+  // Only the follower's thread uses these fields.
   private final Map<String, RpcCoordinate> coordinates = new TreeMap<>();
   private String lastLocated = "";
   private Instant lastAnswer;
@@ -62,18 +64,17 @@ public final class AgentFollower implements AutoCloseable {
   }
 
   /**
-   * Returns when the members are known.
+   * Starts to follow an agent, and returns once the members are known.
    *
-   * @param connector connects to an agent, again after each loss; fails if there is none
-   * @param feed gets the state
-   * @param firstEventTime earlier events are not reported
+   * @param connector connects to an agent, initially and after each lost connection
+   * @param firstEventTime events before this time are not reported
    */
   public static AgentFollower start(
       Supplier<RemoteAgent> connector, ClusterFeed feed, Instant firstEventTime) {
     return new AgentFollower(connector, feed, firstEventTime);
   }
 
-  /** Through the agent that is followed now, see {@link RemoteAgent#compareViews}. */
+  /** Compares the members' views through the agent that is currently followed. */
   public RpcComparison compareViews() {
     return followed.compareViews();
   }
@@ -82,7 +83,7 @@ public final class AgentFollower implements AutoCloseable {
     RemoteAgent agent = connector.get();
     try {
       for (Map<String, Object> event : agent.onEvent(this::onEvent)) {
-        // Others were reported before the connection was lost.
+        // Older events were already reported before the connection was lost.
         if (Instant.parse(String.valueOf(event.get("time"))).isAfter(lastAnswer)) {
           feed.update(before -> before.withEvent(event));
         }
@@ -95,7 +96,7 @@ public final class AgentFollower implements AutoCloseable {
     }
   }
 
-  /** Ends in the background. */
+  /** Tells the follower to stop, without waiting for it. */
   @Override
   public void close() {
     thread.interrupt();
@@ -112,7 +113,7 @@ public final class AgentFollower implements AutoCloseable {
         followed = reconnect();
       }
     } catch (InterruptedException e) {
-      // Closed.
+      // The follower was closed.
     }
   }
 
@@ -127,7 +128,7 @@ public final class AgentFollower implements AutoCloseable {
     }
   }
 
-  /** Returns only by an exception. */
+  /** Runs until a request fails or the thread is interrupted. */
   private void follow(RemoteAgent agent) throws InterruptedException {
     while (true) {
       long start = System.nanoTime();
@@ -158,7 +159,9 @@ public final class AgentFollower implements AutoCloseable {
     lastAnswer = Instant.now();
   }
 
-  /** The next members by name, and those without a coordinate. */
+  /**
+   * Returns the next members in alphabetical order, and all members that have no coordinate yet.
+   */
   private List<String> nextToLocate(SortedMap<String, ?> members) {
     List<String> next =
         members.tailMap(lastLocated + '\0').keySet().stream()
@@ -211,7 +214,9 @@ public final class AgentFollower implements AutoCloseable {
     feed.update(before -> before.withEvent(AgentLog.withTime(json, Instant.now())));
   }
 
-  /** The newest reason is the best: that of a closed connection does not say why. */
+  /**
+   * Each reason replaces the last, because a failed reconnect says more than a closed connection.
+   */
   private void reportOutage(RuntimeException why) {
     feed.update(before -> before.withOutage(String.valueOf(why.getMessage())));
   }

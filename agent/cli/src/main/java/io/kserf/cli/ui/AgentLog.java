@@ -21,8 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The log of an agent, for what it does not report as events: those from before a page was opened,
- * and changes of gossip keys. Agents of HashiCorp, too, first send the last 512 lines.
+ * Extracts from an agent's log what its event stream lacks: past events, and gossip key changes.
+ * Both Kserf's and HashiCorp's agents send their last 512 log lines to a new monitor.
  */
 final class AgentLog {
   private static final Pattern LINE =
@@ -32,24 +32,24 @@ final class AgentLog {
   private static final Pattern MEMBER_EVENT =
       Pattern.compile("serf: EventMember(Join|Leave|Failed|Update|Reap)(?: \\(forced\\))?: (.+)");
 
-  /** Names may contain blanks. After them is the member's address, except in these events. */
+  /** Names may contain spaces. The member's address follows the name, except in these events. */
   private static final Set<String> WITHOUT_ADDRESS = Set.of("update", "reap");
 
   private static final Pattern MESSAGE =
       Pattern.compile("agent: Received event: (user|query)(?:-event)?: (.*)");
 
-  /** Keys are changed by such queries, which agents answer themselves. */
+  /** Keys are changed by internal queries, which agents do not stream as events. */
   private static final Pattern KEY_QUERY =
       Pattern.compile("serf: Received ((?:install|use|remove)-key) query");
 
   private static final String NEW_CLIENT = "agent.ipc: Accepted client: ";
 
-  /** Without a line for so long, there are no more. */
+  /** If no line arrives for this long, the agent has sent all of its past lines. */
   private static final Duration END = Duration.ofMillis(300);
 
   private static final int MAX_LINES = 1000;
 
-  /** Time zones differ by quarters of an hour. */
+  /** Time zone offsets are multiples of 15 minutes. */
   private static final long ZONE_STEP_SECONDS = 900;
 
   private final Consumer<RpcEvent> keyQueries;
@@ -57,7 +57,7 @@ final class AgentLog {
   private boolean isPastRead; // guarded by this
 
   /**
-   * @param keyQueries gets those from after {@link #readPast}
+   * @param keyQueries receives the key changes that are logged after {@link #readPast}
    */
   AgentLog(Consumer<RpcEvent> keyQueries) {
     this.keyQueries = keyQueries;
@@ -77,9 +77,9 @@ final class AgentLog {
   }
 
   /**
-   * The query that has changed the agent's keys, if the message is about one.
+   * Returns the query that changed the agent's keys, if the message reports one.
    *
-   * @param message a line without its time and level
+   * @param message a log line without its time and level
    */
   private static Optional<RpcEvent.Query> keyQuery(String message) {
     Matcher query = KEY_QUERY.matcher(message);
@@ -89,10 +89,10 @@ final class AgentLog {
   }
 
   /**
-   * Returns the events of the log so far, in JSON form, the oldest first. Those of users have no
-   * payload there.
+   * Returns the events logged so far as JSON objects, oldest first. The log does not contain the
+   * payloads of user events.
    *
-   * @param connected when the client of this log connected
+   * @param connected when this client connected to the agent
    */
   List<Map<String, Object>> readPast(Instant connected) {
     var log = new ArrayList<String>();
@@ -113,8 +113,8 @@ final class AgentLog {
   }
 
   /**
-   * @param lastClient when the last client in this log connected; the log has the agent's local
-   *     time
+   * The log uses the agent's local time. Its zone is derived from the line that reports the last
+   * client, which connected at {@code lastClient}.
    */
   private static List<Map<String, Object>> parse(List<String> log, Instant lastClient) {
     List<Matcher> lines = log.stream().map(LINE::matcher).filter(Matcher::matches).toList();
@@ -126,13 +126,13 @@ final class AgentLog {
     }
     List<Map<String, Object>> events = new ArrayList<>();
     for (Matcher line : lines) {
-      String time = LocalDateTime.parse(line.group(1), TIME).toInstant(zone).toString();
+      Instant time = LocalDateTime.parse(line.group(1), TIME).toInstant(zone);
       event(line.group(2)).ifPresent(event -> events.add(withTime(event, time)));
     }
     return events;
   }
 
-  static Map<String, Object> withTime(Map<String, Object> event, Object time) {
+  static Map<String, Object> withTime(Map<String, Object> event, Instant time) {
     event.put("time", time.toString());
     return event;
   }

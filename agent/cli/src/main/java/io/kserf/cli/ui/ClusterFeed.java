@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * The newest state of a cluster. Followers update it, and each open page waits for changes.
- * Thread-safe.
+ * The latest state of a cluster. Followers update it, and each open page waits for changes. This
+ * class is thread-safe.
  */
 public final class ClusterFeed {
   private ClusterState state = ClusterState.EMPTY; // guarded by this
@@ -16,9 +16,9 @@ public final class ClusterFeed {
   }
 
   /**
-   * Waits until there is a newer state than {@code known}, at most for the timeout.
+   * Waits for a state that is newer than {@code known}.
    *
-   * @return the newest state: {@code known} itself if there is no other
+   * @return the latest state, which is {@code known} itself if the timeout has expired
    */
   public synchronized ClusterState awaitNewerThan(ClusterState known, Duration timeout)
       throws InterruptedException {
@@ -30,7 +30,7 @@ public final class ClusterFeed {
   }
 
   /**
-   * @param change returns the new state, and must be quick
+   * @param change computes the new state while the lock is held, so it must be fast
    */
   public synchronized void update(UnaryOperator<ClusterState> change) {
     ClusterState next = change.apply(state);

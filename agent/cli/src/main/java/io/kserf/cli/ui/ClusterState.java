@@ -11,14 +11,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the page shows at one moment. docs/ui.md describes its JSON form.
+ * What the page shows at one point in time. docs/ui.md describes its JSON form.
  *
- * @param agent where the members come from
- * @param outage empty while the agent answers; otherwise the members are those of its beginning
- * @param members in JSON form, by name
- * @param events the newest in JSON form, in the order in which they became known
- * @param eventCount how many there have been
- * @param kubernetes empty if it is not known that the cluster runs there
+ * @param agent the agent that reported the members
+ * @param outage present while the agent does not respond, in which case the members are the last
+ *     known ones
+ * @param members JSON objects by name
+ * @param events the most recent events as JSON objects, in order of arrival
+ * @param eventCount the total number of events so far
+ * @param kubernetes present if the cluster is known to run on Kubernetes
  */
 public record ClusterState(
     String agent,
@@ -30,22 +31,22 @@ public record ClusterState(
   public static final ClusterState EMPTY =
       new ClusterState("", Optional.empty(), new TreeMap<>(), List.of(), 0, Optional.empty());
 
-  /** Older ones are forgotten. */
+  /** Older events are discarded. */
   private static final int MAX_EVENTS = 500;
 
-  /** The agent does not answer. */
+  /** A period during which the agent does not respond. */
   public record Outage(Instant since, String reason) {}
 
   /**
-   * The cluster in Kubernetes.
+   * The cluster's Kubernetes resources, as the API server sends them.
    *
-   * @param namespace of its SerfCluster
-   * @param name of its SerfCluster
-   * @param clusters all SerfClusters that the user may see, as the API server sends them
-   * @param policies all SerfHealingPolicies, as the API server sends them
-   * @param healings all SerfHealings, as the API server sends them
-   * @param problems which of this cannot be read, in JSON form: {@code resource}, {@code since} and
-   *     {@code reason}
+   * @param namespace the namespace of the SerfCluster
+   * @param name the name of the SerfCluster
+   * @param clusters all SerfClusters that the user may read
+   * @param policies all SerfHealingPolicies
+   * @param healings all SerfHealings
+   * @param problems the resources that cannot be read, as objects with {@code resource}, {@code
+   *     since} and {@code reason}
    */
   public record SerfClusterView(
       String namespace,
@@ -79,25 +80,22 @@ public record ClusterState(
   }
 
   /**
-   * The agent answers.
+   * Records a response from the agent, which ends any outage.
    *
-   * @param newMembers must not change any more
+   * @param newMembers must not be modified afterwards
    */
   public ClusterState withMembers(
       String newAgent, SortedMap<String, Map<String, Object>> newMembers) {
     return new ClusterState(newAgent, Optional.empty(), newMembers, events, eventCount, kubernetes);
   }
 
-  /** The agent does not answer, since now if it did before. */
+  /** Starts an outage, or updates the reason of the current one. */
   ClusterState withOutage(String reason) {
     Instant since = outage.map(Outage::since).orElseGet(Instant::now);
     return new ClusterState(
         agent, Optional.of(new Outage(since, reason)), members, events, eventCount, kubernetes);
   }
 
-  /**
-   * @param event in JSON form
-   */
   public ClusterState withEvent(Map<String, Object> event) {
     List<Map<String, Object>> all = new ArrayList<>(events);
     all.add(event);
@@ -119,7 +117,7 @@ public record ClusterState(
     return json;
   }
 
-  /** The same form with only what is new or has changed. */
+  /** Returns the same JSON form, with only what was added, changed or removed. */
   Map<String, Object> toJsonSince(ClusterState before) {
     List<Map<String, Object>> changed =
         members.entrySet().stream()

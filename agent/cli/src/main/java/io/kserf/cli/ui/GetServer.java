@@ -58,7 +58,8 @@ final class GetServer implements AutoCloseable {
   /**
    * Starts to listen.
    *
-   * @param handler writes the whole response, also to unauthorized requests, on a virtual thread
+   * @param handler writes the whole response to every request, authorized or not, on a virtual
+   *     thread
    */
   GetServer(
       InetSocketAddress address,

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reports to the web page what the operator writes to the API server about a SerfCluster. */
+/** Publishes to the web page what the operator writes to the API server about a SerfCluster. */
 final class OperatorFollower implements AutoCloseable {
   private static final String API = "/apis/kserf.io/v1alpha1/";
   private static final String OPERATORS_EVENTS =
@@ -41,9 +41,10 @@ final class OperatorFollower implements AutoCloseable {
   }
 
   /**
-   * Returns at once. What the user may not read in all namespaces is read in the cluster's.
+   * Starts the watches in the background. If the user may not read a resource in all namespaces, it
+   * is watched only in the cluster's namespace.
    *
-   * @param cluster name of the SerfCluster
+   * @param cluster the SerfCluster's name
    */
   static OperatorFollower start(
       Kubectl kubectl, String namespace, String cluster, ClusterFeed feed) {
@@ -116,7 +117,7 @@ final class OperatorFollower implements AutoCloseable {
       String key = metadata.get("namespace") + "/" + metadata.get("name");
       synchronized (OperatorFollower.this) {
         if (exists) {
-          metadata.remove("managedFields"); // Long, and of no use here.
+          metadata.remove("managedFields"); // The page does not need this long field.
           objects.put(key, object);
         } else {
           objects.remove(key);
@@ -136,7 +137,7 @@ final class OperatorFollower implements AutoCloseable {
     }
   }
 
-  /** Kubernetes Events of the operator, which the page shows among the cluster's events. */
+  /** The operator's Kubernetes Events, which the page shows among the cluster's own events. */
   private final class EventList implements ResourceWatch.Listener {
     private final Instant start = Instant.now();
     private final Set<Object> known = new HashSet<>();
@@ -154,7 +155,7 @@ final class OperatorFollower implements AutoCloseable {
       }
     }
 
-    /** The agent itself reports changes of members since the start. */
+    /** Member changes since the start are skipped, because the agent reports them itself. */
     private boolean isNews(Map<String, Object> event) {
       return !String.valueOf(event.get("reason")).startsWith("Member")
           || timeOf(event).isBefore(start);
@@ -165,8 +166,8 @@ final class OperatorFollower implements AutoCloseable {
     }
 
     /**
-     * Empty if it is about another cluster, or about a Node, which has the same Events as its
-     * policy or healing.
+     * Returns nothing for an Event about another cluster, or about a Node. A Node's Events
+     * duplicate those of its policy or healing.
      */
     private Optional<Map<String, Object>> toJson(Map<String, Object> event) {
       Map<String, Object> object = ResourceWatch.object(event.get("involvedObject"));

@@ -16,9 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** By RPC, with commands that HashiCorp's agents know, too. */
+/**
+ * The web page's connection to an agent. Except for the comparison, it uses only RPC commands that
+ * HashiCorp's agent supports too.
+ */
 public final class RemoteAgent implements AutoCloseable {
-  /** Not coalesced, if the agent supports that. */
+  /** Requests events without coalescing, if the agent supports that. */
   private static final String ALL_EVENTS = "raw:*";
 
   private static final Duration COMPARISON_TIMEOUT = Duration.ofMinutes(1);
@@ -78,14 +81,17 @@ public final class RemoteAgent implements AutoCloseable {
     try {
       client.monitor("INFO", log::onLine);
     } catch (RpcException e) {
-      // This client may not read it.
+      // This client lacks permission to read the log.
     }
     List<Map<String, Object>> past = log.readPast(now);
     client.stream(ALL_EVENTS, handler);
     return past;
   }
 
-  /** By another connection: an agent answers one request of a client after the other. */
+  /**
+   * Compares the members' views, which can take half a minute. This uses a second connection,
+   * because an agent handles the requests of one connection in order.
+   */
   RpcComparison compareViews() {
     var patient = options.withTimeouts(options.connectTimeout(), COMPARISON_TIMEOUT);
     try (RpcClient other = RpcClient.connect(patient)) {

@@ -168,7 +168,7 @@ public final class UiCommand implements Command {
     return new UiServer(address, feed, follower::compareViews, Optional.of(token));
   }
 
-  /** Of the loopback address if the server listens on all. */
+  /** Returns the page's URL, with localhost if the server listens on all addresses. */
   private static String url(InetSocketAddress address) {
     InetAddress ip = address.getAddress();
     String host = ip.isAnyLocalAddress() ? "localhost" : ip.getHostAddress();
@@ -189,7 +189,7 @@ public final class UiCommand implements Command {
           .redirectError(Redirect.DISCARD)
           .start();
     } catch (IOException e) {
-      // There is no such program, but the user has the address.
+      // The program is not installed, but the URL has already been printed.
     }
   }
 }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 /**
  * Serves the page and its data over HTTP, as described in docs/ui.md. It only answers GET requests.
  */
-public final class UiServer implements AutoCloseable {
+final class UiServer implements AutoCloseable {
   /**
    * The host names that are safe without a password. Another site could point one of its own names
    * at this server and then read the responses (DNS rebinding), but it cannot do so with an IP
@@ -81,13 +81,13 @@ public final class UiServer implements AutoCloseable {
   }
 
   /** Starts a server that needs no password. */
-  public static UiServer start(
+  static UiServer start(
       InetSocketAddress address, ClusterFeed feed, Supplier<RpcComparison> comparer)
       throws IOException {
     return new UiServer(address, feed, comparer, Optional.empty());
   }
 
-  public InetSocketAddress address() {
+  InetSocketAddress address() {
     return server.address();
   }
 

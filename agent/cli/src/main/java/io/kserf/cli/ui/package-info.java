@@ -1,6 +1,6 @@
 /**
  * {@code kserf ui}: serves a read-only web page that shows a cluster. Followers write to a {@link
- * io.kserf.cli.ui.ClusterFeed}, and {@link io.kserf.cli.ui.UiServer} streams it to browsers.
+ * io.kserf.cli.ui.ClusterFeed}, and {@code UiServer} streams it to browsers.
  */
 @NullMarked
 package io.kserf.cli.ui;

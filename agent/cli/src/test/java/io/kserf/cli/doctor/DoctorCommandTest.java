@@ -90,7 +90,7 @@ class DoctorCommandTest {
       other.bind(new InetSocketAddress(InetAddress.getByName(Loopback.address(39)), 0));
       String rpc = Loopback.address(39) + ":" + other.getLocalPort();
 
-      // It accepts the connection and closes it, as a program that is no agent may do.
+      // Accepts the connection and closes it, as a program other than an agent might.
       Thread.ofVirtual().start(() -> closeOneConnection(other));
       String out = run(Map.of("SERF_RPC_ADDR", rpc), 1).out();
 

@@ -115,7 +115,7 @@ class FileChecksTest {
 
   @Test
   void theKernelOfLinuxAnswers() {
-    // Any result is valid, and none, too: a sandbox may forbid the system call.
+    // Any result is valid, including none, because a sandbox may forbid the system call.
     assertThat(KernelClock.read())
         .satisfiesAnyOf(
             clock -> assertThat(clock).isEmpty(),

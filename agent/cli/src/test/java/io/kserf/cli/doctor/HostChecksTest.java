@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Ports and limits of this host, with this process in the place of an agent. */
+/** Checks this host's ports and limits, with the test process acting as the agent. */
 @EnabledOnOs(OS.LINUX)
 class HostChecksTest {
   private static final Path PROC = Path.of("/proc");
@@ -40,7 +40,7 @@ class HostChecksTest {
     return new PortCheck(PROC, gossip, rpc, agentRuns).run();
   }
 
-  /** TCP and UDP at one port, as an agent has them. */
+  /** A TCP and a UDP socket on the same port, as an agent has. */
   private record Bound(ServerSocket tcp, DatagramSocket udp) implements AutoCloseable {
     static Bound open() throws IOException {
       var tcp = new ServerSocket(0, 1, ip());
@@ -130,7 +130,7 @@ class HostChecksTest {
       assertThat(new LimitsCheck(PROC, gossip.address()).run())
           .extracting(Finding::check)
           .startsWith("open files", "receive buffer");
-      // The number must be complete: the kernel returns such a file to a single read only.
+      // The number must be complete, although the kernel returns it only to the first read call.
       assertThat(new LimitsCheck(PROC, gossip.address()).run().get(1).found())
           .doesNotContainPattern("gets \\d{1,3}$");
     }

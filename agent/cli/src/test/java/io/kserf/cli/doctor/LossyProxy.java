@@ -12,7 +12,9 @@ import java.net.Socket;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A proxy on loopback for a member: forwards TCP completely, and UDP datagrams up to a size. */
+/**
+ * A loopback proxy for a member. It forwards all TCP traffic, and UDP packets up to a given size.
+ */
 final class LossyProxy implements AutoCloseable {
   private final InetSocketAddress member;
   private final int largest;
@@ -21,7 +23,7 @@ final class LossyProxy implements AutoCloseable {
   private final AtomicInteger datagrams = new AtomicInteger();
 
   /**
-   * @param largest size in bytes of the largest datagram that is forwarded
+   * @param largest the size in bytes of the largest packet that is forwarded
    */
   LossyProxy(InetSocketAddress member, int largest) throws IOException {
     this.member = member;
@@ -36,7 +38,7 @@ final class LossyProxy implements AutoCloseable {
     return (InetSocketAddress) tcp.getLocalSocketAddress();
   }
 
-  /** How many were sent to the member, lost or not. */
+  /** Returns how many packets were sent to the member, including the dropped ones. */
   int datagrams() {
     return datagrams.get();
   }
@@ -63,11 +65,11 @@ final class LossyProxy implements AutoCloseable {
       in.transferTo(out);
       to.shutdownOutput();
     } catch (IOException e) {
-      // The other direction ends as well.
+      // This also closes the other direction.
     }
   }
 
-  /** One client at a time. */
+  /** The proxy serves one client at a time. */
   private void serveUdp() {
     try {
       InetSocketAddress client = null;
@@ -85,7 +87,7 @@ final class LossyProxy implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // Closed.
+      // The proxy was closed.
     }
   }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Checks of members in this process, and of servers that are no members. */
+/** Checks members in this process, and servers that are not members. */
 @Timeout(60)
 class PeerCheckTest {
   private static final String IP = Loopback.address(38);
@@ -60,7 +60,7 @@ class PeerCheckTest {
     return new GossipCredentials("", new Keyring(List.of(keys)));
   }
 
-  /** Waits long for answers: there is one to each ping. */
+  /** Uses long timeouts, because every ping is answered. */
   private static List<Finding> findings(InetSocketAddress peer, GossipCredentials credentials) {
     return findings(peer, credentials, PATIENCE, PATIENCE);
   }
@@ -215,7 +215,7 @@ class PeerCheckTest {
       var address = (InetSocketAddress) server.getLocalSocketAddress();
       List<Finding> findings = findings(address, cluster(), Duration.ofSeconds(1), IN_VAIN);
 
-      assertThat(findings.getFirst().found()).startsWith("connected, and no answer");
+      assertThat(findings.getFirst().found()).startsWith("connected, but no answer");
       assertThat(findings)
           .allSatisfy(finding -> assertThat(finding.verdict()).isEqualTo(Verdict.FAIL));
     }

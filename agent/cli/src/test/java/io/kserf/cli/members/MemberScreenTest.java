@@ -20,7 +20,7 @@ class MemberScreenTest {
     return new RpcMember(name, new byte[4], 7946, Map.of(), status, "", 1, 5, 2, 2, 5, 5, false);
   }
 
-  /** What is drawn, with {@code ~} for each end of a line. */
+  /** Returns what is drawn, with {@code ~} marking the end of each line. */
   private String drawn(int lines, int columns, RpcMember... members) {
     return drawn("", lines, columns, members);
   }

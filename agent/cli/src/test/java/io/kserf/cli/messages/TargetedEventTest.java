@@ -98,7 +98,7 @@ class TargetedEventTest {
               No ack from 'web1'
               No ack from 'web2?'
               """);
-      assertThat(kserf.err()).contains("acks can get lost");
+      assertThat(kserf.err()).contains("acks can be lost");
     }
   }
 
@@ -158,7 +158,7 @@ class TargetedEventTest {
       var kserf = new CliRunner(agent.environment());
       assertThat(kserf.run(List.of("event", "-tag=env=(", "deploy"))).isEqualTo(1);
       assertThat(kserf.out()).startsWith("Error retrieving members: ");
-      assertThat(kserf.err()).contains("is each -tag a regular expression?");
+      assertThat(kserf.err()).contains("a -tag is not a valid regular expression");
     }
   }
 

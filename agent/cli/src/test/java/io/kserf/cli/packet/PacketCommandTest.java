@@ -162,7 +162,7 @@ class PacketCommandTest {
 
   @Test
   void aNameThatIsNotUtf8AndACoordinateThatIsNoNumberStillMakeJson() {
-    // An ack whose coordinate has an infinite error, and a ping of the name ff.
+    // An ack whose coordinate has an infinite error, and a ping whose target name is the byte ff.
     String ack = "0282a75061796c6f6164b10181a54572726f72cb7ff0000000000000a55365714e6f01";
     assertThat(decode("0082a44e6f6465a1ffa55365714e6f12\n" + ack)).as(kserf::err).isZero();
     assertThat(kserf.out()).contains("\"Node\": \"\\udcff\"").contains("\"Error\": \"Infinity\"");
@@ -170,7 +170,7 @@ class PacketCommandTest {
 
   @Test
   void controlCharactersOfPacketsAreNeverPrinted() {
-    String ping = "0082a44e6f6465a3c29b1ba55365714e6f12"; // of the name U+009B ESC
+    String ping = "0082a44e6f6465a3c29b1ba55365714e6f12"; // The target name is U+009B ESC.
     assertThat(decode(ping + "\nf4021b37" + NACK)).isZero();
     assertThat(decode("f4021b37" + NACK, "-label=red")).isEqualTo(1);
     assertThat(kserf.out()).contains("\"Node\": \"\\u009b\\u001b\"").doesNotContain("\u001b");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class AgentLogTest {
-  /** Nepal's. */
+  /** Nepal's time zone, which is not a whole number of hours from UTC. */
   private static final DateTimeFormatter AGENTS_TIME =
       DateTimeFormatter.ofPattern("yyyy/MM/dd HH:mm:ss ")
           .withZone(ZoneOffset.ofHoursMinutes(5, 45));

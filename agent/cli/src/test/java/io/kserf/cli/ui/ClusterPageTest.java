@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The data of the web page, from an agent in this process. */
+/** Tests the web page's data against an agent in this process. */
 @Timeout(120)
 class ClusterPageTest {
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Faults of the API server, from a stand-in for kubectl; the playground's test has a real one. */
+/** Tests API server faults with a fake kubectl. The playground's test uses a real API server. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
 class OperatorFollowerTest {
@@ -27,7 +27,10 @@ class OperatorFollowerTest {
   @TempDir Path folder;
   private final ClusterFeed feed = new ClusterFeed();
 
-  /** Each line of {@code cases} is a shell pattern for the arguments and what to do for them. */
+  /**
+   * Each line of {@code cases} is a branch of a shell case statement that matches kubectl's
+   * arguments.
+   */
   private OperatorFollower follow(String cases) throws IOException {
     Path kubectl =
         ProgramFile.write(

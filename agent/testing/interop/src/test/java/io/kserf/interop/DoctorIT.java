@@ -1,5 +1,8 @@
 package io.kserf.interop;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.kserf.interop.Hosts.Side;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +18,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Checks what {@code kserf doctor} reports about agents of both kinds, and about the network path

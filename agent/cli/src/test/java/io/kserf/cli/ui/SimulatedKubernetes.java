@@ -1,4 +1,4 @@
-package io.kserf.app;
+package io.kserf.cli.ui;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.cli.ui.ClusterState.SerfClusterView;
@@ -10,18 +10,18 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /**
- * The SerfCluster of {@link SimulatedMembers}, another one, and their policies and healings, as the
- * operator writes them: {@code kubernetes.json} in the test resources.
+ * Two SerfClusters with their policies and healings, as the operator writes them. The first one
+ * belongs to {@link SimulatedMembers}. The data comes from {@code kubernetes.json}.
  */
 final class SimulatedKubernetes {
-  /** The present in the file. */
+  /** The current time from the file's point of view. */
   private static final Instant WRITTEN = Instant.parse("2026-05-04T10:15:00Z");
 
   private static final Pattern TIME = Pattern.compile("2026-05-04T[0-9:]+Z");
 
   private SimulatedKubernetes() {}
 
-  /** The file, with its times moved to the present. */
+  /** Returns the file with its timestamps shifted to the present. */
   static String json() {
     long age = Duration.between(WRITTEN, Instant.now()).toSeconds();
     try (var in = SimulatedKubernetes.class.getResourceAsStream("kubernetes.json")) {

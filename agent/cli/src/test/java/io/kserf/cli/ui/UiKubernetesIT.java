@@ -1,8 +1,8 @@
-package io.kserf.app;
+package io.kserf.cli.ui;
 
-import static io.kserf.app.UiIT.ROW;
-import static io.kserf.app.UiIT.click;
-import static io.kserf.app.UiIT.onPage;
+import static io.kserf.cli.ui.UiPageIT.ROW;
+import static io.kserf.cli.ui.UiPageIT.click;
+import static io.kserf.cli.ui.UiPageIT.onPage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,12 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 /**
- * The web page of a simulated cluster on Kubernetes, in a browser. To take the picture in docs
- * anew:
- *
- * <pre>./mvnw -q -pl agent/app -am verify -Dtest=None -Dit.test=UiKubernetesIT \
- *     -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
- *     -Dkserf.ui.write=true</pre>
+ * Tests the web page of a simulated Kubernetes cluster in a browser. To update the screenshot in
+ * the docs, run this test with {@code -Dkserf.ui.write=true}.
  */
 @ExtendWith(BrowserOfTests.class)
 class UiKubernetesIT {

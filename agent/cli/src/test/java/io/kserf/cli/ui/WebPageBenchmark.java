@@ -1,9 +1,8 @@
-package io.kserf.app;
+package io.kserf.cli.ui;
 
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.binaries.Browser;
-import io.kserf.cli.ui.UiServer;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -11,18 +10,18 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.chrome.ChromeDriver;
 
-/** What the web page of a large cluster costs the browser; CONTRIBUTING.md has the command. */
+/** Measures the browser's load for a large cluster. Run it with {@code kserf-bench web-page}. */
 class WebPageBenchmark {
   private static final int MEMBERS = Integer.getInteger("page.members", 5000);
   private static final int CHANGES = 40;
 
-  /** As many members get a new coordinate with each poll of the agent. */
+  /** This many members get a new coordinate with each poll of the agent. */
   private static final int MOVED = MEMBERS / 20;
 
   private static final Set<String> UPDATE =
       Set.of("ScriptDuration", "RecalcStyleDuration", "LayoutDuration");
 
-  /** Receiving data, painting and animation, too. */
+  /** Also includes receiving data, painting and animation. */
   private static final Set<String> ALL = Set.of("TaskDuration");
 
   private static final String NOTE_FIRST_VIEW =
@@ -72,7 +71,7 @@ class WebPageBenchmark {
     }
   }
 
-  /** CPU time of the page's thread, by what it did. */
+  /** Returns the CPU time that the page's thread has spent on these activities. */
   @SuppressWarnings("unchecked")
   private static double busySeconds(ChromeDriver browser, Set<String> durations) {
     var metrics =

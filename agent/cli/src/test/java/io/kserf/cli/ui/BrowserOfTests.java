@@ -1,4 +1,4 @@
-package io.kserf.app;
+package io.kserf.cli.ui;
 
 import io.kserf.binaries.Browser;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -6,8 +6,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.openqa.selenium.chrome.ChromeDriver;
 
-/** Gives the constructor of a test a browser, the same one for all tests of the class. */
-final class BrowserOfTests implements ParameterResolver {
+/** Injects a browser into a test's constructor. All tests of a class share the browser. */
+public final class BrowserOfTests implements ParameterResolver {
   private record Session(ChromeDriver browser) implements AutoCloseable {
     @Override
     public void close() {
@@ -30,7 +30,7 @@ final class BrowserOfTests implements ParameterResolver {
         store
             .computeIfAbsent(Session.class, _ -> new Session(Browser.openOrSkip()), Session.class)
             .browser();
-    browser.get("about:blank"); // Ends the scripts of the last test's page.
+    browser.get("about:blank"); // Stops the scripts of the previous test's page.
     browser.manage().logs().get("browser");
     return browser;
   }

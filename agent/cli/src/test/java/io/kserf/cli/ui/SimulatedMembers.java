@@ -1,6 +1,5 @@
-package io.kserf.app;
+package io.kserf.cli.ui;
 
-import io.kserf.cli.ui.ClusterFeed;
 import io.kserf.rpc.protocol.RpcComparison;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +8,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Members in three zones that are 8, 12 and 20 ms apart, each with racks, for the web page. */
+/**
+ * Simulated members for the web page, in racks within three zones that are 8, 12 and 20 ms apart.
+ */
 final class SimulatedMembers {
   private static final double[][] ZONES = {{0, 0}, {0.008, 0}, {0.009, 0.012}};
 
@@ -32,24 +33,26 @@ final class SimulatedMembers {
     throw new UnsupportedOperationException("simulated members cannot be asked");
   }
 
-  /** Takes effect with {@link #publish}. */
+  /** Adds or changes a member. The page sees it after {@link #publish}. */
   void put(int number, String status) {
     var place = new Random(number);
     double[] zone = ZONES[number % ZONES.length];
     locate(number, status, zone[0] + near(place), zone[1] + near(place));
   }
 
-  /** Most within a millisecond, and never quite the same, as coordinates always change a little. */
+  /**
+   * Most members are within a millisecond of each other. Like real coordinates, these always drift.
+   */
   private double near(Random place) {
     return 0.0005 * place.nextGaussian() + 0.00001 * drift.nextGaussian();
   }
 
-  /** The same, for a member that claims to be somewhere else. */
+  /** Adds or changes a member that claims to be at the given position. */
   void locate(int number, String status, double x, double y) {
     put("web" + number, number, status, String.valueOf((char) ('a' + number % ZONES.length)), x, y);
   }
 
-  /** The same with any name and zone. */
+  /** Adds or changes a member with any name and zone. */
   void put(String name, int number, String status, String zone, double x, double y) {
     members.put(
         name,
@@ -78,17 +81,17 @@ final class SimulatedMembers {
                     0.0001)));
   }
 
-  /** Takes effect at once. */
+  /** Reports a member event immediately. */
   void tell(Duration ago, String event, String member) {
     addEvent(ago, Map.of("event", event, "members", List.of(member)));
   }
 
-  /** The same for a query. */
+  /** Reports a query immediately. */
   void tellOfQuery(Duration ago, String name) {
     addEvent(ago, Map.of("event", "query", "name", name, "payload", ""));
   }
 
-  /** The same for an Event of the operator. */
+  /** Reports an operator Event immediately. */
   void tellFromOperator(Duration ago, String reason, String healing, String note) {
     addEvent(ago, Map.of("event", "operator", "reason", reason, "healing", healing, "note", note));
   }
@@ -103,7 +106,7 @@ final class SimulatedMembers {
     publishFrom("10.0.0.1:7373");
   }
 
-  /** The same, as another agent sees them. */
+  /** Publishes the members as another agent sees them. */
   void publishFrom(String agent) {
     feed.update(before -> before.withMembers(agent, new TreeMap<>(members)));
   }
