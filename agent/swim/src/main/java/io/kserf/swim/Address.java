@@ -7,9 +7,9 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * An IP address as its raw bytes, and a port. Memberlist compares these bytes: the 4-byte form of
- * an IPv4 address and its 16-byte mapped form are different addresses. Each is sent on in the form
- * in which it was received.
+ * An IP address in raw bytes, and a port. Memberlist compares the raw bytes, so the 4-byte form of
+ * an IPv4 address and its 16-byte mapped form are different addresses. An address is always
+ * forwarded in the form in which it was received.
  */
 public final class Address implements Comparable<Address> {
   private static final byte[] MAPPED_PREFIX = {
@@ -35,8 +35,9 @@ public final class Address implements Comparable<Address> {
   }
 
   /**
-   * @param ip any bytes received as an address; only 4 and 16 bytes can be dialled, see {@link
-   *     #isDialable()}. Not copied: the caller must not change it afterwards.
+   * @param ip the bytes that were received as an address. Only 4 or 16 bytes are {@linkplain
+   *     #isDialable() dialable}. The array is not copied, so the caller must not modify it
+   *     afterwards
    * @param port 0 to 65535
    */
   public static Address of(byte[] ip, int port) {
@@ -46,16 +47,16 @@ public final class Address implements Comparable<Address> {
     return new Address(ip, port);
   }
 
-  /** An IPv4 address in its 4-byte form. */
+  /** Creates an IPv4 address in its 4-byte form. */
   public static Address ipv4(int a, int b, int c, int d, int port) {
     return of(new byte[] {(byte) a, (byte) b, (byte) c, (byte) d}, port);
   }
 
   /**
-   * Reads what {@link #toString()} prints: an IP address and a port. An IPv4 address is returned in
-   * its 4-byte form.
+   * Parses an IP address and a port in the format of {@link #toString()}. An IPv4 address is
+   * returned in its 4-byte form.
    *
-   * @throws IllegalArgumentException if it is anything else, a host name for instance
+   * @throws IllegalArgumentException if the text has any other format, for example a host name
    */
   public static Address parse(String text) {
     int colon = text.lastIndexOf(':');
@@ -83,7 +84,7 @@ public final class Address implements Comparable<Address> {
     return InetAddress.ofLiteral(text).getAddress();
   }
 
-  /** The raw bytes. Shared: callers must not change them. */
+  /** Returns the raw bytes. The array is shared, so callers must not modify it. */
   public byte[] ip() {
     return ip;
   }
@@ -96,22 +97,24 @@ public final class Address implements Comparable<Address> {
     return of(ip, newPort);
   }
 
-  /** The IP address alone, with the port 0: one value for both forms of an IPv4 address. */
+  /** Returns the IP address with port 0. Both forms of an IPv4 address give the same result. */
   public Address host() {
     return of(unmappedIp(ip), 0);
   }
 
-  /** Whether a packet can be sent there: 4 or 16 bytes and a port. */
+  /**
+   * Returns whether packets can be sent to this address, which requires 4 or 16 bytes and a port.
+   */
   public boolean isDialable() {
     return (ip.length == 4 || ip.length == 16) && port != 0;
   }
 
-  /** Whether both are the same endpoint, in either form of an IPv4 address. */
+  /** Returns whether both addresses are the same endpoint, treating both IPv4 forms as equal. */
   public boolean isSameEndpoint(Address other) {
     return unmapped().equals(other.unmapped());
   }
 
-  /** This address with an IPv4 address in its 4-byte form, so that equal endpoints are equal. */
+  /** Returns this address with a mapped IPv4 address converted to its 4-byte form. */
   public Address unmapped() {
     byte[] shortest = unmappedIp(ip);
     return shortest == ip ? this : of(shortest, port);
@@ -123,8 +126,8 @@ public final class Address implements Comparable<Address> {
   }
 
   /**
-   * The address as text without the port, as Go prints it: dotted for IPv4 in either form, RFC 5952
-   * for IPv6.
+   * Formats the IP address as Go does: dotted decimal for both forms of IPv4, and RFC 5952 for
+   * IPv6.
    */
   public String ipText() {
     byte[] bytes = unmappedIp(ip);
@@ -168,8 +171,8 @@ public final class Address implements Comparable<Address> {
   }
 
   /**
-   * Addresses of one network differ in few bits: with the usual factor 31 many hashes would
-   * collide.
+   * Uses a large multiplier. Addresses in one network differ in only a few bits, so the usual
+   * factor of 31 would cause many collisions.
    */
   @Override
   public int hashCode() {
@@ -181,8 +184,8 @@ public final class Address implements Comparable<Address> {
   }
 
   /**
-   * By the bytes. HashMap needs an order to stay fast if an attacker chooses addresses with equal
-   * hashes.
+   * Compares the raw bytes. HashMap needs an ordering to stay fast if an attacker chooses addresses
+   * with equal hash codes.
    */
   @Override
   public int compareTo(Address other) {
@@ -190,7 +193,7 @@ public final class Address implements Comparable<Address> {
     return byIp != 0 ? byIp : Integer.compare(port, other.port);
   }
 
-  /** {@code 10.0.0.1:7946} or {@code [fd00::1]:7946}. */
+  /** Returns text such as {@code 10.0.0.1:7946} or {@code [fd00::1]:7946}. */
   @Override
   public String toString() {
     String host = ipText();

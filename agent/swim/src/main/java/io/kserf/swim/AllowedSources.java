@@ -3,24 +3,24 @@ package io.kserf.swim;
 import java.util.List;
 
 /**
- * The addresses that a member accepts messages from. Encryption keys and labels are checked as
- * well. All by default, as in Serf.
+ * The addresses from which a member accepts messages, in addition to the checks of encryption keys
+ * and labels. By default, all addresses are accepted, as in Serf.
  *
- * @param allowed networks that packets and members must be in; empty allows all (memberlist's
- *     {@code CIDRsAllowed})
- * @param strictSources whether gossip is accepted only from the IP address of a member, and a ping
- *     only if its answer goes back to its source. Does not work with NAT, or with members that send
- *     from other addresses than they advertise
+ * @param allowed the networks that packet sources and members must be in. An empty list allows all
+ *     networks (memberlist's {@code CIDRsAllowed})
+ * @param strictSources whether gossip is accepted only from the IP addresses of members, and a ping
+ *     only if its reply address matches its source. This does not work with NAT, or with members
+ *     that send from an address that they do not advertise
  */
 public record AllowedSources(List<Cidr> allowed, boolean strictSources) {
-  /** Accepts all. */
+  /** Accepts all addresses. */
   public static final AllowedSources OPEN = new AllowedSources(List.of(), false);
 
   public AllowedSources {
     allowed = List.copyOf(allowed);
   }
 
-  /** Whether members and packets may have this address. */
+  /** Returns whether the address is in an allowed network. */
   public boolean allows(Address address) {
     return allowed.isEmpty() || allowed.stream().anyMatch(range -> range.contains(address));
   }

@@ -3,9 +3,9 @@ package io.kserf.swim;
 import java.util.Arrays;
 
 /**
- * A range of IP addresses in CIDR form: {@code 10.0.0.0/8}, {@code fd00::/8}, or one address. The
- * text may contain any address of the range, as in {@code 10.1.1.5/24}, the notation of network
- * interfaces.
+ * A range of IP addresses in CIDR notation, such as {@code 10.0.0.0/8} or {@code fd00::/8}, or a
+ * single address. The text may use any address in the range, as in the interface notation {@code
+ * 10.1.1.5/24}.
  */
 public final class Cidr {
   private final byte[] prefix;
@@ -19,7 +19,7 @@ public final class Cidr {
   }
 
   /**
-   * @throws IllegalArgumentException if the text is not a range; the message shows valid ones
+   * @throws IllegalArgumentException if the text is not a valid range
    */
   public static Cidr parse(String text) {
     int slash = text.indexOf('/');
@@ -36,7 +36,7 @@ public final class Cidr {
     }
   }
 
-  /** Whether the address is in this range, in either form of an IPv4 address. */
+  /** Returns whether the address is in this range, treating both IPv4 forms as equal. */
   public boolean contains(Address address) {
     byte[] ip = address.host().ip();
     if (ip.length != prefix.length) {
@@ -50,22 +50,22 @@ public final class Cidr {
                 == (prefix[wholeBytes] & 0xff) >> ignoredBits);
   }
 
-  /** Whether all addresses of the other range are in this one. */
+  /** Returns whether the other range lies completely within this range. */
   public boolean contains(Cidr other) {
     return other.bits >= bits && contains(other.address());
   }
 
-  /** The address in the text, with the port 0. */
+  /** Returns the address part of the parsed text, with port 0. */
   public Address address() {
     return Address.of(prefix, 0);
   }
 
-  /** How many leading bits all addresses of the range have in common: 0 to 32, or to 128. */
+  /** Returns the number of leading bits that are fixed: up to 32 for IPv4, and 128 for IPv6. */
   public int prefixLength() {
     return bits;
   }
 
-  /** The text that was parsed. */
+  /** Returns the text that was parsed. */
   @Override
   public String toString() {
     return text;

@@ -2,7 +2,7 @@ package io.kserf.swim;
 
 import java.util.List;
 
-/** No address of a join has answered. The message lists all reasons, as Serf's does. */
+/** None of the addresses of a join answered. As in Serf, the message lists the reason for each. */
 public final class JoinFailedException extends SwimException {
   private static final long serialVersionUID = 1L;
 

@@ -10,17 +10,18 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The keys of an encrypted cluster, in order. The first one, the primary, encrypts what is sent;
- * every one may decrypt what is received, so that keys can be exchanged while the cluster runs. A
- * ring without keys means that the cluster is not encrypted.
+ * The ordered encryption keys of a cluster. The first key is the primary key, which encrypts
+ * outgoing messages. Any key can decrypt incoming messages, so keys can be rotated while the
+ * cluster runs. An empty keyring disables encryption.
  *
- * <p>Encryption can be turned on in a running cluster in these steps, and off in the reverse order:
- * no keys; keys, but clear messages are sent and accepted; encrypted ones are sent, clear ones
- * still accepted; encrypted ones only. Members can communicate if they are at most one step apart.
- * The settings are memberlist's {@code GossipVerifyIncoming} and {@code GossipVerifyOutgoing}.
+ * <p>Encryption can be enabled in a running cluster in four steps, and disabled in the reverse
+ * order: (1) no keys; (2) keys are installed, but cleartext is still sent and accepted; (3)
+ * messages are sent encrypted, but cleartext is still accepted; (4) only encrypted messages are
+ * accepted. Members can communicate if they are at most one step apart. The settings correspond to
+ * memberlist's {@code GossipVerifyIncoming} and {@code GossipVerifyOutgoing}.
  *
- * <p>Keys are copied on the way in and out. Error messages are Serf's, as its key operations return
- * them. Use it only on the instance's thread.
+ * <p>Keys are copied when they are passed in or returned. The error messages match Serf's, because
+ * key operations return them to clients. Use a keyring only on the instance's thread.
  */
 public final class Keyring {
   private final List<SecretKey> keys = new ArrayList<>();
@@ -29,15 +30,15 @@ public final class Keyring {
   private boolean sendsClear;
 
   /**
-   * @param keys 16, 24 or 32 bytes each (AES-128, AES-192, AES-256); the first is primary; empty
-   *     turns encryption off
-   * @throws SwimException if a key has another size
+   * @param keys keys of 16, 24 or 32 bytes (AES-128, AES-192, AES-256), starting with the primary
+   *     key. An empty list disables encryption
+   * @throws SwimException if a key has any other size
    */
   public Keyring(List<byte[]> keys) {
     keys.forEach(this::add);
   }
 
-  /** A ring without keys: encryption is off. */
+  /** Returns an empty keyring, which disables encryption. */
   public static Keyring disabled() {
     return new Keyring(List.of());
   }
@@ -46,34 +47,36 @@ public final class Keyring {
     return !keys.isEmpty();
   }
 
-  /** Whether this member encrypts what it sends. */
+  /** Returns whether outgoing messages are encrypted. */
   public boolean encrypts() {
     return isEnabled() && !sendsClear;
   }
 
-  /** Whether clear messages are accepted. */
+  /** Returns whether cleartext messages are accepted. */
   public boolean acceptsClear() {
     return !isEnabled() || acceptsClear;
   }
 
   /**
-   * Sets whether a member with keys still accepts and sends clear messages; neither by default.
+   * Sets whether a member that has keys still accepts and sends cleartext. By default, it does
+   * neither.
    *
-   * @throws SwimException if clear messages would be sent but not accepted: two such members could
-   *     not communicate
+   * @throws SwimException if cleartext would be sent but not accepted, because two members with
+   *     these settings could not communicate
    */
   public void allowCleartext(boolean acceptClear, boolean sendClear) {
     if (sendClear && !acceptClear) {
-      throw new SwimException("a member that sends in clear has to accept it, too");
+      throw new SwimException("a member that sends cleartext must also accept cleartext");
     }
     acceptsClear = acceptClear;
     sendsClear = sendClear;
   }
 
   /**
-   * Replaces the keys and the cleartext settings. If it fails, nothing changes.
+   * Replaces the keys and the cleartext settings. If the call fails, nothing changes.
    *
-   * @throws SwimException if a key has a wrong size, or as {@link #allowCleartext}
+   * @throws SwimException if a key has an invalid size, or if {@link #allowCleartext} rejects the
+   *     settings
    */
   public void replaceWith(List<byte[]> others, boolean acceptClear, boolean sendClear) {
     var replacement = new Keyring(others);
@@ -90,22 +93,22 @@ public final class Keyring {
     sendsClear = other.sendsClear;
   }
 
-  /** An independent copy, with the same keys and cleartext settings. */
+  /** Returns an independent copy with the same keys and cleartext settings. */
   public Keyring copy() {
     Keyring copy = disabled();
     copy.replaceWith(this);
     return copy;
   }
 
-  /** Copies of all keys, the primary first. */
+  /** Returns copies of all keys, starting with the primary key. */
   public List<byte[]> keys() {
     return keys.stream().map(SecretKey::getEncoded).toList();
   }
 
   /**
-   * A copy of the key that encrypts.
+   * Returns a copy of the primary key.
    *
-   * @throws IllegalStateException if encryption is off
+   * @throws IllegalStateException if encryption is disabled
    */
   public byte[] primary() {
     if (keys.isEmpty()) {
@@ -114,15 +117,16 @@ public final class Keyring {
     return keys.getFirst().getEncoded();
   }
 
-  /** A view of all keys for use by a cipher, the primary first. */
+  /** Returns a read-only view of all keys for use by a cipher, starting with the primary key. */
   public List<SecretKey> secrets() {
     return view;
   }
 
   /**
-   * Appends a key; without effect if it is there already. The first key of a ring is its primary.
+   * Appends a key unless it is already installed. The first key that is added becomes the primary
+   * key.
    *
-   * @throws SwimException if its size is wrong
+   * @throws SwimException if the key has an invalid size
    */
   public void add(byte[] key) {
     if (key.length != 16 && key.length != 24 && key.length != 32) {
@@ -134,9 +138,9 @@ public final class Keyring {
   }
 
   /**
-   * Makes an installed key the primary; the others keep their order.
+   * Makes an installed key the primary key. The other keys keep their order.
    *
-   * @throws SwimException if it is not installed
+   * @throws SwimException if the key is not installed
    */
   public void use(byte[] key) {
     int index = indexOf(key);
@@ -147,9 +151,9 @@ public final class Keyring {
   }
 
   /**
-   * Removes a key; without effect if it is not installed.
+   * Removes a key if it is installed.
    *
-   * @throws SwimException if it is the primary
+   * @throws SwimException if the key is the primary key
    */
   public void remove(byte[] key) {
     int index = indexOf(key);
@@ -170,7 +174,10 @@ public final class Keyring {
     return -1;
   }
 
-  /** The name of a key in logs and output: {@code sha256:ab12cd34…}, never the key itself. */
+  /**
+   * Returns a fingerprint such as {@code sha256:ab12cd34…}, which identifies a key in logs and
+   * output without revealing it.
+   */
   public static String fingerprint(byte[] key) {
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(key);
@@ -180,7 +187,7 @@ public final class Keyring {
     }
   }
 
-  /** The fingerprints, the primary first. */
+  /** Returns the fingerprints of the keys, starting with the primary key. */
   @Override
   public String toString() {
     return keys.stream().map(SecretKey::getEncoded).map(Keyring::fingerprint).toList().toString();

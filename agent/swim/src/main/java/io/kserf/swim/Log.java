@@ -3,11 +3,11 @@ package io.kserf.swim;
 import java.util.function.Supplier;
 
 /**
- * Where the instance logs. Messages begin with their component as Serf's do: {@code memberlist: …},
- * {@code serf: …}.
+ * Receives the log messages of an instance. As in Serf, each message starts with its component,
+ * such as {@code memberlist: …} or {@code serf: …}.
  */
 public interface Log {
-  /** The levels of Serf's log, ascending. */
+  /** Serf's log levels, in ascending order of severity. */
   enum Level {
     TRACE,
     DEBUG,
@@ -16,10 +16,10 @@ public interface Log {
     ERR
   }
 
-  /** Creates the text only if the level is enabled. It must not contain secrets. */
+  /** Logs a message, which is created only if the level is enabled. It must not contain secrets. */
   void log(Level level, Supplier<String> message);
 
-  /** A log that drops everything. */
+  /** Returns a log that discards all messages. */
   static Log silent() {
     return (level, message) -> {};
   }

@@ -1,8 +1,8 @@
 package io.kserf.swim;
 
 /**
- * Bytes from the network are not a valid message. The text says why. There is no stack trace,
- * because such bytes may arrive as fast as the network allows.
+ * Bytes from the network do not form a valid message. This exception has no stack trace, because
+ * invalid input can arrive as fast as the network allows.
  */
 public final class MalformedMessageException extends SwimException {
   private static final long serialVersionUID = 1L;
@@ -27,27 +27,26 @@ public final class MalformedMessageException extends SwimException {
     this.failure = failure;
   }
 
-  /**
-   * An error in the layers before a stream's message. It is reported to the peer with this text.
-   */
+  /** Creates an error about the outer layers of a stream. Its message is sent back to the peer. */
   public static MalformedMessageException reportedToPeer(DropReason dropReason, String message) {
     return new MalformedMessageException(dropReason, message, true, "");
   }
 
-  /** The same error, but reported to the peer. */
+  /** Returns a copy of this error that is reported to the peer. */
   public MalformedMessageException asReportedToPeer() {
     return reportedToPeer(dropReason, String.valueOf(getMessage()));
   }
 
   /**
-   * The same error as the cause of a failure in Serf's log, such as {@code Failed to decode ping}.
+   * Returns a copy of this error with the prefix that Serf logs, such as {@code Failed to decode
+   * ping}.
    */
   public MalformedMessageException causing(String namedFailure) {
     return new MalformedMessageException(
         dropReason, String.valueOf(getMessage()), isReportedToPeer, namedFailure);
   }
 
-  /** What failed, and why, as in Serf's log. */
+  /** Returns the failed operation and its cause, in the format of Serf's log. */
   public String logText() {
     return failure.isEmpty() ? String.valueOf(getMessage()) : failure + ": " + getMessage();
   }
@@ -57,8 +56,8 @@ public final class MalformedMessageException extends SwimException {
   }
 
   /**
-   * Whether Serf answers these bytes, on an accepted stream, with an error response of this text.
-   * Otherwise it closes the stream without an answer.
+   * Returns whether Serf answers this error on an accepted stream with an error response that
+   * contains the message. Otherwise, Serf closes the stream without a response.
    */
   public boolean isReportedToPeer() {
     return isReportedToPeer;

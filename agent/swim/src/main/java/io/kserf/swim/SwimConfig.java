@@ -3,16 +3,18 @@ package io.kserf.swim;
 import java.time.Duration;
 
 /**
- * Settings of membership.
+ * The settings of the SWIM protocol.
  *
- * @param name this member's name
- * @param advertise the address that others reach it at; IPv4 in its 4-byte form
- * @param protocolCurrent the delegate's (Serf's) protocol in use, index 5 of the version bytes
- * @param wireOptions how messages become packets
- * @param timing intervals, timeouts and numbers of peers
- * @param allowedSources the addresses to accept messages from
- * @param pacing how soon and how much to gossip; memberlist has no such setting
- * @param detection how failures are detected; memberlist has no such setting
+ * @param name the name of this member
+ * @param advertise the address at which other members reach this member, with IPv4 in its 4-byte
+ *     form
+ * @param protocolCurrent the protocol version that the delegate (Serf) uses, which is index 5 of
+ *     the version bytes
+ * @param wireOptions how messages are encoded as packets
+ * @param timing intervals, timeouts and peer counts
+ * @param allowedSources the addresses from which messages are accepted
+ * @param pacing how soon and how much to gossip. Memberlist has no such setting
+ * @param detection how failures are detected. Memberlist has no such setting
  */
 public record SwimConfig(
     String name,
@@ -24,18 +26,18 @@ public record SwimConfig(
     Pacing pacing,
     FailureDetection detection) {
 
-  /** Timing presets, with Serf's numbers for the first three. */
+  /** Timing presets. The first three use Serf's values. */
   public enum Profile {
-    /** One data centre. */
+    /** For members in one data centre. */
     LAN(5_000),
-    /** Members far from each other. */
+    /** For members that are connected over long distances. */
     WAN(25_000),
-    /** One machine. */
+    /** For members on one machine. */
     LOCAL(4_000),
     /**
-     * Up to about 50 members in one good network, which none of them loses for half a second: a
-     * crash is noticed within a second. Serf has no such profile. Members with other profiles may
-     * be in the same cluster: each uses its own timeouts.
+     * For up to about 50 members on a reliable network, where no outage lasts half a second. A
+     * crash is detected within a second. Serf has no such profile. A cluster can mix profiles,
+     * because each member applies its own timeouts.
      */
     FAST(800);
 
@@ -94,8 +96,8 @@ public record SwimConfig(
   }
 
   /**
-   * How often a broadcast is sent in a cluster of this size: memberlist's number, or {@link
-   * Pacing#minRetransmits} if that is higher, but then at most once for each member.
+   * Returns how many times a broadcast is sent in a cluster of this size. This is memberlist's
+   * count, raised to {@link Pacing#minRetransmits} if the cluster has that many members.
    */
   public int retransmits(int members) {
     int asSerf = timing.retransmitMult() * (int) Math.ceil(Math.log10(members + 1.0));
@@ -103,8 +105,8 @@ public record SwimConfig(
   }
 
   /**
-   * The six protocol numbers that this member announces, {@code min, max, current} of memberlist
-   * and of Serf. All of Serf's protocols use memberlist's protocol 2.
+   * Returns the six protocol versions that this member announces: {@code min, max, current} for
+   * memberlist, then for Serf. All Serf protocol versions use memberlist protocol 2.
    */
   public byte[] versions() {
     return new byte[] {1, 5, 2, 2, 5, (byte) protocolCurrent};

@@ -2,7 +2,10 @@ package io.kserf.swim;
 
 import org.jspecify.annotations.Nullable;
 
-/** An operation failed. The message says what, where and what to do, and can be shown to users. */
+/**
+ * An operation failed. The message says what failed, where, and what to do, so it can be shown to
+ * users.
+ */
 public class SwimException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

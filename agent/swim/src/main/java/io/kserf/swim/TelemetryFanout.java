@@ -2,7 +2,7 @@ package io.kserf.swim;
 
 import java.util.List;
 
-/** Passes each value on to several receivers. Does not allocate. */
+/** Forwards each value to several receivers without allocating memory. */
 final class TelemetryFanout implements Telemetry {
   private final Telemetry[] receivers;
 

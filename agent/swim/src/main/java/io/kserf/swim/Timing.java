@@ -3,23 +3,24 @@ package io.kserf.swim;
 import java.time.Duration;
 
 /**
- * Intervals, timeouts and numbers of peers of a profile, with memberlist's names.
+ * The intervals, timeouts and peer counts of a profile. The names are memberlist's.
  *
- * @param tcpTimeout for a whole exchange over a stream
- * @param indirectChecks how many members send indirect pings when a direct ping is not answered
- * @param retransmitMult how often a broadcast is sent, for each power of ten of members
- * @param suspicionMult shortest time from suspicion to failure, in probe intervals, for each power
- *     of ten of members
- * @param suspicionMaxTimeoutMult how many times longer that is while no other member confirms the
- *     suspicion
- * @param pushPullInterval zero turns push/pull off
- * @param probeInterval zero turns failure detection off
- * @param probeTimeout how long a direct ping may take
- * @param awarenessMaxMultiplier upper bound of Lifeguard's health score, which stretches the probe
- *     interval of a member that is overloaded or cut off
- * @param gossipInterval zero turns gossip off
- * @param gossipNodes how many members get gossip at each tick
- * @param gossipToTheDeadTime how long dead members still get gossip, so that they can refute
+ * @param tcpTimeout the time limit for a whole exchange over a stream
+ * @param indirectChecks how many members are asked for indirect pings when a direct ping is not
+ *     answered
+ * @param retransmitMult how many times a broadcast is sent per power of ten of the cluster size
+ * @param suspicionMult the minimum time from suspicion to failure, in probe intervals per power of
+ *     ten of the cluster size
+ * @param suspicionMaxTimeoutMult the factor by which that time grows if no other member confirms
+ *     the suspicion
+ * @param pushPullInterval the time between push/pulls. Zero disables push/pull
+ * @param probeInterval the time between probes. Zero disables failure detection
+ * @param probeTimeout the time limit for a direct ping
+ * @param awarenessMaxMultiplier the upper bound of Lifeguard's health score, which lengthens the
+ *     probe interval of a member that is overloaded or disconnected
+ * @param gossipInterval the time between gossip ticks. Zero disables gossip
+ * @param gossipNodes how many members receive gossip at each tick
+ * @param gossipToTheDeadTime how long dead members still receive gossip, so that they can refute
  */
 public record Timing(
     Duration tcpTimeout,

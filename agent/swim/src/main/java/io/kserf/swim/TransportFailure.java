@@ -3,17 +3,18 @@ package io.kserf.swim;
 import java.time.Duration;
 
 /**
- * A member cannot be reached by one of the two transports of gossip.
+ * Records that a member did not respond over one of the two gossip transports. Possible causes are
+ * a firewall, packet loss, or a lack of CPU time on either member.
  *
- * @param times the number of failures, with never more than five minutes between two
+ * @param times the number of consecutive failures that were at most five minutes apart
  * @param age the time since the last failure
  */
 public record TransportFailure(String member, Transport transport, int times, Duration age) {
-  /** The transports of gossip. */
+  /** The transports that gossip uses. */
   public enum Transport {
-    /** Datagrams: probes and messages. */
+    /** Packets, which carry probes and broadcasts. */
     UDP,
-    /** Streams: push/pulls. */
+    /** Streams, which carry push/pulls. */
     TCP
   }
 }

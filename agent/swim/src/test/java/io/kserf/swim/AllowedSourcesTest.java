@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which sources a member accepts. This member and m2, m3, … have the addresses 10.0.0.N. */
+/** Tests which sources a member accepts. This member and m2, m3, … have the addresses 10.0.0.N. */
 class AllowedSourcesTest {
   private static final Address ELSEWHERE = Address.ipv4(203, 0, 113, 9, 7946);
 
@@ -53,7 +53,7 @@ class AllowedSourcesTest {
     assertThat(restricted.sent).isEmpty();
     assertThat(restricted.receiveStream(ELSEWHERE, join(true, 2))).isNull();
     assertThat(restricted.telemetry.count("memberlist.dropped.source_rejected")).isEqualTo(3);
-    assertThat(restricted.logged("203.0.113.9:7946: the address is in no allowed network"))
+    assertThat(restricted.logged("203.0.113.9:7946: the address is not in an allowed network"))
         .isNotEmpty();
   }
 
@@ -91,7 +91,7 @@ class AllowedSourcesTest {
     assertThat(outcome.all())
         .singleElement()
         .asString()
-        .contains("203.0.113.9:7946: it is in none of the networks that are allowed here");
+        .contains("203.0.113.9:7946: it is not in an allowed network");
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.kserf.swim;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counters, and the last value of everything else. */
+/** Records counter totals and the last value of every other metric. */
 public final class CountingTelemetry implements Telemetry {
   private final Map<String, Long> counters = new HashMap<>();
   private final Map<String, Double> values = new HashMap<>();

@@ -45,7 +45,7 @@ public final class Instance implements Network {
   /** A datagram that was sent, and the messages in it. */
   public record Sent(Address to, byte[] datagram, List<Message> messages) {}
 
-  /** A stream that was dialled. */
+  /** A stream that the instance opened. */
   public record Exchange(
       Address to, Message request, Duration timeout, CompletionHandler<byte[]> reply) {}
 
@@ -74,7 +74,7 @@ public final class Instance implements Network {
             new Random(43));
   }
 
-  /** Starts an instance with the LAN's settings. */
+  /** Starts an instance with the LAN profile. */
   public static Instance started() {
     return started(settings -> {});
   }
@@ -89,7 +89,7 @@ public final class Instance implements Network {
     return instance;
   }
 
-  /** Lets every direct ping be answered after a millisecond, as if all members were well. */
+  /** Answers every direct ping after one millisecond, as if all members were healthy. */
   public Instance withHealthyPeers() {
     answerPings(to -> true);
     return this;
@@ -100,7 +100,7 @@ public final class Instance implements Network {
     answersPings = members;
   }
 
-  /** Lets every datagram to {@code to} fail locally. */
+  /** Makes every packet to {@code to} fail locally. */
   public void failSending(Address to, SwimException cause) {
     sendFailures.put(to, cause);
   }
@@ -125,18 +125,18 @@ public final class Instance implements Network {
     exchanges.add(new Exchange(to, streams.decode(request, StreamRole.CLIENT), timeout, reply));
   }
 
-  /** A packet with these messages arrives. */
+  /** Delivers a packet with these messages. */
   public void receive(Address from, Message... messages) {
     List<byte[]> encoded = Stream.of(messages).map(MessageCodec::encode).toList();
     swim.onDatagram(from, packets.encode(Compound.packet(encoded), false));
   }
 
-  /** A packet with one message arrives from somewhere. */
+  /** Delivers a packet with one message from an arbitrary address. */
   public void receive(Message message) {
     receive(address(99), message);
   }
 
-  /** A stream arrives. Returns the answer, or null if the stream was closed without one. */
+  /** Delivers a stream. Returns the reply, or null if the stream was closed without a reply. */
   public Message receiveStream(Message request) {
     return receiveStream(address(99), request);
   }
@@ -151,7 +151,7 @@ public final class Instance implements Network {
     return streams.decode(answer, StreamRole.SERVER);
   }
 
-  /** The peer answers a stream. */
+  /** Delivers the peer's reply to a stream. */
   public void answer(Exchange exchange, Message answer) {
     exchange.reply.succeeded(streams.encode(answer, StreamRole.SERVER));
   }
@@ -180,7 +180,7 @@ public final class Instance implements Network {
         .toList();
   }
 
-  /** Everything that is queued for gossip now, each once: the answer to a ping carries it. */
+  /** Returns each message that is queued for gossip, as piggybacked on the reply to a ping. */
   public List<Message> gossiped() {
     sent.clear();
     receive(ADDRESS, new Message.Ping(1, "", ADDRESS.ip(), ADDRESS.port(), "self"));

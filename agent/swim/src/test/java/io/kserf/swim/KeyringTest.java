@@ -91,7 +91,7 @@ class KeyringTest {
   void aKeyringIsPrintedAsFingerprints() {
     assertThat(new Keyring(List.of(A, B)))
         .hasToString("[" + Keyring.fingerprint(A) + ", " + Keyring.fingerprint(B) + "]");
-    // sha256sum of sixteen bytes 01
+    // The expected value is the SHA-256 of sixteen 0x01 bytes.
     assertThat(Keyring.fingerprint(A)).isEqualTo("sha256:cc8cd41c…");
   }
 }

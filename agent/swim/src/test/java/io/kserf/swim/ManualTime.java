@@ -6,12 +6,12 @@ import java.util.PriorityQueue;
 
 /** A clock that advances only when a test advances it. Due tasks run in the order of their time. */
 public final class ManualTime implements Timers {
-  /** 2026-07-01, when the time is 0. */
+  /** The wall clock starts at 2026-07-01. */
   private long epochMicros = 1_782_864_000_000_000L;
 
   private final PriorityQueue<Task> tasks = new PriorityQueue<>();
 
-  /** Long after the origin, as on a machine that has been up for a while. */
+  /** Starts long after the origin, as on a machine that has been running for a while. */
   private long now = Duration.ofDays(1).toNanos();
 
   private long lastOrder;
@@ -52,7 +52,7 @@ public final class ManualTime implements Timers {
     now = Math.max(now, until);
   }
 
-  /** Lets time pass within a call, as if it took so long. No due tasks run meanwhile. */
+  /** Advances the clock without running due tasks, to simulate a slow call. */
   public void passMillis(long millis) {
     now += Duration.ofMillis(millis).toNanos();
   }

@@ -14,7 +14,7 @@ import java.util.List;
 public final class RecordingDelegate implements Delegate {
   public final List<String> events = new ArrayList<>();
 
-  /** What the ports of members that are gone did. */
+  /** The port states that were reported for members that failed or left. */
   public final List<PortState> ports = new ArrayList<>();
 
   public final List<byte[]> userMessages = new ArrayList<>();

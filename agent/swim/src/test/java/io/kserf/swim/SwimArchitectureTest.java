@@ -26,9 +26,9 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * The engine is a state machine: everything comes in as a call, and leaves through the interfaces
- * of its shell. Whatever could read a clock, draw randomness, block or reach the network on its own
- * would make a run impossible to replay.
+ * The engine is a state machine: all input arrives as method calls, and all output leaves through
+ * the shell's interfaces. Code that reads a clock, uses its own randomness, blocks or accesses the
+ * network would make runs impossible to replay.
  */
 @AnalyzeClasses(packages = "io.kserf.swim", importOptions = DoNotIncludeTests.class)
 class SwimArchitectureTest {

@@ -3,7 +3,7 @@ package io.kserf.swim;
 import io.kserf.swim.table.Identities;
 import java.time.Duration;
 
-/** The LAN's settings, of which a test changes those that it needs. */
+/** The settings of the LAN profile, which a test can override. */
 public final class SwimSettings {
   private final SwimConfig config;
   private final Timing lan;
@@ -45,7 +45,7 @@ public final class SwimSettings {
     return new SwimSettings(name, address);
   }
 
-  /** Neither probes nor gossips: whatever is sent is an answer. */
+  /** Disables probes and gossip, so that the instance sends only replies. */
   public void quiet() {
     probeInterval = Duration.ZERO;
     gossipNodes = 0;

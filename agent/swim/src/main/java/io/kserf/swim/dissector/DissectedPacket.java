@@ -10,19 +10,21 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A datagram layer by layer, from the outside to the inside. For tools that show packets: an agent
- * decodes them with {@link PacketCodec}, which keeps the valid parts of a malformed packet.
+ * The layers of a datagram, from the outside to the inside, for tools that display packets. Members
+ * decode packets with {@link PacketCodec} instead, which keeps the valid parts of a malformed
+ * packet.
  *
- * @param label empty for none
- * @param encryption how it was encrypted; empty in clear
+ * @param label the cluster's label, or empty for none
+ * @param encryption how the datagram was encrypted, or empty for cleartext
  */
 public record DissectedPacket(
     String label, Optional<EncryptionDetails> encryption, PacketLayer content) {
 
   /**
-   * @param label of the cluster; if empty, the one at the beginning of the datagram
-   * @param keyring disabled for datagrams in clear; the bytes do not show whether they are
-   *     encrypted
+   * @param label the cluster's label. If it is empty, the label at the start of the datagram is
+   *     used
+   * @param keyring a disabled keyring for cleartext datagrams. The bytes alone do not show whether
+   *     a datagram is encrypted
    * @throws MalformedMessageException if any part is malformed
    */
   public static DissectedPacket open(byte[] datagram, String label, Keyring keyring) {
@@ -33,15 +35,15 @@ public record DissectedPacket(
       return new DissectedPacket(clusterLabel.text(), Optional.empty(), PacketLayer.open(content));
     }
     int length = datagram.length - from;
-    EncryptionDetails encryption =
-        PacketEncryption.decryptingOnly(keyring).open(datagram, from, length, clusterLabel.bytes());
+    var decryption = new PacketEncryption(keyring, PacketEncryption.NO_NONCES);
+    EncryptionDetails encryption = decryption.open(datagram, from, length, clusterLabel.bytes());
     return new DissectedPacket(
         clusterLabel.text(), Optional.of(encryption), PacketLayer.open(encryption.plaintext()));
   }
 
   /**
-   * Whether the datagram may be encrypted: the byte after the label is an encryption version. The
-   * same values are also message types, so only a key that fits proves it.
+   * Returns whether the byte after the label is an encryption version. The same values are also
+   * message types, so only successful decryption proves that the datagram is encrypted.
    */
   public static boolean mayBeEncrypted(byte[] datagram) {
     int from = new Label(Label.textIn(datagram)).header().length;

@@ -6,20 +6,21 @@ import io.kserf.swim.wire.Compression.DecompressedMessage;
 import io.kserf.swim.wire.EncryptionDetails;
 import io.kserf.swim.wire.Label;
 import io.kserf.swim.wire.Message;
+import io.kserf.swim.wire.PacketEncryption;
 import io.kserf.swim.wire.StreamCodec;
 import io.kserf.swim.wire.StreamFrameDecoder;
 import io.kserf.swim.wire.StreamRole;
 import java.util.Optional;
 
 /**
- * One message of a stream, with the layers around it. For tools that show streams.
+ * The message of a stream and the layers around it, for tools that display streams.
  *
- * @param label of the cluster, which only the client writes; empty for none
+ * @param label the cluster's label, or empty for none. Only the client writes it
  * @param writer the side that wrote the stream
- * @param encryption how it was encrypted; empty in clear
+ * @param encryption how the message was encrypted, or empty for cleartext
  * @param decompressed the decompressed message, if it was compressed
  * @param type the first byte of the message
- * @param trailingBytes how many bytes follow the message
+ * @param trailingBytes the number of bytes after the message
  */
 public record DissectedStream(
     String label,
@@ -31,13 +32,14 @@ public record DissectedStream(
     int trailingBytes) {
 
   /**
-   * Decodes what one side of a connection wrote. A label at the beginning means that this was the
-   * client; without labels both sides write the same format.
+   * Decodes the bytes that one side of a connection wrote. A leading label identifies that side as
+   * the client. Without labels, both sides use the same format.
    *
-   * @param stream the bytes of one side, with a message of at most 20 MiB
-   * @param label of the cluster; if empty, the one at the beginning of the stream
-   * @param keyring disabled for streams in clear
-   * @throws MalformedMessageException if it does not begin with one whole message of this cluster
+   * @param stream the bytes of one side, which contain a message of at most 20 MiB
+   * @param label the cluster's label. If it is empty, the label at the start of the stream is used
+   * @param keyring a disabled keyring for cleartext streams
+   * @throws MalformedMessageException if the stream does not start with a complete message for this
+   *     cluster
    */
   public static DissectedStream open(byte[] stream, String label, Keyring keyring) {
     String written = Label.textIn(stream);
@@ -49,7 +51,8 @@ public record DissectedStream(
     }
     byte[] whole = frame.bytes();
     String cluster = label.isEmpty() ? written : label;
-    StreamCodec.Layers layers = StreamCodec.decodingOnly(cluster, keyring).dissect(whole, writer);
+    var codec = new StreamCodec(cluster, false, keyring, PacketEncryption.NO_NONCES);
+    StreamCodec.Layers layers = codec.dissect(whole, writer);
     return new DissectedStream(
         cluster,
         writer,

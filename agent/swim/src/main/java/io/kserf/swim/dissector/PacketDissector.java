@@ -1,6 +1,5 @@
 package io.kserf.swim.dissector;
 
-import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.wire.Compound;
 import io.kserf.swim.wire.Compression;
@@ -17,13 +16,7 @@ final class PacketDissector {
   private int inflatedBytesLeft = PacketCodec.MAX_INFLATED_BYTES;
 
   PacketLayer open(byte[] bytes, int depth) {
-    int type = bytes.length == 0 ? -1 : bytes[0] & 0xff;
-    boolean isLayer = type == MessageType.COMPRESS || type == MessageType.COMPOUND;
-    if (isLayer && depth == PacketCodec.MAX_NESTING) {
-      throw new MalformedMessageException(
-          "layers are nested deeper than " + PacketCodec.MAX_NESTING);
-    }
-    return switch (type) {
+    return switch (PacketCodec.typeAt(bytes, 0, bytes.length, depth)) {
       case MessageType.COMPRESS -> openCompressed(bytes, depth);
       case MessageType.COMPOUND -> openParts(bytes, depth);
       default -> openSingle(bytes);
@@ -38,21 +31,19 @@ final class PacketDissector {
   }
 
   private PacketLayer openParts(byte[] bytes, int depth) {
-    Compound.requireLengths(bytes, 0, bytes.length);
+
     var lengths = new ArrayList<Integer>();
     var parts = new ArrayList<PacketLayer>();
-    int truncated =
-        Compound.split(
-            bytes,
-            0,
-            bytes.length,
-            (from, length) -> {
-              lengths.add(length);
-              parts.add(open(Arrays.copyOfRange(bytes, from, from + length), depth + 1));
-            });
-    if (truncated > 0) {
-      throw Compound.truncated(truncated);
-    }
+
+    Compound.split(
+        bytes,
+        0,
+        bytes.length,
+        (from, length) -> {
+          lengths.add(length);
+          parts.add(open(Arrays.copyOfRange(bytes, from, from + length), depth + 1));
+        });
+
     return new PacketLayer.Parts(lengths, parts);
   }
 

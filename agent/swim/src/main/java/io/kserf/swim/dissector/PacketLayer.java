@@ -9,9 +9,9 @@ import io.kserf.swim.wire.PacketCodec;
 import java.util.Arrays;
 import java.util.List;
 
-/** A layer of a datagram, inside of label and encryption. */
+/** One layer of a datagram, inside its label and encryption. */
 public sealed interface PacketLayer {
-  /** The first byte. */
+  /** Returns the type byte that starts this layer. */
   default int type() {
     return switch (this) {
       case Checksum _ -> MessageType.HAS_CRC;
@@ -26,24 +26,24 @@ public sealed interface PacketLayer {
    */
   record Checksum(int sum, PacketLayer inner) implements PacketLayer {}
 
-  /** LZW around another layer. */
+  /** An LZW-compressed layer. */
   record Compressed(DecompressedMessage decompressed, PacketLayer inner) implements PacketLayer {}
 
   /**
-   * A compound.
+   * A compound message.
    *
-   * @param lengths of the parts, in bytes
+   * @param lengths the length of each part in bytes
    */
   record Parts(List<Integer> lengths, List<PacketLayer> parts) implements PacketLayer {}
 
   /**
-   * A message, and how many bytes after it are not part of it: 0, unless the sender has a defect or
-   * the bytes are not a message at all.
+   * A single message. {@code trailingBytes} counts the bytes after its end, and is 0 unless the
+   * sender is faulty or the bytes are not really a message.
    */
   record Single(int type, Message message, int trailingBytes) implements PacketLayer {}
 
   /**
-   * Decodes the layers inside of label and encryption, within the limits of {@link PacketCodec}.
+   * Decodes the layers inside the label and encryption, within the limits of {@link PacketCodec}.
    *
    * @throws MalformedMessageException if any part is malformed
    */

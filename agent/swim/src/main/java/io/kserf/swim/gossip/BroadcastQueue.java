@@ -13,11 +13,13 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
- * Queued broadcasts. The message that was sent least often goes first; among equals an urgent one,
- * then the longest that fits, then the newest. A message is sent at most once in each {@link
- * TransmitRound}. It is finished when it was sent as often as the size of the cluster requires.
+ * A queue of broadcasts. The message with the fewest transmissions is sent first. Ties are broken
+ * by urgency, then by the longest message that fits, then by the newest message. A message is sent
+ * at most once per {@link TransmitRound}, and is finished when it has been sent as often as the
+ * cluster size requires.
  *
- * <p>Not thread-safe. Named messages replace each other; {@link #prune} bounds the others.
+ * <p>Messages with the same name replace each other, and {@link #prune} limits all other messages.
+ * This class is not thread-safe.
  *
  * @param <T> an encoded message
  */
@@ -25,10 +27,12 @@ public final class BroadcastQueue<T> {
   private final IntSupplier retransmits;
   private final ToIntFunction<T> lengthOf;
 
-  /** Sorted: the last one is sent next. */
+  /** The last element is sent next. */
   private final NavigableSet<Broadcast<T>> waiting = new TreeSet<>();
 
-  /** Messages that the current round has sent. They may be sent again in the next one. */
+  /**
+   * Messages that were sent in the current round. They become available again in the next round.
+   */
   private final List<Broadcast<T>> sentInRound = new ArrayList<>();
 
   private Map<String, Broadcast<T>> named = new HashMap<>();
@@ -36,35 +40,35 @@ public final class BroadcastQueue<T> {
   private long currentRound;
 
   /**
-   * @param retransmits how often a message is sent, read at each take; see {@link
-   *     SwimConfig#retransmits}
-   * @param lengthOf how many bytes a message takes
+   * @param retransmits how many times a message is sent. It is read on each call of {@link #take};
+   *     see {@link SwimConfig#retransmits}
+   * @param lengthOf returns the length of a message in bytes
    */
   public BroadcastQueue(IntSupplier retransmits, ToIntFunction<T> lengthOf) {
     this.retransmits = retransmits;
     this.lengthOf = lengthOf;
   }
 
-  /** Queues a message that no other replaces. */
+  /** Queues a message that cannot be replaced. */
   public void add(T message) {
     add(message, () -> {});
   }
 
   /**
-   * Queues a message that no other replaces.
+   * Queues a message that cannot be replaced.
    *
-   * @param finished called once, when the message was sent often enough or was pruned; from within
-   *     {@link #take} or {@link #prune}
+   * @param finished called once, from {@link #take} or {@link #prune}, when the message has been
+   *     sent often enough or is pruned
    */
   public void add(T message, Runnable finished) {
     waiting.add(broadcast("", message, false, finished));
   }
 
   /**
-   * Queues a message in place of the one with the same name, if there is one: that one is finished.
+   * Queues a message. A queued message with the same name is replaced and counts as finished.
    *
-   * @param name not empty
-   * @param urgent whether it goes before other messages that were sent as often
+   * @param name a non-empty name
+   * @param urgent whether the message goes before other messages with the same transmission count
    */
   void add(String name, T message, boolean urgent, Runnable finished) {
     if (name.isEmpty()) {
@@ -86,8 +90,9 @@ public final class BroadcastQueue<T> {
   }
 
   /**
-   * Takes messages that this round has not taken yet, up to {@code limit} bytes. Each needs {@code
-   * overhead} bytes beyond its length. Taken messages count as sent. Callers must not change them.
+   * Takes up to {@code limit} bytes of messages that this round has not sent yet. Each message
+   * costs its length plus {@code overhead} bytes. The messages count as sent, and callers must not
+   * modify them.
    */
   public List<T> take(TransmitRound round, int overhead, int limit) {
     return take(round, overhead, limit, message -> false);
@@ -96,7 +101,7 @@ public final class BroadcastQueue<T> {
   /**
    * Takes messages as {@link #take(TransmitRound, int, int)} does.
    *
-   * @param isKnown messages that the receiver already has: sending them to it does not count
+   * @param isKnown selects messages that the receiver already has, which do not count as sent
    */
   List<T> take(TransmitRound round, int overhead, int limit, Predicate<T> isKnown) {
     if (round.number() != currentRound) {
@@ -125,7 +130,7 @@ public final class BroadcastQueue<T> {
         finished.add(broadcast);
       }
     }
-    // Callbacks come last, when the queue is consistent: they may add the next message.
+    // Callbacks may add messages, so they run last, when the queue is consistent again.
     finished.forEach(broadcast -> broadcast.finished.run());
     return messages;
   }
@@ -171,14 +176,14 @@ public final class BroadcastQueue<T> {
     }
   }
 
-  /** How many messages wait. */
+  /** Returns the number of queued messages. */
   public int size() {
     return waiting.size() + sentInRound.size();
   }
 
   private void forgetName(Broadcast<T> gone) {
     if (named.remove(gone.name, gone) && named.isEmpty()) {
-      // A map never shrinks, and a join fills it with a broadcast for each member.
+      // A HashMap never shrinks, and a join fills this map with one broadcast per member.
       named = new HashMap<>();
     }
   }
@@ -191,7 +196,10 @@ public final class BroadcastQueue<T> {
     final long id;
     final Runnable finished;
 
-    /** Part of the sort order: change it only while the broadcast is not in {@code waiting}. */
+    /**
+     * This field is part of the sort order. Change it only while the broadcast is not in {@code
+     * waiting}.
+     */
     int transmits;
 
     Broadcast(String name, T message, boolean urgent, int length, long id, Runnable finished) {
@@ -203,15 +211,17 @@ public final class BroadcastQueue<T> {
       this.finished = finished;
     }
 
-    /** A search key, sorted right after the messages of this length that were sent as often. */
+    /**
+     * Returns a key that sorts directly after all messages with this length and transmission count.
+     */
     Broadcast<T> searchKey(int maxLength) {
       var key = new Broadcast<>("", message, urgent, maxLength, Long.MAX_VALUE, finished);
       key.transmits = transmits;
       return key;
     }
 
-    /** The message to send first is the greatest. */
-    // No chain of comparators: it would take a tenth of gossip's CPU time in a busy cluster.
+    /** The greatest broadcast is sent first. */
+    // A comparator chain would take a tenth of the CPU time for gossip in a busy cluster.
     @Override
     public int compareTo(Broadcast<T> other) {
       if (transmits != other.transmits) {

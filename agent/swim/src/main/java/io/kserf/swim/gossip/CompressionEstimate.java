@@ -1,32 +1,32 @@
 package io.kserf.swim.gossip;
 
 /**
- * Estimates how many plain bytes fit into one compressed gossip packet, from the packets sent
- * before. The messages of a burst are alike and shrink to a third, so a packet holds three times as
- * many.
+ * Estimates from earlier packets how many uncompressed bytes fit into one compressed gossip packet.
+ * The messages of a burst are similar and compress to about a third of their size, so a packet can
+ * hold three times as many.
  */
 final class CompressionEstimate {
-  /** The upper limit: a lost packet should not lose too many messages. */
+  /** Limits how many messages are lost with a single packet. */
   static final int MAX_RATIO = 4;
 
-  /** The next packet may shrink a little less than the last one. */
+  /** Allows for the next packet compressing slightly worse than the previous packet. */
   private static final double SAFETY_FACTOR = 0.9;
 
   private double ratio = 1;
 
   /**
-   * The number of plain bytes to put into a packet that holds {@code room} bytes uncompressed.
-   * Never less than {@code room}.
+   * Returns how many uncompressed bytes to put into a packet with {@code room} bytes of space. The
+   * result is at least {@code room}.
    */
   int plainBytesFor(int room) {
     return (int) (room * ratio);
   }
 
   /**
-   * Updates the estimate with the size of a packet. Short packets are ignored: they shrink less
-   * than full ones.
+   * Updates the estimate with the sizes of a sent packet. Short packets are ignored, because they
+   * compress worse than full packets.
    *
-   * @param room what fits uncompressed
+   * @param room the space in a packet, in bytes
    */
   void update(int plainBytes, int sealedBytes, int room) {
     if (plainBytes > room / 2) {

@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the peers for eager gossip. All members form a few rings, each in a different order that
- * every member can compute. A member sends to the next living member on every ring. Without packet
- * loss this reaches all members; the same number of random peers would miss one in fifty (Voulgaris
- * and van Steen, "Hybrid Dissemination", Middleware 2007).
+ * Selects the peers for eager gossip. The members form several rings, each in a different order
+ * that every member can compute. A member sends to the next living member on each ring. Without
+ * packet loss, this reaches all members, whereas the same number of random peers would miss 1 in 50
+ * (Voulgaris and van Steen, "Hybrid Dissemination", Middleware 2007).
  */
 public final class DisseminationRings {
   /** Each ring sorts members by different bits of the same hash. */
@@ -24,7 +24,7 @@ public final class DisseminationRings {
   /** The neighbour on each ring, or null before the first search. */
   private final @Nullable String[] neighbourNames;
 
-  /** The distance to each neighbour, unsigned. */
+  /** The unsigned distance to each neighbour. */
   private final long[] distances;
 
   DisseminationRings(MemberTable table, String self, int count) {
@@ -35,7 +35,7 @@ public final class DisseminationRings {
     this.distances = new long[count];
   }
 
-  /** A member has joined, or is alive again: it may be closer than a neighbour. */
+  /** Checks whether a new or returning member is closer than a current neighbour. */
   void onMemberJoined(String name) {
     long hash = hash(name);
     for (int ring = 0; ring < neighbourNames.length; ring++) {
@@ -45,7 +45,7 @@ public final class DisseminationRings {
     }
   }
 
-  /** The neighbours on all rings, each once: as many as there are rings, or fewer. */
+  /** Returns the distinct neighbours. There is at most one per ring. */
   List<Member> neighbours() {
     var neighbours = new ArrayList<Member>(neighbourNames.length);
     for (int ring = 0; ring < neighbourNames.length; ring++) {
@@ -66,7 +66,7 @@ public final class DisseminationRings {
     return member == null || member.state().isGone() ? null : member;
   }
 
-  /** Searches all members. Needed only when a neighbour is gone. */
+  /** Scans all members, which is only necessary when a neighbour is gone. */
   private void search() {
     Arrays.fill(neighbourNames, null);
     for (Member member : table.members()) {
@@ -90,12 +90,12 @@ public final class DisseminationRings {
     }
   }
 
-  /** How far it is from one member to another on the first ring, unsigned. */
+  /** Returns the unsigned distance between two members on the first ring. */
   public static long distance(String from, String to) {
     return hash(to) - hash(from);
   }
 
-  /** Mixes the bits of the name's hash code: the last step of SplitMix64. */
+  /** Mixes the bits of the name's hash code with the finalizer of SplitMix64. */
   private static long hash(String name) {
     long z = name.hashCode();
     z = (z ^ z >>> 30) * 0xbf58476d1ce4e5b9L;

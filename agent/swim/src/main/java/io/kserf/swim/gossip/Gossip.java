@@ -6,7 +6,6 @@ import io.kserf.swim.runtime.TokenBucket;
 import io.kserf.swim.runtime.TransmitRound;
 import io.kserf.swim.table.Member;
 import io.kserf.swim.table.MemberTable;
-import io.kserf.swim.table.PeerSelector;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.Message.Alive;
 import io.kserf.swim.wire.Message.Dead;
@@ -15,17 +14,18 @@ import java.util.List;
 
 /**
  * Sends queued messages to a few random peers at each tick (SWIM §4.1). New messages are also sent
- * ahead of the ticks ("eager"), so that they reach all members in milliseconds instead of seconds.
- * The last copies are left for the ticks, so that a short packet loss does not lose the message.
+ * ahead of the ticks ("eager gossip"), so that they reach all members in milliseconds instead of
+ * seconds. The last copies are left for the ticks, so that a message survives a short period of
+ * packet loss.
  *
- * <p>Members that were declared dead recently still get gossip: if one is alive, it receives the
- * message about its death that way and refutes it (Lifeguard §IV).
+ * <p>Members that were recently declared dead still receive gossip. If such a member is alive, it
+ * learns of its declared death this way and refutes it (Lifeguard §IV).
  */
 public final class Gossip {
-  /** For a broadcast that no caller waits for. */
+  /** The callback for a broadcast that no caller waits for. */
   public static final Runnable NOT_AWAITED = () -> {};
 
-  /** About a minute of gossip. Messages dropped beyond that still spread by push/pull. */
+  /** This is about one minute of gossip. Messages that are dropped still spread by push/pull. */
   static final int MAX_QUEUED = 16_384;
 
   private static final long QUEUE_CHECK_NANOS = 30_000_000_000L;
@@ -40,7 +40,7 @@ public final class Gossip {
   private final MemberTable table;
   private final BroadcastQueue<OutboundMessage> queue;
   private final PacketSender packetSender;
-  private final PeerSelector peers;
+
   private final DisseminationRings disseminationRings;
   private final TokenBucket eagerBudget;
   private final long tickNanos;
@@ -49,22 +49,18 @@ public final class Gossip {
   private long lastTickNanos;
   private boolean isEagerScheduled;
 
-  /** The earliest time of the next eager round, and the pause after it. */
+  /** The earliest time of the next eager round. The next field is the pause after that round. */
   private long nextEagerNanos;
 
   private long eagerDelayNanos;
 
   public Gossip(
-      SwimContext context,
-      MemberTable table,
-      BroadcastQueue<OutboundMessage> queue,
-      PacketSender packetSender,
-      PeerSelector peers) {
+      SwimContext context, BroadcastQueue<OutboundMessage> queue, PacketSender packetSender) {
     this.context = context;
-    this.table = table;
+    this.table = context.table();
     this.queue = queue;
     this.packetSender = packetSender;
-    this.peers = peers;
+
     this.disseminationRings =
         new DisseminationRings(table, context.config().name(), pacing().eagerFanout());
     this.eagerBudget = new TokenBucket(pacing().extraBytesPerSecond(), now());
@@ -75,7 +71,7 @@ public final class Gossip {
     if (context.timing().gossipNodes() > 0 && tickNanos > 0) {
       isStarted = true;
       nextEagerNanos = now();
-      // A random delay, so that members that start together do not gossip in step.
+      // A random delay keeps members that start together from gossiping at the same moments.
       scheduleTick(context.random().nextLong(tickNanos));
     }
     context
@@ -86,17 +82,17 @@ public final class Gossip {
             () -> context.telemetry().sample("memberlist.queue.broadcasts", queue.size()));
   }
 
-  // What is gossiped
+  // Queueing messages
 
-  /** Gossips a message about a member. It replaces a queued one with the same name. */
+  /** Gossips a message about a member, replacing any queued message with the same name. */
   public void broadcast(String name, Message message) {
     broadcast(name, message, NOT_AWAITED);
   }
 
   /**
-   * Gossips a message, as {@link #broadcast(String, Message)} does.
+   * Gossips a message as {@link #broadcast(String, Message)} does.
    *
-   * @param finished called when all copies were sent, or another message has replaced this one
+   * @param finished called when all copies have been sent, or when the message is replaced
    */
   public void broadcast(String name, Message message, Runnable finished) {
     enqueue(name, message, finished);
@@ -110,8 +106,8 @@ public final class Gossip {
   }
 
   /**
-   * Announcements of this member itself are urgent. Messages about forged names can pile up while
-   * it has no peers, and must not delay them.
+   * This member's own announcements are urgent. Messages about forged names can pile up while it
+   * has no peers, and must not delay these announcements.
    */
   private void enqueue(String name, Message message, Runnable finished) {
     boolean isAboutSelf =
@@ -125,9 +121,11 @@ public final class Gossip {
     return queue.size();
   }
 
-  // At each tick
+  // Gossip ticks
 
-  /** Ticks pause while nothing is queued: wake-ups are the largest cost of an idle member. */
+  /**
+   * Ticks are paused while nothing is queued, because wake-ups are the main cost of an idle member.
+   */
   private void resumeTicks() {
     if (isStarted && !isTickScheduled) {
       scheduleTick(tickNanos - (now() - lastTickNanos) % tickNanos);
@@ -164,10 +162,10 @@ public final class Gossip {
   }
 
   /**
-   * Replaces the first peer by one that is known to respond, unless that one is selected already.
+   * Replaces the first peer with a peer that is known to respond, unless it is already selected.
    */
   private List<Member> withResponsive(List<Member> selected) {
-    Member responsive = peers.randomResponsive();
+    Member responsive = context.peers().randomResponsive();
     if (responsive == null || selected.contains(responsive)) {
       return selected;
     }
@@ -176,7 +174,7 @@ public final class Gossip {
     return others;
   }
 
-  /** Sends all queued messages, in as many packets as allowed. Returns false if there were none. */
+  /** Sends queued messages in as many packets as allowed. Returns false if nothing was queued. */
   private boolean sendQueued(Member peer) {
     TransmitRound round = packetSender.newRound();
     if (packetSender.gossip(peer, round) == 0) {
@@ -188,8 +186,8 @@ public final class Gossip {
 
   private List<Member> selectPeers(int count) {
     return pacing().roundRobinPeers()
-        ? peers.inTurn(count, this::isPeer)
-        : peers.random(count, this::isPeer);
+        ? context.peers().inTurn(count, this::isPeer)
+        : context.peers().random(count, this::isPeer);
   }
 
   private boolean isPeer(Member member) {
@@ -201,9 +199,9 @@ public final class Gossip {
     };
   }
 
-  // Ahead of the ticks
+  // Eager gossip
 
-  /** Schedules an eager round for a new message, queued here or at the delegate. */
+  /** Schedules an eager round for a new message in this queue or in the delegate's queue. */
   public void scheduleEagerGossip() {
     resumeTicks();
     if (isStarted && !isEagerScheduled && leavesCopiesForTicks()) {
@@ -214,8 +212,8 @@ public final class Gossip {
   }
 
   /**
-   * Doubles the pause while new messages keep coming. Each eager round costs a packet per peer,
-   * which could use up all CPU time of a small container.
+   * Doubles the pause while new messages keep arriving. Each eager round costs one packet per peer,
+   * which could otherwise use all CPU time of a small container.
    */
   private long doubledDelay() {
     long longest = tickNanos / MIN_EAGER_ROUNDS_PER_TICK;
@@ -228,16 +226,16 @@ public final class Gossip {
   }
 
   /**
-   * Whether a broadcast has more copies than a tick has peers, so that some are left for the ticks.
-   * With fewer copies, as in a small cluster on one host, two ticks could send to one peer twice
-   * and to another never.
+   * Returns whether a broadcast has more copies than a tick has peers, so that some copies remain
+   * for the ticks. With fewer copies, as in a small cluster on one host, two ticks could send to
+   * one peer twice and miss another.
    */
   private boolean leavesCopiesForTicks() {
     return pacing().eagerFanout() > 0
         && context.config().retransmits(table.size()) > context.timing().gossipNodes();
   }
 
-  /** Sends the same messages to each peer: each peer raises their transmit count by one. */
+  /** Sends the same messages to every peer. Each peer adds one to their transmission count. */
   private void sendEagerRound() {
     isEagerScheduled = false;
     nextEagerNanos = now() + eagerDelayNanos;
@@ -254,8 +252,8 @@ public final class Gossip {
   }
 
   /**
-   * The neighbours on all rings. If one member is the neighbour on several rings, other peers are
-   * added.
+   * Returns the ring neighbours. If a member is the neighbour on several rings, other peers fill
+   * the remaining places.
    */
   private List<Member> eagerPeers() {
     int count = eagerCopies();
@@ -270,8 +268,8 @@ public final class Gossip {
   }
 
   /**
-   * At most half of all copies, and one for each other member. A member that joins while a message
-   * spreads gets one of the copies that are left for the ticks.
+   * Uses about half of all copies, and at most one copy per other member. A member that joins while
+   * a message is spreading receives one of the copies that remain for the ticks.
    */
   private int eagerCopies() {
     int half = context.config().retransmits(table.size()) / 2 + 1;
@@ -279,8 +277,8 @@ public final class Gossip {
   }
 
   /**
-   * Sends up to {@code maxPackets} packets beyond those that Serf would send, while messages are
-   * queued and the byte budget lasts. Returns whether all messages were sent.
+   * Sends up to {@code maxPackets} packets in addition to Serf's, while messages are queued and the
+   * byte budget lasts. Returns whether all messages were sent.
    */
   private boolean sendWithinBudget(Member peer, TransmitRound round, int maxPackets) {
     long now = now();
@@ -294,7 +292,7 @@ public final class Gossip {
     return false;
   }
 
-  /** A member has joined, or is alive again. */
+  /** Called when a member joins or becomes alive again. */
   public void onMemberJoined(String name) {
     disseminationRings.onMemberJoined(name);
   }

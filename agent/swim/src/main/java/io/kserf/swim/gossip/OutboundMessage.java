@@ -4,16 +4,15 @@ import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.MessageCodec;
 
 /**
- * A message that is sent, perhaps many times, with its bytes in a datagram.
+ * A message and its encoded form, which is reused each time the message is sent.
  *
- * @param bytes shared by all packets that carry it: not to be changed
+ * @param bytes the encoded message. All packets share this array, so it must not be modified
  */
 public record OutboundMessage(Message message, byte[] bytes) {
   public static OutboundMessage encoded(Message message) {
     return new OutboundMessage(message, MessageCodec.encode(message));
   }
 
-  /** Its length in a datagram. */
   public int length() {
     return bytes.length;
   }

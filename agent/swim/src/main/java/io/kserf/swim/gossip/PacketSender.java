@@ -18,21 +18,21 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Sends datagrams, and fills the remaining room with queued broadcasts. Checksums follow
- * memberlist: receivers of gossip and suspicions get one according to their protocol version, all
- * others only if a member has their IP address as its name.
+ * Sends packets and fills their remaining space with queued broadcasts.
+ *
+ * <p>Checksums follow memberlist's rules. Gossip and suspicions carry a checksum if the receiver's
+ * protocol version supports it. Other packets carry a checksum only if a member's name equals the
+ * receiver's IP address.
  */
 public final class PacketSender {
   private static final int USER_TYPE_BYTES = 1;
   private static final int USER_OVERHEAD_BYTES = Compound.PART_OVERHEAD_BYTES + USER_TYPE_BYTES;
   private static final int CRC_PROTOCOL = 5;
 
-  /** A checksum, and the headers of UDP and IPv4. */
+  /** The size of a checksum plus the UDP and IPv4 headers. */
   private static final int BARE_OVERHEAD_BYTES = 5 + 28;
 
-  /**
-   * Up to this size, the table may be searched for an address, even if a forged packet causes it.
-   */
+  /** Up to this table size, a linear search is cheap enough even if forged packets trigger it. */
   private static final int SMALL_CLUSTER = 1024;
 
   private final SwimContext context;
@@ -46,21 +46,18 @@ public final class PacketSender {
   private boolean isUserTurn;
 
   public PacketSender(
-      SwimContext context,
-      MemberTable table,
-      BroadcastQueue<OutboundMessage> queue,
-      PacketCodec codec) {
+      SwimContext context, BroadcastQueue<OutboundMessage> queue, PacketCodec codec) {
     this.context = context;
-    this.table = table;
+    this.table = context.table();
     this.queue = queue;
     this.codec = codec;
   }
 
   /**
-   * Sends a message, and as many broadcasts as fit.
+   * Sends a message together with as many broadcasts as fit.
    *
-   * @throws SwimException if it could not be sent; a {@link SendFailedException} if the cause is
-   *     the receiver or the path to it
+   * @throws SwimException if the packet could not be sent. This is a {@link SendFailedException} if
+   *     the cause is the receiver or the path to it
    */
   public void send(Address to, Message message) {
     OutboundMessage outbound = OutboundMessage.encoded(message);
@@ -76,11 +73,11 @@ public final class PacketSender {
   }
 
   /**
-   * Sends a reply to an address that was given in a packet. A failure is only logged. Only a known
-   * member gets broadcasts as well. At any other address they would amplify a forged packet, and
-   * count as sent although no member has received them.
+   * Sends a reply to an address that a packet specified, and only logs a failure. Broadcasts are
+   * added only for known members. For any other address, they would amplify a forged packet and
+   * count as sent although no member received them.
    *
-   * @param name the member that has this address according to the packet
+   * @param name the name of the member at this address, according to the packet
    */
   public void reply(Address to, String name, Message message) {
     if (isMember(to, name)) {
@@ -134,25 +131,25 @@ public final class PacketSender {
     attempt(to.address(), () -> sendWithoutBroadcasts(to, message));
   }
 
-  /** Sends a user message, alone. A failure is only logged. */
+  /** Sends a user message without broadcasts, and only logs a failure. */
   public void sendUser(Address to, byte[] payload) {
     OutboundMessage outbound = OutboundMessage.encoded(new Message.User(payload));
     attempt(to, () -> transmit(to, List.of(outbound), isCrcReceiver(to)));
   }
 
-  /** A round in which everything that is queued may be sent. */
+  /** Starts a round that may send any queued message. */
   TransmitRound newRound() {
     return TransmitRound.ofAll(++rounds);
   }
 
-  /** A round for messages that were sent less than {@code maxTransmits} times. */
+  /** Starts a round for messages that were sent fewer than {@code maxTransmits} times. */
   TransmitRound eagerRound(int maxTransmits) {
     return new TransmitRound(++rounds, maxTransmits);
   }
 
   /**
-   * Sends a packet full of broadcasts that this round has not sent yet. Returns its length without
-   * compression, or 0 if there were none.
+   * Sends one packet of broadcasts that this round has not sent yet. Returns its uncompressed
+   * length, or 0 if there was nothing to send.
    */
   int gossip(Member to, TransmitRound round) {
     boolean isBurstAllowed = context.config().pacing().packetsPerPeer() > 1;
@@ -169,30 +166,30 @@ public final class PacketSender {
     return bytes;
   }
 
-  /** Bytes for messages in a packet whose parts are a compound. */
+  /** Returns the number of bytes that are available for the parts of a compound message. */
   private int room() {
     return context.config().wireOptions().udpBufferSize()
         - Compound.OVERHEAD_BYTES
         - codec.overhead();
   }
 
-  /** The most bytes that a delegate's broadcast may have: it must fit even uncompressed. */
+  /** Returns the maximum size of a delegate's broadcast, which must fit without compression. */
   public int maxUserBroadcastBytes() {
     return room() - USER_OVERHEAD_BYTES;
   }
 
   /**
-   * The room, the header of the compound, and the length field of the message that the packet was
-   * made for. Memberlist does not count that field when it adds broadcasts.
+   * Includes the compound header and the length field of the packet's main message. Memberlist does
+   * not count that field when it adds broadcasts.
    */
   private int maxCompoundBytes() {
     return Compound.OVERHEAD_BYTES + Compound.PART_OVERHEAD_BYTES + room();
   }
 
   /**
-   * Fills a packet. Membership messages go first, and the delegate's get the remaining room. With
-   * {@link Pacing#fairQueueing} the order changes with each packet, so that neither starves the
-   * other.
+   * Selects the broadcasts for a packet. Membership messages go first, and the delegate's messages
+   * get the remaining space. With {@link Pacing#fairQueueing}, the order alternates with each
+   * packet, so that neither kind starves the other.
    */
   private List<OutboundMessage> broadcasts(Address to, TransmitRound round, int room) {
     boolean userGoesFirst = context.config().pacing().fairQueueing() && isUserTurn;
@@ -212,7 +209,7 @@ public final class PacketSender {
     return parts;
   }
 
-  /** Adds what fits, and returns how many bytes that takes. */
+  /** Adds the membership messages that fit, and returns the number of bytes used. */
   private int addMembership(
       Address to, TransmitRound round, List<OutboundMessage> parts, int room) {
     int used = 0;
@@ -225,10 +222,10 @@ public final class PacketSender {
   }
 
   /**
-   * Alive messages also go to the member that they are about, in case another one claims its name.
-   * But such a copy does not count as sent: a new member is pinged so often that it could receive
-   * all copies. With only one other member it does count, or the message would stay queued for
-   * ever.
+   * An alive message is also sent to the member that it describes, in case another member claims
+   * the same name. That copy does not count as sent, because a new member is pinged so often that
+   * it could receive all copies. With only one other member the copy does count, or the message
+   * would stay queued forever.
    */
   private Predicate<OutboundMessage> isKnownTo(Address receiver) {
     boolean hasOthers = table.livingCount() > 2;
@@ -256,7 +253,7 @@ public final class PacketSender {
       throw new SendFailedException("no packet can be sent to " + to);
     }
     for (int i = 0; i < parts.size(); i += Compound.MAX_PARTS) {
-      // A loop: until the JIT compiles it, a java.util.stream takes a tenth of the time of an ack.
+      // Until the JIT has compiled it, a stream here would take a tenth of the time to send an ack.
       var messages = new ArrayList<byte[]>();
       for (OutboundMessage part :
           parts.subList(i, Math.min(i + Compound.MAX_PARTS, parts.size()))) {
@@ -283,8 +280,8 @@ public final class PacketSender {
   }
 
   /**
-   * When the last packet was handed to the network. Round trips start here, so that they do not
-   * include the time to encode it.
+   * Returns when the last packet was handed to the network. Round trips are measured from this
+   * time, so they exclude encoding.
    */
   public long lastSentNanos() {
     return lastSentNanos;
@@ -294,7 +291,7 @@ public final class PacketSender {
     return member.maxProtocol() >= CRC_PROTOCOL;
   }
 
-  /** As memberlist: if only the address is known, it looks for a member with that name. */
+  /** Looks for a member that is named after the IP address, as memberlist does. */
   private boolean isCrcReceiver(Address to) {
     Member namesake = table.find(to.ipText());
     return namesake != null && isCrcReceiver(namesake);

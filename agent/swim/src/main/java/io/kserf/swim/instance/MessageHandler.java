@@ -56,7 +56,7 @@ final class MessageHandler {
     }
   }
 
-  /** Returns the reply to the message of an accepted stream, or null to close it without one. */
+  /** Returns the reply for an accepted stream, or null to close the stream without a reply. */
   byte @Nullable [] onStream(Address from, byte[] request) {
     context.telemetry().count("memberlist.tcp.accept", 1);
     if (!sourceFilter.admit(from, "a stream")) {
@@ -76,8 +76,8 @@ final class MessageHandler {
 
   private @Nullable Message reply(Address from, Message request) {
     return switch (request) {
-      // Without payload, as in Serf: the round trip of a stream does not measure the network
-      // distance.
+      // As in Serf, the ack has no payload, because the round trip of a stream does not measure
+      // network distance.
       case Message.Ping ping ->
           pingResponder.isForUs(ping, from) && !pingResponder.isOwn(ping)
               ? new Message.Ack(ping.seqNo(), null)
@@ -91,7 +91,7 @@ final class MessageHandler {
     };
   }
 
-  /** The peer gets this member's state even if its own is rejected. */
+  /** The peer receives this member's state even if the peer's state is rejected. */
   private Message exchange(Address from, Message.PushPull remote) {
     Message local = pushPull.localState(remote.join());
     try {
@@ -129,8 +129,8 @@ final class MessageHandler {
   }
 
   /**
-   * With keys, errors that are reported to the peer come from decryption: suggests the likely
-   * cause.
+   * Suggests the likely cause. If keys are installed, errors that are reported to the peer come
+   * from decryption.
    */
   private String hint(MalformedMessageException cause) {
     return keyring.isEnabled() && cause.isReportedToPeer()
@@ -138,17 +138,17 @@ final class MessageHandler {
         : "";
   }
 
-  /** Handles the messages of one packet. An error in one of them does not affect the others. */
+  /** Handles the messages of one packet. An error in one message does not affect the others. */
   private final class Dispatch implements PacketCodec.Sink {
     private final Address from;
 
-    /** Taken before the packet is decoded, which is not part of a round trip. */
+    /** Recorded before decoding, so that round trip times exclude decoding. */
     private final long arrivedNanos = context.timers().nowNanos();
 
     /**
-     * A ping whose ack waits for a suspicion that follows in the packet, so that the ack carries
-     * the refutation. It waits for no other message: that would lengthen the round trip that the
-     * peer measures.
+     * A ping whose ack is held back while suspect messages follow in the same packet, so that the
+     * ack can carry the refutation. Waiting for other messages would inflate the round trip time
+     * that the peer measures.
      */
     private Message.@Nullable Ping pendingPing;
 

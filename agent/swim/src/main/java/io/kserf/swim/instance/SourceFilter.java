@@ -8,33 +8,35 @@ import io.kserf.swim.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts or drops input by its source address; see {@link AllowedSources}. This does not stop a
- * host that can forge source addresses, such as one on the same network: only an encryption key
- * does.
+ * Accepts or drops input by its source address; see {@link AllowedSources}. Only encryption
+ * protects against a host that can forge source addresses, such as a host on the same network.
  */
 final class SourceFilter {
   private final SwimContext context;
   private final AllowedSources allowedSources;
   private final MemberTable table;
 
-  SourceFilter(SwimContext context, MemberTable table) {
+  SourceFilter(SwimContext context) {
     this.context = context;
     this.allowedSources = context.config().allowedSources();
-    this.table = table;
+    this.table = context.table();
   }
 
-  /** Whether this address may send anything. If not, that is counted and logged. */
+  /** Returns whether input from this address is allowed. Rejected input is counted and logged. */
   boolean admit(Address from, String carrier) {
     if (allowedSources.allows(from)) {
       return true;
     }
     context
         .errors()
-        .sourceRejected(carrier + " from " + from, "the address is in no allowed network");
+        .sourceRejected(carrier + " from " + from, "the address is not in an allowed network");
     return false;
   }
 
-  /** Whether this address may send this message in a packet. If not, that is counted and logged. */
+  /**
+   * Returns whether this address may send this message in a packet. Rejected messages are counted
+   * and logged.
+   */
   boolean isCredible(Address from, Message message) {
     if (!allowedSources.strictSources()) {
       return true;
@@ -48,15 +50,16 @@ final class SourceFilter {
   }
 
   /**
-   * As {@link #isCredible}, for a stream. A joining member is not in the table yet, but its
-   * push/pull must list its address.
+   * Applies {@link #isCredible} to a stream. A joining member is not in the table yet, so its
+   * push/pull must list its address instead.
    */
   boolean isCredibleStream(Address from, Message message) {
     if (message instanceof Message.PushPull state
         && state.join()
         && allowedSources.strictSources()) {
       boolean listsItself = state.nodes().stream().anyMatch(node -> isSameHost(from, node.addr()));
-      return listsItself || refuse("a join from " + from, "it lists no member at that address");
+      return listsItself
+          || refuse("a join from " + from, "the join does not list a member at that address");
     }
     return isCredible(from, message);
   }
@@ -71,7 +74,7 @@ final class SourceFilter {
   private boolean statesOwnAddress(Address from, byte @Nullable [] stated) {
     return stated == null
         || isSameHost(from, stated)
-        || refuse("a ping from " + from, "it states another source address");
+        || refuse("a ping from " + from, "the ping states a different source address");
   }
 
   private static boolean isSameHost(Address from, byte @Nullable [] ip) {

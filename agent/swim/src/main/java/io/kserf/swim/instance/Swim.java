@@ -40,6 +40,7 @@ import io.kserf.swim.runtime.Timers;
 import io.kserf.swim.runtime.TransportFailures;
 import io.kserf.swim.table.Identities;
 import io.kserf.swim.table.Member;
+import io.kserf.swim.table.MemberState;
 import io.kserf.swim.table.MemberTable;
 import io.kserf.swim.table.PeerSelector;
 import io.kserf.swim.wire.PacketCodec;
@@ -53,11 +54,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SWIM protocol of one member, as an instance without I/O. Each entry point passes one input to
- * the class that handles it.
+ * The SWIM protocol of one member, as a state machine without I/O. Each entry point passes one
+ * input to the class that handles it.
  *
- * <p>Use it on one thread at a time. No call blocks, and input from the network never makes a call
- * throw: malformed packets and streams are counted and logged.
+ * <p>Use an instance from one thread at a time. No method blocks, and network input never causes an
+ * exception: malformed packets and streams are counted and logged.
  */
 public final class Swim {
 
@@ -73,16 +74,17 @@ public final class Swim {
   private final Gossip gossip;
   private final PushPull pushPull;
   private final LocalMember localMember;
-  private final PeerSelector peers;
+
   private final TransportFailures transportFailures;
   private final MessageHandler messageHandler;
   private final StreamTransport streamTransport;
 
   /**
-   * @param keyring may change at any time, between two calls
-   * @param identities shares equal identities between the instances of a process
-   * @param random for choices of the protocol (peers, shuffles, delays)
-   * @param nonces for encryption: cryptographically strong outside of simulations
+   * @param keyring the encryption keys, which may change between any two calls
+   * @param identities shares equal identities between the instances in a process
+   * @param random the source for protocol choices such as peers, probe order and delays
+   * @param nonces the source of encryption nonces, which must be cryptographically strong except in
+   *     simulations
    */
   public Swim(
       SwimConfig config,
@@ -116,6 +118,8 @@ public final class Swim {
             errors,
             errorBoundary,
             identities,
+            table,
+            new PeerSelector(table, random),
             random);
     this.localHealth = new LocalHealth(config.timing().awarenessMaxMultiplier(), telemetry);
     var queue =
@@ -125,35 +129,32 @@ public final class Swim {
     var streamCodec = new StreamCodec(wire.label(), wire.compression(), keyring, nonces);
     this.streamTransport = new StreamTransport(context, streamCodec);
     var acks = new PendingAcks();
-    this.packetSender = new PacketSender(context, table, queue, packetCodec);
-    this.peers = new PeerSelector(table, random);
+    this.packetSender = new PacketSender(context, queue, packetCodec);
+
     this.transportFailures = new TransportFailures(this.timers);
-    this.gossip = new Gossip(context, table, queue, packetSender, peers);
+    this.gossip = new Gossip(context, queue, packetSender);
     var incarnation = new Incarnation(this.timers);
-    var refutation = new Refutation(context, table, gossip, packetSender, localHealth, incarnation);
-    var conflicts = new AddressConflicts(context, table, packetSender, streamTransport);
-    var joinBurstSync = new JoinBurstSync(context, table);
+    var refutation = new Refutation(context, gossip, packetSender, localHealth, incarnation);
+    var conflicts = new AddressConflicts(context, packetSender, streamTransport);
+    var joinBurstSync = new JoinBurstSync(context);
     var membership =
-        new MembershipState(
-            context, table, gossip, packetSender, refutation, conflicts, joinBurstSync);
-    this.localMember = new LocalMember(context, table, incarnation, refutation, membership);
+        new MembershipState(context, gossip, packetSender, refutation, conflicts, joinBurstSync);
+    this.localMember = new LocalMember(context, incarnation, refutation, membership);
     this.failureDetector =
         new FailureDetector(
-            new Probe.Services(context, acks, packetSender, streamTransport, peers, true),
-            table,
+            new Probe.Services(context, acks, packetSender, streamTransport, true),
             localHealth,
             membership,
             refutation,
             conflicts,
             transportFailures);
     this.pushPull =
-        new PushPull(
-            context, table, streamTransport, membership, joinBurstSync, peers, transportFailures);
+        new PushPull(context, streamTransport, membership, joinBurstSync, transportFailures);
     var pingResponder = new PingResponder(context, acks, packetSender);
     this.messageHandler =
         new MessageHandler(
             context,
-            new SourceFilter(context, table),
+            new SourceFilter(context),
             keyring,
             packetCodec,
             streamTransport,
@@ -164,10 +165,11 @@ public final class Swim {
   }
 
   /**
-   * Adds this member to its own table and starts probes, gossip and push/pull. Call it once.
+   * Adds this member to its own table and starts probes, gossip and push/pull. Call this method
+   * once.
    *
-   * @param lastIncarnation the highest incarnation that an earlier run may have announced, 0 for
-   *     none
+   * @param lastIncarnation the highest incarnation that an earlier run may have announced, or 0 if
+   *     there was no earlier run
    */
   public void start(long lastIncarnation) {
     localMember.start(lastIncarnation);
@@ -185,7 +187,7 @@ public final class Swim {
 
   /**
    * Handles one complete message from an accepted stream. Returns the reply, or null to close the
-   * stream without one.
+   * stream without a reply.
    */
   public byte @Nullable [] onStream(Address from, byte[] request) {
     return timers.isStopped()
@@ -194,12 +196,12 @@ public final class Swim {
   }
 
   /**
-   * Does a push/pull with each address. Succeeds with the number of members that have answered, at
-   * most two seconds after the first answer; an empty list succeeds with 0. If no member answers,
-   * it fails with all reasons.
+   * Runs a push/pull with each address. Succeeds with the number of members that answered, at most
+   * two seconds after the first answer. An empty list succeeds with 0. If no member answers, the
+   * join fails with the reason for each address.
    *
-   * @param onAllSettled called when every address has answered or failed, which may be after {@code
-   *     done}: until then late answers to this join are merged. Not called if this member stops
+   * @param onAllSettled called when every address has answered or failed. This can be after {@code
+   *     done}, because late answers are still merged. It is not called if this member stops
    */
   public void join(
       List<JoinTarget> targets, Runnable onAllSettled, CompletionHandler<Integer> done) {
@@ -208,8 +210,8 @@ public final class Swim {
   }
 
   /**
-   * Does a push/pull with one address after the other, as long as {@code listener} wants the next
-   * one. An address that does not answer does not delay those after it.
+   * Runs a push/pull with one address after another for as long as {@code listener} requests more.
+   * An address that does not answer does not delay the remaining addresses.
    */
   public void joinEach(List<JoinTarget> targets, JoinListener listener) {
     if (!timers.isStopped()) {
@@ -218,16 +220,17 @@ public final class Swim {
   }
 
   /**
-   * Announces the delegate's current meta. Succeeds when all copies of the broadcast were sent. A
-   * {@code timeout} of zero means no limit.
+   * Announces the delegate's current metadata. Succeeds when all copies of the broadcast have been
+   * sent. A {@code timeout} of zero means no limit.
    */
   public void updateMeta(Duration timeout, CompletionHandler<Void> done) {
     perform(done, operation -> localMember.updateMeta(timeout, operation));
   }
 
   /**
-   * Announces that this member leaves. Succeeds when all copies of the broadcast were sent. The
-   * member still answers until {@link #stop()}. A {@code timeout} of zero means no limit.
+   * Announces that this member is leaving. Succeeds when all copies of the broadcast have been
+   * sent. The member keeps answering until {@link #stop()} is called. A {@code timeout} of zero
+   * means no limit.
    */
   public void leave(Duration timeout, CompletionHandler<Void> done) {
     perform(done, operation -> localMember.leave(timeout, operation));
@@ -239,32 +242,32 @@ public final class Swim {
     operations.failAll("this member has stopped");
   }
 
-  /** The delegate has a new broadcast, which need not wait for the next tick. */
+  /** Sends the delegate's new broadcasts without waiting for the next tick. */
   public void scheduleEagerGossip() {
     gossip.scheduleEagerGossip();
   }
 
   /**
-   * The most bytes that a delegate's broadcast may have to fit into a packet. Encryption takes some
-   * of them.
+   * Returns the size of the largest delegate broadcast that fits into a packet. A label and
+   * encryption reduce this size.
    */
   public int maxBroadcastBytes() {
     return packetSender.maxUserBroadcastBytes();
   }
 
   /**
-   * Whether this member may send a user message to an address that was given in a packet, directly
-   * or through a relay. The address of a member always may get one. Any other IP address gets only
-   * a few KiB a second, and each true result counts towards that.
+   * Returns whether this member may send a user message, directly or through a relay, to an address
+   * that a packet specified. Messages to members are always allowed. Any other IP address has a
+   * budget of a few KiB per second, and each allowed message is charged to it.
    *
-   * @param name the member that has this address according to the packet; if it is empty, any
-   *     member there counts, but only in a small cluster
+   * @param name the name of the member at this address, according to the packet. If the name is
+   *     empty, any member at the address is accepted, but only in a small cluster
    */
   public boolean reserveReply(Address to, String name, int messageBytes) {
     return packetSender.reserveReply(to, name, messageBytes);
   }
 
-  /** Checks whether a member of this name runs at an address: succeeds if it answers. */
+  /** Checks whether a member with this name runs at an address. Succeeds if the member answers. */
   public void verifyName(Address address, String name, CompletionHandler<Void> done) {
     perform(done, operation -> streamTransport.verifyName(address, name, operation));
   }
@@ -276,46 +279,44 @@ public final class Swim {
     }
   }
 
-  /** This member itself. Call it after {@link #start}. */
+  /** Returns this member's own record. Call this method only after {@link #start}. */
   public Member self() {
-    Member self = table.find(context.config().name());
-    if (self == null) {
-      throw new IllegalStateException("this member has not started yet");
-    }
-    return self;
+    return table.get(context.config().name());
   }
 
-  /** The current record of a member, or null if the name is unknown. */
+  /** Returns the current record of a member, or null if the name is unknown. */
   public @Nullable Member member(String name) {
     return table.find(name);
   }
 
-  /** A copy of the table: members in every state, this one included. */
+  /** Returns a copy of the table, with members in every state and including this member. */
   public Collection<Member> members() {
     return table.members();
   }
 
-  /** Up to {@code count} members other than this one that are {@code eligible}, at random. */
+  /** Returns up to {@code count} random {@code eligible} members, excluding this member. */
   public List<Member> randomPeers(int count, Predicate<Member> eligible) {
-    return peers.random(count, member -> !context.isSelf(member.name()) && eligible.test(member));
+    return context
+        .peers()
+        .random(count, member -> !context.isSelf(member.name()) && eligible.test(member));
   }
 
-  /** Members that are neither dead nor left, self included. */
+  /** Returns the number of alive and suspect members, including this member. */
   public int livingCount() {
     return table.livingCount();
   }
 
-  /** Members that only one of the two transports has reached, in the last five minutes. */
+  /** Returns the members that responded over only one transport in the last five minutes. */
   public List<TransportFailure> transportFailures() {
     return transportFailures.recent();
   }
 
-  /** The number of queued membership messages. */
+  /** Returns the number of queued membership messages. */
   public int queueDepth() {
     return gossip.queueDepth();
   }
 
-  /** Lifeguard's local health score: 0 is healthy. */
+  /** Returns Lifeguard's local health score, where 0 means healthy. */
   public int healthScore() {
     return localHealth.score();
   }

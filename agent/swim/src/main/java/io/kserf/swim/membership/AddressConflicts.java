@@ -16,17 +16,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members whose name is claimed from another address than the known one. While the known address
- * counts as alive, such a claim is ignored. But forged messages may have set that address, and in a
- * large cluster its next probe may be minutes away. So it is probed out of turn. If nothing answers
- * there, but the claimed address answers to that name, the known member is declared dead.
+ * Resolves claims to a member's name that come from a different address. Such a claim is ignored
+ * while the member is alive at its known address. However, the known address may come from forged
+ * messages, and in a large cluster its next probe can be minutes away. The known address is
+ * therefore probed out of turn. If it does not answer, but the claimed address answers to the name,
+ * the known member is declared dead.
  *
- * <p>After that, the name can move only with a higher incarnation. So the claimant gets a dead
- * message with the incarnation that it must exceed. Serf has no such rule, but the messages are
- * Serf's own.
+ * <p>After that, the name can move only with a higher incarnation, so the claimant is sent a dead
+ * message with the incarnation that it must exceed. Serf has no such rule, but the rule uses only
+ * Serf's messages.
  */
 public final class AddressConflicts {
-  /** Claims can be forged, so their number is bounded: a new one replaces the oldest. */
+  /** Claims can be forged, so their number is limited. A new claim replaces the oldest claim. */
   private static final int MAX_CONFLICTS = 64;
 
   private final SwimContext context;
@@ -41,17 +42,16 @@ public final class AddressConflicts {
   private record Claim(Address address, boolean isProbed) {}
 
   public AddressConflicts(
-      SwimContext context,
-      MemberTable table,
-      PacketSender packetSender,
-      StreamTransport streamTransport) {
+      SwimContext context, PacketSender packetSender, StreamTransport streamTransport) {
     this.context = context;
-    this.table = table;
+    this.table = context.table();
     this.packetSender = packetSender;
     this.streamTransport = streamTransport;
   }
 
-  /** An alive message claimed another address for a member, and was ignored. */
+  /**
+   * Records an alive message that was ignored because it claims a different address for a member.
+   */
   void onClaim(Member known, Address claimed) {
     if (!context.detection().isExtended() || context.isSelf(known.name())) {
       return;
@@ -70,7 +70,7 @@ public final class AddressConflicts {
     claims.put(known.name(), new Claim(claimed, false));
   }
 
-  /** The next member whose known address is to be probed out of turn, or null. */
+  /** Returns the next member to probe out of turn, or null if there is none. */
   public @Nullable Member nextToProbe() {
     for (Map.Entry<String, Claim> entry : claims.entrySet()) {
       if (!entry.getValue().isProbed()) {
@@ -89,7 +89,7 @@ public final class AddressConflicts {
   }
 
   /**
-   * A probe of the known address was not answered.
+   * Checks the claimed address after a probe of the known address has failed.
    *
    * @param onDead receives a dead message if the member answers at the claimed address
    */
@@ -114,7 +114,7 @@ public final class AddressConflicts {
     }
   }
 
-  /** A member was declared dead, by this one or another. */
+  /** Called when any member has declared {@code gone} dead. */
   void onDeath(Member gone) {
     Claim claim = claims.remove(gone.name());
     if (claim != null && !claim.address().equals(gone.address())) {

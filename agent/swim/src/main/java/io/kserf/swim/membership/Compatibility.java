@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the members of two clusters have compatible protocol versions. The version ranges of
- * all living members are intersected, and the current version of every member, in any state, must
- * be in that range. Otherwise the states are not merged.
+ * Checks that the members of two clusters use compatible protocol versions. The current version of
+ * every member, in any state, must lie in the intersection of the version ranges of all alive
+ * members. Otherwise, the states are not merged.
  */
 final class Compatibility {
   static final int VERSION_BYTES = 6;
@@ -21,7 +21,7 @@ final class Compatibility {
   private Compatibility() {}
 
   /**
-   * @throws SwimException that names a member with an incompatible version
+   * @throws SwimException if a member has an incompatible version. The message names that member
    */
   static void verify(List<Message.NodeState> remote, List<Member> local) {
     verify(remote, local, "protocol version", 0);
@@ -49,12 +49,12 @@ final class Compatibility {
     local.forEach(member -> common.check(member.name(), member.versions()));
   }
 
-  /** The six version bytes of a message. Missing ones are 0. */
+  /** Pads or truncates the version bytes of a message to six bytes. Missing bytes become 0. */
   static byte[] toSixBytes(byte @Nullable [] versions) {
     return versions == null ? new byte[VERSION_BYTES] : Arrays.copyOf(versions, VERSION_BYTES);
   }
 
-  /** Whether a member's own version range is valid. A missing range is accepted. */
+  /** Returns whether a member's own version range is valid. A missing range is accepted. */
   static boolean isPlausible(byte @Nullable [] versions) {
     if (versions == null || versions.length < 3) {
       return true;
@@ -64,7 +64,7 @@ final class Compatibility {
     return min != 0 && max != 0 && min <= max;
   }
 
-  /** An invalid range, as Serf's log shows it. */
+  /** Formats an invalid range as Serf's log does. */
   static String describe(byte @Nullable [] versions) {
     byte[] six = toSixBytes(versions);
     return "%d <= %d <= %d should be >0".formatted(six[0] & 0xff, six[2] & 0xff, six[1] & 0xff);

@@ -14,10 +14,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins a cluster by push/pull with several addresses, as each may belong to another part of a
- * split cluster. The next address is tried when an earlier one has answered or failed, or after 250
- * ms: an address without an answer takes ten seconds to fail, and must not delay the others (RFC
- * 8305 does the same for the addresses of a name).
+ * Joins a cluster by push/pull with several addresses, because each address may belong to a
+ * different partition. The next address is tried when an earlier attempt ends, or after 250 ms. An
+ * address that does not answer takes ten seconds to fail and must not delay the others. RFC 8305
+ * treats the addresses of a host name in the same way.
  */
 public final class Join {
   static final long ATTEMPT_DELAY_NANOS = 250_000_000;
@@ -41,7 +41,7 @@ public final class Join {
     this.listener = listener;
   }
 
-  /** Tries the next address, if there is one and it may be tried. */
+  /** Tries the next address, if the listener and the concurrency limit allow it. */
   public void tryNext() {
     if (nextAttempt != null) {
       nextAttempt.cancel();
@@ -68,7 +68,7 @@ public final class Join {
       return false;
     }
     if (!context.config().allowedSources().allows(address)) {
-      fail(target, address, "it is in none of the networks that are allowed here");
+      fail(target, address, "it is not in an allowed network");
       return false;
     }
     activeAttempts++;
@@ -92,7 +92,10 @@ public final class Join {
     listener.failed(target, reason);
   }
 
-  /** Recognises memberlist's error messages about keys. Their case depends on its version. */
+  /**
+   * Recognises the encryption errors that a peer sends as text. Their capitalisation depends on the
+   * peer's memberlist version.
+   */
   private static String advice(SwimException cause) {
     String text = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
     if (text.contains("no installed keys could decrypt")) {
@@ -106,13 +109,13 @@ public final class Join {
   }
 
   /**
-   * Reports the outcome of a join to its caller. One answer is success, and is reported soon,
-   * without waiting for addresses that do not answer. Later answers are still merged.
+   * Reports the outcome of a join to the caller. A single answer counts as success and is reported
+   * without waiting for unresponsive addresses to time out. Later answers are still merged.
    */
   public static final class Outcome implements JoinListener {
     /**
-     * How long to wait for other addresses after the first answer. Enough for a connection whose
-     * first packet was lost: TCP repeats it after a second.
+     * How long to wait for other addresses after the first answer. This is long enough for a
+     * connection whose first packet was lost, because TCP retransmits it after one second.
      */
     static final long WAIT_FOR_OTHERS_NANOS = 2_000_000_000;
 
@@ -125,7 +128,7 @@ public final class Join {
 
     /**
      * @param onAllSettled called when every address has answered or failed
-     * @param done gets the number of answers so far; 0 if there was no address
+     * @param done receives the number of answers so far, which is 0 if there were no addresses
      */
     public Outcome(Timers timers, Runnable onAllSettled, CompletionHandler<Integer> done) {
       this.timers = timers;

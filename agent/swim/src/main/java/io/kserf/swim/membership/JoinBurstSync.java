@@ -5,21 +5,22 @@ import io.kserf.swim.table.MemberTable;
 import java.util.function.Consumer;
 
 /**
- * Starts an extra push/pull when many members join at once, as when a cluster starts. Gossip
- * reaches almost all members, so among very many joins each member misses some. It would receive
- * them only with the next push/pull, which in a large cluster is minutes away. The extra push/pull
- * is repeated as long as it finds new members. Serf has no such rule.
+ * Starts an extra push/pull when many members join at once, for example when a cluster starts.
+ * Gossip reaches almost all members, so each member misses a few out of many joins. It would
+ * otherwise learn of them only at the next regular push/pull, which can be minutes away in a large
+ * cluster. The extra push/pull is repeated for as long as it finds new members. Serf has no such
+ * rule.
  */
 public final class JoinBurstSync {
   private static final int MIN_BURST_JOINS = 8;
 
-  /** In a large cluster, a burst has at least one join for this many members. */
+  /** In a large cluster, a burst requires at least one join per this many members. */
   private static final int MEMBERS_PER_JOIN = 10;
 
   /** After this long without a join, the burst is over. */
   private static final long MAX_JOIN_GAP_NANOS = 5_000_000_000L;
 
-  /** Gossip has spread the joins by then. */
+  /** The delay that gossip needs to spread the joins. */
   private static final long MIN_DELAY_NANOS = 1_000_000_000L;
 
   private final SwimContext context;
@@ -30,20 +31,20 @@ public final class JoinBurstSync {
   private boolean isEnabled;
   private boolean isScheduled;
 
-  public JoinBurstSync(SwimContext context, MemberTable table) {
+  public JoinBurstSync(SwimContext context) {
     this.context = context;
-    this.table = table;
+    this.table = context.table();
   }
 
   /**
-   * @param newSync does a push/pull with a random member, and calls back when it has succeeded
+   * @param newSync runs a push/pull with a random member, and calls its argument on success
    */
   void start(Consumer<Runnable> newSync) {
     sync = newSync;
     isEnabled = context.config().pacing().eagerFanout() > 0;
   }
 
-  /** A member has joined, or is alive again. */
+  /** Called when a member joins or becomes alive again. */
   void onMemberJoined() {
     long now = context.timers().nowNanos();
     recentJoins = now - lastJoinNanos > MAX_JOIN_GAP_NANOS ? 1 : recentJoins + 1;
@@ -61,14 +62,14 @@ public final class JoinBurstSync {
     }
   }
 
-  /** Members that this push/pull finds count for the next one. */
+  /** Resets the count, so that only members found from now on trigger another push/pull. */
   private void startSync() {
     isScheduled = false;
     recentJoins = 0;
     sync.accept(this::onSynced);
   }
 
-  /** This push/pull has found new members, so another one follows, after half the delay. */
+  /** If the push/pull found new members, another push/pull follows after half the delay. */
   private void onSynced() {
     if (recentJoins > 0) {
       schedule(MIN_DELAY_NANOS / 2);

@@ -3,19 +3,21 @@ package io.kserf.swim.membership;
 /** Decides which addresses {@code Swim.joinEach} tries, and receives the results. */
 @FunctionalInterface
 public interface JoinListener {
-  /** Whether to try this address now. If not, it is skipped, and all later ones too. */
+  /** Returns whether to try this address now. If not, all remaining addresses are skipped too. */
   boolean shouldTry(JoinTarget target);
 
-  /** A member answered there, and its state is merged. */
+  /** Called when a member has answered at the address and its state has been merged. */
   default void answered(JoinTarget target) {}
 
   /**
-   * No member could be reached there.
+   * Called when no member could be reached at the address.
    *
    * @param reason a sentence that names the address
    */
   default void failed(JoinTarget target, String reason) {}
 
-  /** Every address that was tried has answered or failed. Not called if the instance stops. */
+  /**
+   * Called when every attempted address has answered or failed, unless the instance stops first.
+   */
   default void ended() {}
 }

@@ -5,6 +5,7 @@ import io.kserf.swim.Address;
 /**
  * An address to join.
  *
- * @param name the name expected there, or empty; used in messages only, as Serf does not verify it
+ * @param name the expected name of the member, or empty. It is used only in messages, because Serf
+ *     does not verify it
  */
 public record JoinTarget(String name, Address address) {}

@@ -4,8 +4,8 @@ import io.kserf.swim.Telemetry;
 
 /**
  * Lifeguard's local health score (Lifeguard §IV.A). Missed acks, missing nacks and refutations
- * raise it, answered probes lower it. A member with a high score is probably slow itself, so it
- * gives others more time instead of suspecting them.
+ * raise the score, and answered probes lower it. A member with a high score is probably slow
+ * itself, so it gives other members more time instead of suspecting them.
  */
 public final class LocalHealth {
   private final int max;
@@ -13,32 +13,28 @@ public final class LocalHealth {
   private int score;
 
   /**
-   * @param multiplier one above the highest score
+   * @param multiplier the highest score plus 1
    */
   public LocalHealth(int multiplier, Telemetry telemetry) {
     this.max = Math.max(0, multiplier - 1);
     this.telemetry = telemetry;
   }
 
-  /** 0 is healthy. */
+  /** Returns the score, where 0 means healthy. */
   public int score() {
     return score;
   }
 
   public void improve() {
-    apply(-1);
+    worsen(-1);
   }
 
-  public void worsen(int by) {
-    apply(by);
-  }
-
-  /** The interval of a probe, stretched by the score. */
+  /** Scales a probe interval by the score. */
   public long stretch(long nanos) {
     return nanos * (score + 1);
   }
 
-  private void apply(int delta) {
+  public void worsen(int delta) {
     int before = score;
     score = Math.clamp((long) score + delta, 0, max);
     if (score != before) {

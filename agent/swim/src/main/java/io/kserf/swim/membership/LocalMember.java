@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Announces this member: that it is alive, its meta, and its leave.
+ * Announces that this member is alive, has new metadata, or is leaving.
  *
- * <p>An announcement is complete when all copies of its broadcast were sent, see {@link
+ * <p>An announcement is complete when all copies of its broadcast have been sent; see {@link
  * SwimConfig#retransmits}. A member without peers does not wait.
  */
 public final class LocalMember {
@@ -28,17 +28,16 @@ public final class LocalMember {
   private final Refutation refutation;
   private final MembershipState membership;
 
-  /** The current meta. Announcements that were delayed use it, too. */
+  /** The current metadata, which delayed announcements also use. */
   private byte[] meta = {};
 
   public LocalMember(
       SwimContext context,
-      MemberTable table,
       Incarnation incarnation,
       Refutation refutation,
       MembershipState membership) {
     this.context = context;
-    this.table = table;
+    this.table = context.table();
     this.incarnation = incarnation;
     this.refutation = refutation;
     this.membership = membership;
@@ -47,8 +46,8 @@ public final class LocalMember {
   /**
    * Announces this member for the first time.
    *
-   * @param lastIncarnation the highest incarnation that an earlier run may have announced, 0 for
-   *     none
+   * @param lastIncarnation the highest incarnation that an earlier run may have announced, or 0 if
+   *     there was no earlier run
    */
   public void start(long lastIncarnation) {
     incarnation.resume(lastIncarnation);
@@ -56,7 +55,7 @@ public final class LocalMember {
     announceAlive(Gossip.NOT_AWAITED);
   }
 
-  /** Announces the delegate's current meta. */
+  /** Announces the delegate's current metadata. */
   public void updateMeta(Duration timeout, CompletionHandler<Void> done) {
     if (refutation.isStopped()) {
       done.failed(new SwimException("this member has left and can no longer announce updates"));
@@ -71,7 +70,7 @@ public final class LocalMember {
     announce(this::announceAlive, timeout, "timeout waiting for update broadcast", done);
   }
 
-  /** Announces that this member leaves. Succeeds if it has left already. */
+  /** Announces that this member is leaving. Succeeds immediately if it has already left. */
   public void leave(Duration timeout, CompletionHandler<Void> done) {
     if (refutation.isStopped()) {
       CompletionHandler.succeed(done);
@@ -86,7 +85,7 @@ public final class LocalMember {
       String timeoutMessage,
       CompletionHandler<Void> done) {
     TimerScope timers = context.timers();
-    // Deferred, because broadcasts finish while a packet is being built.
+    // The callback is deferred, because broadcasts finish while a packet is being built.
     Runnable success = () -> timers.after(0, () -> CompletionHandler.succeed(done));
     if (table.livingCount() <= 1) {
       announcement.accept(Gossip.NOT_AWAITED);
@@ -105,8 +104,8 @@ public final class LocalMember {
   }
 
   /**
-   * Announces a new incarnation. If forged messages have raised this member's incarnation to the
-   * limit, it waits until the limit grows: a second at most.
+   * Announces a new incarnation. If forged messages have pushed the incarnation to its limit, the
+   * announcement waits up to one second for the limit to grow.
    */
   private void announceAlive(Runnable finished) {
     if (refutation.isStopped()) {

@@ -32,12 +32,13 @@ import org.jspecify.annotations.Nullable;
  * dead, i         alive or suspect                at most i
  * </pre>
  *
- * <p>So at the same incarnation the worse state wins. Only the member itself may announce a higher
- * incarnation. Messages about this member itself are handled by {@link Refutation}. A leave is a
- * dead message that the member sends about itself.
+ * <p>At the same incarnation, the worse state therefore wins. Only the member itself may announce a
+ * higher incarnation. Messages about this member itself are handled by {@link Refutation}. A leave
+ * is a dead message that the member sends about itself.
  *
- * <p>A message that changes a state or confirms a suspicion is gossiped on. All others are dropped.
- * The delegate is notified of joins, leaves, new meta, and suspects that are unreachable.
+ * <p>A message that changes a state or confirms a suspicion is gossiped to other members. All other
+ * messages are dropped. The delegate is notified of joins, leaves, new meta, and suspects that are
+ * unreachable.
  */
 public final class MembershipState {
   private final SwimContext context;
@@ -52,14 +53,13 @@ public final class MembershipState {
 
   public MembershipState(
       SwimContext context,
-      MemberTable table,
       Gossip gossip,
       PacketSender packetSender,
       Refutation refutation,
       AddressConflicts conflicts,
       JoinBurstSync joinBurstSync) {
     this.context = context;
-    this.table = table;
+    this.table = context.table();
     this.gossip = gossip;
     this.packetSender = packetSender;
     this.refutation = refutation;
@@ -85,13 +85,13 @@ public final class MembershipState {
       context
           .errors()
           .sourceRejected(
-              "the member " + alive.node() + " at " + address, "it is in no allowed network");
+              "the member " + alive.node() + " at " + address, "it is not in an allowed network");
       return;
     }
     Member known = table.find(alive.node());
     if (known == null) {
       if (table.isFull()) {
-        warn("memberlist: Ignoring " + alive.node() + ": there are too many members already");
+        warn("memberlist: Ignoring " + alive.node() + ": the member table is full");
         return;
       }
       known = placeholder(alive.node(), address);
@@ -113,7 +113,10 @@ public final class MembershipState {
     return table.isStale(alive.node(), alive.incarnation(), alive.addr(), alive.port());
   }
 
-  /** A known name at another address: the member has moved, or two members have the same name. */
+  /**
+   * Handles a known name at a different address. Either the member has moved, or two members have
+   * the same name.
+   */
   private void onOtherAddress(Alive alive, Address claimed, Member known) {
     if (mayMove(alive, known)) {
       context.log(
@@ -135,9 +138,9 @@ public final class MembershipState {
   }
 
   /**
-   * Whether a known name may move to another address. After a leave, any claim may move it. After a
-   * failure, only a claim with a higher incarnation may. So a member can take its name back from
-   * another address.
+   * Returns whether a known name may move to a different address. After a leave, any claim may move
+   * it. After a failure, the claim needs a higher incarnation, so that a member can take its name
+   * back from another address.
    */
   private boolean mayMove(Alive claim, Member known) {
     return switch (known.state()) {
@@ -183,9 +186,9 @@ public final class MembershipState {
   }
 
   /**
-   * Merges a cluster's state into a member that has just joined, without gossiping it. The other
-   * members have this state already. In a large cluster, gossiping it would take millions of
-   * messages, which would delay new ones. Serf's members do gossip it.
+   * Merges a cluster's state into a member that has just joined, without gossiping that state as
+   * Serf does. The other members already have it. In a large cluster, gossiping it would take
+   * millions of messages and delay new messages.
    */
   void withoutGossip(Runnable merging) {
     isGossiping = context.config().pacing().eagerFanout() == 0;
@@ -238,8 +241,8 @@ public final class MembershipState {
   }
 
   /**
-   * A broadcast replaces the queued one with the same name. But each member needs several reports
-   * of a silent port to know that the suspect is unreachable, so these must not replace each other.
+   * A broadcast replaces a queued broadcast with the same name. Reports of a silent port need
+   * distinct names, because each member needs several of them to consider the suspect unreachable.
    */
   private static String broadcastName(Suspect report, Suspicion suspicion) {
     return report.port() == PortState.SILENT
@@ -248,7 +251,8 @@ public final class MembershipState {
   }
 
   /**
-   * Starts a suspicion. An earlier one of the same member ends: it was about an older incarnation.
+   * Starts a suspicion and cancels any earlier suspicion of the member, which concerned an older
+   * incarnation.
    */
   private Suspicion startSuspicion(
       Member known, long incarnation, SuspicionTimeout timeout, Suspicion.Cause cause) {
@@ -262,9 +266,9 @@ public final class MembershipState {
   }
 
   /**
-   * This member has probed another one, and got no answer.
+   * Suspects a member that did not answer this member's probe.
    *
-   * @param port what its port did
+   * @param port the observed state of the target's port
    */
   public void onProbeFailed(Member target, PortState port) {
     context.log(
@@ -278,7 +282,10 @@ public final class MembershipState {
     conflicts.onProbeFailed(target, this::onDead);
   }
 
-  /** A member has answered after its probe had ended. If it is suspect, all members are told. */
+  /**
+   * Handles an answer that arrived after its probe ended. If the member is suspect, the late answer
+   * is gossiped to all members.
+   */
   public void onLateAnswer(Member target) {
     Suspicion suspicion = suspicions.get(target.name());
     if (suspicion != null) {
@@ -355,14 +362,15 @@ public final class MembershipState {
     if (known.state() == MemberState.SUSPECT && !dead.isLeave()) {
       context.sampleSince("memberlist.detection", known.stateSinceNanos());
     }
-    // HashiCorp's members do not tell it, but Kserf's may have when they suspected the member.
+    // HashiCorp's members do not report the port state, but Kserf members may have reported it
+    // during the suspicion.
     PortState port =
         dead.port() == PortState.UNKNOWN && suspicion != null
             ? suspicion.timeout().port()
             : dead.port();
     cancelSuspicion(dead.node());
     if (dead.isLeave()) {
-      // Waits for the tick, so that Serf's leave intent arrives first. Without the intent, members
+      // Wait for the tick, so that Serf's leave intent arrives first. Without the intent, members
       // would report a failure.
       gossip.broadcastAtNextTick(dead.node(), dead, finished);
     } else {
@@ -379,8 +387,9 @@ public final class MembershipState {
   }
 
   /**
-   * Whether another member declares a member dead that was not suspected. If a member crashes, all
-   * others receive a suspicion seconds before. So probably only the declaring member is cut off.
+   * Returns whether another member has declared a member dead without a prior suspicion. After a
+   * real crash, all members receive a suspicion seconds earlier, so the declaring member is
+   * probably the one that is disconnected.
    */
   private boolean needsVerification(Dead dead, Member known) {
     return context.detection().isExtended()
@@ -389,7 +398,7 @@ public final class MembershipState {
         && !context.isSelf(dead.from());
   }
 
-  /** Notifies the member and gives it one probe interval to refute. If it does not, it is dead. */
+  /** Notifies the member and declares it dead unless it refutes within one probe interval. */
   private void verify(Dead dead, Member known) {
     long probeInterval = context.timing().probeInterval().toNanos();
     var timeout =
@@ -399,16 +408,16 @@ public final class MembershipState {
         .notifySuspect();
   }
 
-  // Which claims are accepted
+  // Validation of claims
 
   private void requirePlausible(long claimed, Member known) {
     Incarnation.requirePlausible(claimed, known, context.timers());
   }
 
   /**
-   * Checks an alive message and returns its address. Port 0 stands for this member's own port.
+   * Validates an alive message and returns its address. Port 0 means this member's own port.
    *
-   * @throws MalformedMessageException if the address, the name or the meta is invalid
+   * @throws MalformedMessageException if the address, the name or the metadata is invalid
    */
   private Address addressIn(Alive alive) {
     Address address = Address.of(orEmpty(alive.addr()), context.portOrDefault(alive.port()));
@@ -427,7 +436,7 @@ public final class MembershipState {
     int metaLength = orEmpty(alive.meta()).length;
     if (metaLength > Identity.MAX_META_BYTES) {
       throw new MalformedMessageException(
-          "'%s' comes with %d bytes of meta, but %d are allowed"
+          "'%s' has %d bytes of metadata, but only %d are allowed"
               .formatted(alive.node(), metaLength, Identity.MAX_META_BYTES));
     }
     return address;
@@ -447,7 +456,10 @@ public final class MembershipState {
     return claimed.equals(known) ? known : context.identities().shared(claimed);
   }
 
-  /** A placeholder for an unknown member. It is dead, so that any alive message changes it. */
+  /**
+   * Creates a record for an unknown member. Its state is dead, so that any alive message updates
+   * it.
+   */
   private static Member placeholder(String name, Address address) {
     var identity = new Identity(name, address, new byte[0], Compatibility.toSixBytes(null));
     return new Member(identity, 0, MemberState.DEAD, 0);
@@ -461,7 +473,7 @@ public final class MembershipState {
     return context.timers().nowNanos();
   }
 
-  /** Rate-limited, because any host can cause these lines. */
+  /** Logs with a rate limit, because any host can trigger these warnings. */
   private void warn(String line) {
     context.errors().rejected(() -> line);
   }

@@ -12,18 +12,17 @@ import io.kserf.swim.runtime.TransportFailures;
 import io.kserf.swim.table.Member;
 import io.kserf.swim.table.MemberState;
 import io.kserf.swim.table.MemberTable;
-import io.kserf.swim.table.PeerSelector;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.Message.NodeState;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Exchanges the full state of two members over TCP: at a join, and periodically with a random
- * member. This repairs what gossip has lost.
+ * Exchanges the full state with another member over TCP, during a join and periodically with a
+ * random member. This repairs updates that gossip has lost.
  */
 public final class PushPull {
-  /** Up to this many members the interval stays as configured. */
+  /** The configured interval applies up to this cluster size. */
   private static final int SCALING_THRESHOLD = 32;
 
   private final SwimContext context;
@@ -31,28 +30,24 @@ public final class PushPull {
   private final StreamTransport streamTransport;
   private final MembershipState membership;
   private final JoinBurstSync joinBurstSync;
-  private final PeerSelector peers;
+
   private final TransportFailures transportFailures;
 
-  /**
-   * The earliest time of the next periodic push/pull. One that another member starts postpones it.
-   */
+  /** The earliest time of the next periodic push/pull. An inbound push/pull postpones it. */
   private long earliestNextNanos;
 
   public PushPull(
       SwimContext context,
-      MemberTable table,
       StreamTransport streamTransport,
       MembershipState membership,
       JoinBurstSync joinBurstSync,
-      PeerSelector peers,
       TransportFailures transportFailures) {
     this.context = context;
-    this.table = table;
+    this.table = context.table();
     this.streamTransport = streamTransport;
     this.membership = membership;
     this.joinBurstSync = joinBurstSync;
-    this.peers = peers;
+
     this.transportFailures = transportFailures;
   }
 
@@ -74,8 +69,8 @@ public final class PushPull {
   }
 
   /**
-   * The time between two push/pulls. It grows by one interval with each doubling beyond 32 members,
-   * so that large clusters are not overloaded. As in memberlist.
+   * Returns the time between push/pulls. As in memberlist, it grows by one base interval for each
+   * doubling beyond 32 members, so that large clusters are not overloaded.
    */
   static long intervalNanos(long baseNanos, int members) {
     int doublings = 0;
@@ -96,10 +91,10 @@ public final class PushPull {
   }
 
   /**
-   * Merges the state of a peer that has started a push/pull. Both sides have the same state
-   * afterwards, so this member's own next push/pull is postponed. A join does not count, as a
-   * joining member has little state. In a small cluster nothing is postponed: there more push/pulls
-   * cost little, and repair lost gossip sooner.
+   * Merges the state of a peer that started a push/pull. Both sides then have the same state, so
+   * this member postpones its own next push/pull. Joins do not count, because a joining member has
+   * little state. Small clusters postpone nothing, because their push/pulls are cheap and repair
+   * lost gossip sooner.
    */
   public void mergeRequest(Message.PushPull remote) {
     merge(remote);
@@ -111,11 +106,11 @@ public final class PushPull {
   }
 
   private void sync(Runnable done) {
-    Member responsive = peers.randomResponsive();
+    Member responsive = context.peers().randomResponsive();
     List<Member> selected =
         responsive != null && context.random().nextBoolean()
             ? List.of(responsive)
-            : peers.random(1, this::isPeer);
+            : context.peers().random(1, this::isPeer);
     for (Member peer : selected) {
       context.log(
           Log.Level.DEBUG, () -> "memberlist: Initiating push/pull sync with: " + peer.identity());
@@ -179,7 +174,7 @@ public final class PushPull {
     CompletionHandler.succeed(done);
   }
 
-  /** This member's full state, itself included. */
+  /** Returns the state of all known members, including this member. */
   public Message.PushPull localState(boolean join) {
     for (MemberState state : MemberState.values()) {
       context
@@ -192,10 +187,10 @@ public final class PushPull {
   }
 
   /**
-   * Merges a peer's state. Malformed entries are skipped.
+   * Merges a peer's state and skips malformed entries.
    *
-   * @throws SwimException if the protocol versions of two members are incompatible; then nothing is
-   *     merged
+   * @throws SwimException if two members have incompatible protocol versions, in which case nothing
+   *     is merged
    */
   void merge(Message.PushPull remote) {
     Compatibility.verify(remote.nodes(), table.members());
@@ -209,8 +204,8 @@ public final class PushPull {
 
   /**
    * A member that joins a large cluster does not gossip the state that it receives. In a small
-   * cluster it does: with the seed's gossip alone, members that join at the same time could miss
-   * each other.
+   * cluster it does, because members that join at the same time could miss each other if only the
+   * seed gossiped.
    */
   private void mergeAll(List<NodeState> nodes) {
     if (table.size() == 1 && nodes.size() > SCALING_THRESHOLD) {
@@ -225,8 +220,9 @@ public final class PushPull {
   }
 
   /**
-   * Handles an entry like a gossip message. A dead member becomes only suspect, accused by this
-   * member, so that it can still refute. A leave is final: only the member itself announces it.
+   * Handles an entry like a gossip message. A dead member only becomes suspect, with this member as
+   * the accuser, so that it can still refute. A leave is final, because only the member itself
+   * announces it.
    */
   private void apply(NodeState entry) {
     switch (MemberState.ofWire(entry.state())) {

@@ -14,16 +14,18 @@ import io.kserf.swim.wire.Message.Suspect;
 import java.util.Arrays;
 
 /**
- * Refutes false claims about this member: announces that it is alive, with an {@link Incarnation}
- * above the claimed one (SWIM §4.2). False claims are that it is suspect or dead, and an alive
- * message with meta or versions that it does not have.
+ * Refutes false claims about this member by announcing that it is alive, with an {@link
+ * Incarnation} above the claimed value (SWIM §4.2). A false claim is a suspect message, a dead
+ * message, or an alive message with the wrong metadata or versions.
  *
- * <p>If a member repeats an accusation that was refuted, gossip has not reached it. With extended
- * failure detection this member then sends it the refutation directly. Serf has no such rule, but
- * the messages are Serf's own.
+ * <p>If a member repeats an accusation that was already refuted, it has missed the gossip. With
+ * extended failure detection, this member then sends it the refutation directly. Serf has no such
+ * rule, but the rule uses only Serf's messages.
  */
 public final class Refutation {
-  /** The most refutations sent directly to accusers in a second: accusations can be forged. */
+  /**
+   * Limits the refutations that are sent directly to accusers, because accusations can be forged.
+   */
   private static final int MAX_RESENDS_PER_SECOND = 100;
 
   private final SwimContext context;
@@ -34,25 +36,22 @@ public final class Refutation {
   private final Incarnation incarnation;
   private final TokenBucket resendBudget;
 
-  /** The highest claimed incarnation whose refutation has to wait; 0 for none. */
+  /** The highest claimed incarnation whose refutation is postponed, or 0 if there is none. */
   private long postponedClaim;
 
-  /**
-   * The last incarnation announced to HashiCorp's members above the limit; 0 if none was needed.
-   */
+  /** The last incarnation above the limit that was announced for HashiCorp's members, or 0. */
   private long incarnationAboveLimit;
 
   private boolean isStopped;
 
   public Refutation(
       SwimContext context,
-      MemberTable table,
       Gossip gossip,
       PacketSender packetSender,
       LocalHealth localHealth,
       Incarnation incarnation) {
     this.context = context;
-    this.table = table;
+    this.table = context.table();
     this.gossip = gossip;
     this.packetSender = packetSender;
     this.localHealth = localHealth;
@@ -60,7 +59,10 @@ public final class Refutation {
     this.resendBudget = new TokenBucket(MAX_RESENDS_PER_SECOND, context.timers().nowNanos());
   }
 
-  /** An alive message with this member's name and address, which may be its own announcement. */
+  /**
+   * Handles an alive message with this member's name and address, which may be its own
+   * announcement.
+   */
   void onAlive(Alive alive) {
     Member self = self();
     boolean isTrue =
@@ -94,8 +96,8 @@ public final class Refutation {
   }
 
   /**
-   * Whether an accusation is not refuted yet. If it is, the accuser has missed the refutation, and
-   * gets it again.
+   * Returns whether an accusation still needs a refutation. If it was already refuted, the accuser
+   * has missed the refutation and is sent another copy.
    */
   private boolean mustRefute(long claimed, String accuser) {
     if (isStopped) {
@@ -121,9 +123,9 @@ public final class Refutation {
   }
 
   /**
-   * Refutes a claim, now or as soon as the limit allows a higher incarnation. As in memberlist, the
-   * broadcast is queued under this member's address, not its name: so it never replaces an
-   * announcement that a caller waits for.
+   * Refutes a claim now, or as soon as the limit allows a higher incarnation. As in memberlist, the
+   * broadcast is queued under this member's address instead of its name, so it never replaces an
+   * announcement that a caller is waiting for.
    */
   private void refute(long claimed) {
     if (!incarnation.canRaiseAbove(claimed)) {
@@ -180,9 +182,9 @@ public final class Refutation {
   }
 
   /**
-   * Refutes a claim above {@link Incarnation#limit}. HashiCorp's members accept such a claim, so
-   * they get an announcement with a still higher incarnation. Kserf's members ignore both, and this
-   * member does not adopt that incarnation.
+   * Refutes a claim above {@link Incarnation#limit}. HashiCorp's members accept such claims, so
+   * they need an announcement with an even higher incarnation. Kserf members ignore both messages,
+   * and this member does not adopt that incarnation.
    */
   private void refuteAboveLimit(long claimed) {
     if (Math.max(incarnationAboveLimit, claimed) < Member.MAX_INCARNATION) {
@@ -203,9 +205,10 @@ public final class Refutation {
   }
 
   /**
-   * Stops refuting claims, because this member leaves.
+   * Stops refuting claims because this member is leaving.
    *
-   * @return the incarnation to leave with, which covers claims that are not refuted yet
+   * @return the incarnation for the leave message, which also covers claims that have not been
+   *     refuted yet
    */
   long stop() {
     isStopped = true;
@@ -225,12 +228,12 @@ public final class Refutation {
     return isStopped;
   }
 
-  /** The name of these broadcasts in the queue, which no member has. */
+  /** Returns a queue name for these broadcasts that no member uses. */
   private String aboveLimitName() {
     return context.config().advertise() + " above the limit";
   }
 
-  /** Rate-limited, because any host can cause these lines. */
+  /** Logs with a rate limit, because any host can trigger these warnings. */
   private void warn(String refuted) {
     context.errors().rejected(() -> "memberlist: Refuting " + refuted);
   }

@@ -9,19 +9,20 @@ import io.kserf.swim.wire.PortState;
 import java.util.function.Consumer;
 
 /**
- * The suspicion of one member (SWIM §4.2). If it does not refute within the {@link
+ * The suspicion of one member (SWIM §4.2). If the suspect does not refute within the {@link
  * SuspicionTimeout}, it is declared dead.
  *
- * <p>With extended failure detection this member notifies the suspect directly, by Serf's own
- * message, so that it can refute in time. Gossip alone reaches each member only with high
- * probability.
+ * <p>Gossip reaches each member only with high probability. With extended failure detection, this
+ * member therefore also sends Serf's suspect message directly to the suspect, so that it can refute
+ * in time.
  */
 final class Suspicion {
   /** The message that started a suspicion. */
   enum Cause {
     SUSPECT_MESSAGE,
     /**
-     * A member declares the suspect dead, without a suspicion before. The suspicion verifies that.
+     * Another member declared the suspect dead without a prior suspicion, and this suspicion
+     * verifies that claim.
      */
     DEAD_MESSAGE
   }
@@ -34,16 +35,16 @@ final class Suspicion {
   private final Consumer<Suspicion> onTimeout;
   private final long roundTripNanos;
 
-  /** Fires at the next notification or, after the last one, at the end of the timeout. */
+  /** Fires at the next notification, or at the end of the timeout if no notification remains. */
   private Timers.ScheduledTask timer;
 
   private boolean notificationsDone;
 
-  /** When the answer to the last notification must have arrived. */
+  /** The deadline for the answer to the last notification. */
   private long answerDueNanos;
 
   /**
-   * @param onTimeout called once, unless the suspicion is cancelled before
+   * @param onTimeout called once, unless the suspicion is cancelled first
    */
   Suspicion(
       SwimContext context,
@@ -72,12 +73,12 @@ final class Suspicion {
     return timeout;
   }
 
-  /** Whether this suspicion verifies a death that {@code declarer} has declared. */
+  /** Returns whether this suspicion is verifying a dead message from {@code declarer}. */
   boolean isVerificationOf(String declarer) {
     return isVerification && timeout.isAccusedBy(declarer);
   }
 
-  /** Counts another accusation. Returns whether it was news, and should be gossiped. */
+  /** Counts another accusation. Returns whether it adds information and should be gossiped. */
   boolean confirm(Message.Suspect accusation) {
     boolean usesPorts = context.detection().isExtended();
     PortState port = usesPorts ? accusation.port() : PortState.UNKNOWN;
@@ -89,7 +90,7 @@ final class Suspicion {
     return true;
   }
 
-  /** The suspect has refuted, or is gone for good. */
+  /** Ends the suspicion because the suspect has refuted, failed or left. */
   void cancel() {
     timer.cancel();
   }
@@ -103,7 +104,7 @@ final class Suspicion {
     }
   }
 
-  /** The last notification leaves a round trip for the answer, even if that exceeds the timeout. */
+  /** The last notification always allows one round trip for the answer, even beyond the timeout. */
   private Timers.ScheduledTask schedule() {
     long remaining = timeout.remainingNanos(now());
     if (notificationsDone || timeout.hasCrashed()) {

@@ -12,28 +12,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How long a suspect has to refute (Lifeguard §IV.B). Without confirmations the timeout is longest.
- * Each independent confirmation shortens it, the first one most, down to the minimum. The formulas
- * are memberlist's, so that all members of a mixed cluster use the same timeouts. But dead members
- * are not expected to confirm.
+ * How long a suspect has to refute (Lifeguard §IV.B). The timeout is longest without confirmations.
+ * Each independent confirmation shortens it towards the minimum, and the first has the largest
+ * effect. The formulas are memberlist's, so all members of a mixed cluster use the same timeouts,
+ * except that Kserf expects no confirmations from dead members.
  *
- * <p>Kserf's members also tell what the suspect's port did when they connected to it:
+ * <p>Kserf members also report the state of the suspect's port when they connect to it:
  *
  * <ul>
- *   <li>If several members find it closed, the process has exited: the suspect has failed.
- *   <li>If several members find it silent, the suspect is <em>unreachable</em>. It fails once it
- *       has been silent for {@link FailureDetection#failureTimeout}, in a cluster of any size.
- *   <li>If an answer has reached a member late, the suspect is not unreachable, and has {@value
- *       #OPEN_FACTOR} times as long for its refutation to cross the slow link.
- *   <li>If it is open for a member, the process exists, and may only be paused: the timeout is at
- *       least {@value #OPEN_FACTOR} times the minimum.
- *   <li>Otherwise, if one member finds it closed, the timeout is halved.
+ *   <li>If several members find the port closed, the process has exited and the suspect fails
+ *       immediately.
+ *   <li>If several members find the port silent, the suspect is <em>unreachable</em>. It fails
+ *       after {@link FailureDetection#failureTimeout}, regardless of the cluster size.
+ *   <li>If any member receives a late answer, the suspect is not unreachable. It gets {@value
+ *       #OPEN_FACTOR} times as long, so that its refutation can cross the slow link.
+ *   <li>If any member finds the port open, the process exists and may only be paused. The timeout
+ *       is at least {@value #OPEN_FACTOR} times the minimum.
+ *   <li>Otherwise, if one member finds the port closed, the timeout is halved.
  * </ul>
  *
- * <p>Unless its port is closed, no suspect fails before the failure timeout.
+ * <p>A suspect never fails before the failure timeout unless its port is closed.
  *
- * <p>A member's report replaces its earlier one only in the order open, closed, silent, late:
- * gossip may bring an old report after a new one.
+ * <p>Gossip can deliver reports out of order, so a member's report replaces its earlier report only
+ * in the order open, closed, silent, late.
  */
 public final class SuspicionTimeout {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -47,29 +48,32 @@ public final class SuspicionTimeout {
   private final long maxNanos;
   private final long startedNanos;
 
-  /** What is left of the failure timeout when the suspicion starts; 0 if none applies. */
+  /** The remainder of the failure timeout when the suspicion starts, or 0 if it does not apply. */
   private final long silenceNanos;
 
   /**
-   * In a cluster of three, memberlist expects no confirmation. But a single accuser may be behind a
-   * slow link itself, which both the suspicion and the refutation have to cross. So without a
-   * second accuser, the suspect gets twice the time.
+   * In a cluster of three, memberlist expects no confirmation. However, a single accuser may itself
+   * be behind a slow link, which both the suspicion and the refutation must cross. The suspect
+   * therefore gets twice as long until a second member accuses it.
    */
   private final boolean wantsSecondAccuser;
 
-  /** The members that accuse the suspect, the first one included. Surplus ones are not kept. */
+  /** The accusers, including the first. Accusers beyond the number needed are not stored. */
   private final List<String> accusers = new ArrayList<>();
 
-  /** How many members must have found the port closed or silent: two in a cluster of three. */
+  /** How many members must find the port closed or silent. This is 2 in a cluster of three. */
   private final int quorum;
 
-  /** What members have found. Messages can be forged, so {@link #recordPort} limits them. */
+  /**
+   * The port state that each member reported. Reports can be forged, so {@link #recordPort} limits
+   * their number.
+   */
   private final Map<String, PortState> ports = new HashMap<>();
 
   /**
    * @param accuser the first accuser, which does not count as a confirmation
-   * @param others how many other members could have accused it
-   * @param expected how many confirmations bring the timeout down to {@code minNanos}
+   * @param others how many other members could accuse the suspect
+   * @param expected how many confirmations reduce the timeout to {@code minNanos}
    */
   SuspicionTimeout(
       String accuser,
@@ -90,10 +94,10 @@ public final class SuspicionTimeout {
   }
 
   /**
-   * The timeout in a cluster of {@code members}.
+   * Creates the timeout for a cluster with the given number of members.
    *
-   * @param living how many of them are neither dead nor left, the suspect included. Memberlist
-   *     counts the dead, too: in a cluster of four it needs twice as long to notice a second crash
+   * @param living the number of alive and suspect members. Memberlist also counts dead members, so
+   *     it takes twice as long to detect a second crash in a cluster of four
    */
   static SuspicionTimeout of(
       String accuser, int members, int living, SwimConfig config, long nowNanos) {
@@ -116,19 +120,19 @@ public final class SuspicionTimeout {
         nowNanos);
   }
 
-  /** The shortest timeout. The factor is rounded down to thousandths, as in memberlist. */
+  /** Returns the minimum timeout. As in memberlist, the factor is rounded down to thousandths. */
   static long minNanos(int suspicionMult, int members, long probeIntervalNanos) {
     double scale = Math.max(1.0, Math.log10(Math.max(1.0, members)));
     return suspicionMult * (long) (scale * 1000) * probeIntervalNanos / 1000;
   }
 
-  /** 0 if there are too few other members to confirm a suspicion. */
+  /** Returns 0 if there are too few other members to confirm a suspicion. */
   static int expectedConfirmations(int suspicionMult, int living) {
     int expected = suspicionMult - 2;
     return living - 2 < expected ? 0 : Math.max(0, expected);
   }
 
-  /** The whole timeout after some confirmations, in whole milliseconds. */
+  /** Returns the total timeout after the given confirmations, rounded down to milliseconds. */
   static long timeoutNanos(int confirmations, int expected, long minNanos, long maxNanos) {
     if (expected < 1) {
       return minNanos;
@@ -142,8 +146,8 @@ public final class SuspicionTimeout {
   /**
    * Counts an accusation.
    *
-   * @param port what the accuser has seen
-   * @return whether it was news, and should be gossiped
+   * @param port the port state that the accuser observed
+   * @return whether the accusation adds information and should be gossiped
    */
   boolean confirm(String accuser, PortState port) {
     boolean isNewPort = recordPort(accuser, port);
@@ -158,7 +162,7 @@ public final class SuspicionTimeout {
     return wantsSecondAccuser && confirmations() == 0;
   }
 
-  /** Returns whether it was news. */
+  /** Returns whether the report adds information. */
   private boolean recordPort(String accuser, PortState port) {
     PortState known = ports.getOrDefault(accuser, PortState.UNKNOWN);
     int needed = port == PortState.CLOSED || port == PortState.SILENT ? quorum : 1;
@@ -169,29 +173,32 @@ public final class SuspicionTimeout {
     return isNews;
   }
 
-  /** How many members have reported this state. */
+  /** Returns how many members have reported this state. */
   int count(PortState port) {
     return Collections.frequency(ports.values(), port);
   }
 
-  /** Whether several members have found the port closed. */
+  /** Returns whether enough members have found the port closed. */
   boolean hasCrashed() {
     return count(PortState.CLOSED) >= quorum;
   }
 
-  /** Whether several members get no answer, not even from the kernel, and none got a late one. */
+  /**
+   * Returns whether enough members got no answer, even from the kernel, and no member got a late
+   * answer.
+   */
   boolean isUnreachable() {
     return count(PortState.SILENT) >= quorum && count(PortState.LATE) == 0;
   }
 
-  /** How many members could not connect in time. */
+  /** Returns how many members could not connect in time. */
   private int failedConnections() {
     return count(PortState.CLOSED) + count(PortState.SILENT) + count(PortState.LATE);
   }
 
   /**
-   * What the port did. If it was closed for one member, the machine is there. Once several members
-   * cannot connect, a report of an open port is outdated.
+   * Summarises the reported port states. A single closed report shows that the machine is up. Once
+   * several members cannot connect, an open report is considered outdated.
    */
   PortState port() {
     return ports.values().stream()
@@ -200,7 +207,7 @@ public final class SuspicionTimeout {
         .orElse(PortState.UNKNOWN);
   }
 
-  /** Why the suspect has failed, for the log. */
+  /** Returns the reason for the failure, for the log. */
   String reason() {
     return failedConnections() >= quorum
         ? "%d members cannot connect to it".formatted(failedConnections())
@@ -215,7 +222,6 @@ public final class SuspicionTimeout {
     return accusers.size() - 1;
   }
 
-  /** Whether fewer members confirmed than expected. */
   boolean lacksConfirmations() {
     return confirmations() < expected;
   }
@@ -224,7 +230,7 @@ public final class SuspicionTimeout {
     return minNanos;
   }
 
-  /** Time left, at least 0. */
+  /** Returns the remaining time, which is never negative. */
   long remainingNanos(long nowNanos) {
     return Math.max(0, totalNanos() - (nowNanos - startedNanos));
   }

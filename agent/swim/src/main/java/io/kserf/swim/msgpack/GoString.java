@@ -8,17 +8,17 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CharsetEncoder;
 
 /**
- * Strings on the wire are Go's: any bytes, by convention UTF-8. A name that is not UTF-8 must be
- * encoded to the same bytes again, or gossip about it would create another member. So a byte that
- * is not part of well-formed UTF-8 is decoded to the lone surrogate {@code U+DC00 + byte}, which no
- * well-formed text contains, and is encoded to that byte again (PEP 383 does the same).
+ * Converts Go strings, which can hold any bytes but are UTF-8 by convention. A name that is not
+ * valid UTF-8 must encode back to the same bytes, or gossip about it would create another member.
+ * Each invalid byte is therefore decoded to the lone surrogate {@code U+DC00 + byte}, which never
+ * occurs in valid text, and is encoded back to that byte. PEP 383 uses the same technique.
  */
 public final class GoString {
   private static final int ESCAPE = 0xdc00;
 
   private GoString() {}
 
-  /** The text of these bytes; {@link #encode} returns the same bytes. */
+  /** Decodes bytes so that {@link #encode} returns the same bytes. */
   public static String decode(byte[] bytes, int from, int length) {
     String text = new String(bytes, from, length, UTF_8);
     // Malformed input is decoded to U+FFFD. A genuine U+FFFD takes the slow path, too.

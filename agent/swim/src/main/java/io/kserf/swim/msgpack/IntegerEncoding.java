@@ -1,12 +1,12 @@
 package io.kserf.swim.msgpack;
 
 /**
- * How a non-negative value of a signed field is written. Every version of Serf reads both; which
- * one it writes depends on its msgpack library.
+ * How non-negative values of signed fields are written. Every Serf version reads both encodings,
+ * but its msgpack library determines which encoding it writes.
  */
 public enum IntegerEncoding {
-  /** Like an unsigned value: Serf up to 0.10.1, and Kserf. */
+  /** Uses unsigned types, as Kserf and Serf up to 0.10.1 do. */
   UNSIGNED,
-  /** With a signed type if it is above 127: Serf from 0.10.2. */
+  /** Uses signed types for values above 127, as Serf 0.10.2 and later do. */
   SIGNED
 }

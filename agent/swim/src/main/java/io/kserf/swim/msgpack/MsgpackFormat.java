@@ -1,16 +1,17 @@
 package io.kserf.swim.msgpack;
 
 /**
- * The layout of msgpack values, for skipping values of any type: a header (the type byte and its
- * length field), a payload, and, for arrays and maps, other values after that.
+ * Describes the layout of msgpack values, so that values of any type can be skipped. A value
+ * consists of a header (the type byte and a length field) and a payload. Arrays and maps are
+ * followed by their elements.
  */
 public final class MsgpackFormat {
-  /** The only type byte that no value has. */
+  /** The only type byte that msgpack does not use. */
   public static final int UNUSED = 0xc1;
 
   private MsgpackFormat() {}
 
-  /** The type byte and the length field, if the type has one. */
+  /** Returns the length of the type byte plus the length field, if the type has one. */
   public static int headerLength(int type) {
     return switch (type) {
       case 0xc4, 0xc7, 0xd9 -> 2;
@@ -20,12 +21,12 @@ public final class MsgpackFormat {
     };
   }
 
-  /** Bytes between the header at {@code at}, which must be whole, and the next value. */
+  /** Returns the number of bytes between the complete header at {@code at} and the next value. */
   public static long payloadLength(byte[] bytes, int at) {
     int type = bytes[at] & 0xff;
     return switch (type) {
       case 0xc4, 0xc5, 0xc6, 0xd9, 0xda, 0xdb -> lengthField(bytes, at, type);
-      // Extensions have their own type byte, beyond their length.
+      // Extensions have an additional type byte that their length does not include.
       case 0xc7, 0xc8, 0xc9 -> lengthField(bytes, at, type) + 1;
       case 0xd4, 0xd5, 0xd6, 0xd7, 0xd8 -> 1 + (1 << type - 0xd4);
       case 0xcc, 0xcd, 0xce, 0xcf -> 1 << type - 0xcc;
@@ -36,7 +37,10 @@ public final class MsgpackFormat {
     };
   }
 
-  /** How many values belong to the array or map at {@code at}, whose header must be whole; or 0. */
+  /**
+   * Returns the number of values in the array or map whose complete header is at {@code at}, or 0
+   * for any other type.
+   */
   public static long elementCount(byte[] bytes, int at) {
     int type = bytes[at] & 0xff;
     return switch (type) {

@@ -5,13 +5,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads msgpack from the network, and accepts what any version of Serf accepts: all integer types
- * where the value fits, all raw, string and binary types for strings and byte arrays, nil as the
- * zero value of anything. Each length is checked against the remaining bytes before anything is
- * allocated or looped over. No method throws anything but {@link MalformedMessageException} on bad
- * bytes.
+ * Reads msgpack from untrusted input. It accepts everything that any Serf version accepts: any
+ * integer type if the value fits, any raw, string or binary type for strings and byte arrays, and
+ * nil as the zero value of any type. Each length is checked against the remaining bytes before any
+ * allocation or loop. Invalid input only ever causes a {@link MalformedMessageException}.
  *
- * <p>Structs are read by {@link #struct}. Not thread-safe.
+ * <p>Use {@link #struct} to read structs. This class is not thread-safe.
  */
 public final class MsgpackReader {
   private static final int NIL = 0xc0;
@@ -24,30 +23,30 @@ public final class MsgpackReader {
     this(bytes, 0, bytes.length);
   }
 
-  /** Reads from {@code bytes}, which is not copied and must not change meanwhile. */
+  /** Reads from {@code bytes}, which is not copied and must not change while it is being read. */
   public MsgpackReader(byte[] bytes, int from, int length) {
     this.bytes = bytes;
     this.position = from;
     this.end = from + length;
   }
 
-  /** The index of the next byte in the array. */
+  /** Returns the array index of the next byte. */
   public int position() {
     return position;
   }
 
-  /** Bytes not yet read. */
+  /** Returns the number of unread bytes. */
   public int remaining() {
     return end - position;
   }
 
-  /** One byte outside of msgpack, such as the type of a message. */
+  /** Reads one byte that is not msgpack-encoded, such as a message type. */
   public int rawByte() {
     require(1, "a byte");
     return bytes[position++] & 0xff;
   }
 
-  /** A copy of the next {@code count} bytes, outside of msgpack. */
+  /** Copies the next {@code count} bytes without decoding them. */
   public byte[] rawBytes(int count) {
     int from = advance(count);
     return Arrays.copyOfRange(bytes, from, from + count);
@@ -61,7 +60,7 @@ public final class MsgpackReader {
     return from;
   }
 
-  /** Whether the next value is nil. If so, it is skipped. */
+  /** Skips the next value and returns true if it is nil. */
   public boolean nil() {
     if (position < end && (bytes[position] & 0xff) == NIL) {
       position++;
@@ -92,7 +91,8 @@ public final class MsgpackReader {
   }
 
   /**
-   * All 64 bits: from 2^63 on the result is negative, so compare with {@link Long#compareUnsigned}.
+   * Reads all 64 bits. Values of 2^63 and above are negative, so compare them with {@link
+   * Long#compareUnsigned}.
    */
   public long uint64() {
     return unsigned(64);
@@ -147,7 +147,7 @@ public final class MsgpackReader {
     return value >= 0 ? value : ((value >>> 1) | (value & 1)) * 2.0;
   }
 
-  /** A string of any length; empty for nil. */
+  /** Reads a string. Nil is read as the empty string. */
   public String string() {
     if (isArray()) {
       byte[] text = bytesOfArray();
@@ -157,7 +157,7 @@ public final class MsgpackReader {
     return length <= 0 ? "" : GoString.decode(bytes, advance(length), length);
   }
 
-  /** A copy of a byte array; {@code null} for nil. */
+  /** Reads a copy of a byte array, or {@code null} for nil. */
   public byte @Nullable [] bytes() {
     if (isArray()) {
       return bytesOfArray();
@@ -167,8 +167,8 @@ public final class MsgpackReader {
   }
 
   /**
-   * Reads the header of a string or byte array, but not its bytes. Returns their number, or -1 for
-   * nil. All of them are present.
+   * Reads the header of a string or byte array and checks that all of its bytes are present.
+   * Returns their number, or -1 for nil.
    */
   public int bytesHeader() {
     int at = position;
@@ -176,31 +176,23 @@ public final class MsgpackReader {
     if (type == NIL) {
       return -1;
     }
-    long length =
-        switch (type) {
-          case 0xc4, 0xd9 -> bigEndian(1);
-          case 0xc5, 0xda -> bigEndian(2);
-          case 0xc6, 0xdb -> bigEndian(4);
-          default -> {
-            if (type >>> 5 != 5) {
-              throw unexpected(type, "a string or byte array");
-            }
-            yield type & 0x1f;
-          }
-        };
+    if (!isText(type)) {
+      throw unexpected(type, "a string or byte array");
+    }
+    long length = type >>> 5 == 5 ? type & 0x1f : bigEndian(MsgpackFormat.headerLength(type) - 1);
     return bounded(length, 1, "string or byte array", at);
   }
 
-  /** The number of elements that follow, each of at least one byte; -1 for nil. */
+  /** Reads an array header. Returns the number of elements, or -1 for nil. */
   public int arrayHeader() {
     return arrayHeader(1);
   }
 
   /**
-   * The number of elements that follow; -1 for nil.
+   * Reads an array header. Returns the number of elements, or -1 for nil.
    *
    * @param minElementBytes the length of the shortest possible element. If the elements cannot fit
-   *     into the remaining bytes, this method fails before anything is allocated for them
+   *     into the remaining bytes, this method fails before the caller allocates memory for them
    */
   public int arrayHeader(int minElementBytes) {
     int at = position;
@@ -211,10 +203,10 @@ public final class MsgpackReader {
     if (!isArray(type)) {
       throw unexpected(type, "an array");
     }
-    return bounded(arrayLength(type), minElementBytes, "array", at);
+    return bounded(entryCount(type), minElementBytes, "array", at);
   }
 
-  /** The number of pairs that follow, each of at least two bytes; -1 for nil. */
+  /** Reads a map header. Returns the number of entries, or -1 for nil. */
   public int mapHeader() {
     int at = position;
     int type = readType("a map");
@@ -224,30 +216,22 @@ public final class MsgpackReader {
     if (!isMap(type)) {
       throw unexpected(type, "a map");
     }
-    return bounded(mapLength(type), 2, "map", at);
+    return bounded(entryCount(type), 2, "map", at);
   }
 
-  /** Begins to read a struct with these fields. */
+  /** Starts reading a struct with these fields. */
   public StructReader struct(StructSchema schema) {
-    int at = position;
-    int type = readType("a struct");
-    if (isMap(type)) {
-      return new StructReader(this, schema, false, bounded(mapLength(type), 2, "map", at));
+    int type = peek();
+    if (type != NIL && !isMap(type) && !isArray(type)) {
+      throw unexpected(readType("a struct"), "a struct");
     }
-    if (isArray(type)) {
-      return new StructReader(this, schema, true, bounded(arrayLength(type), 1, "array", at));
-    }
-    if (type == NIL) {
-      return new StructReader(this, schema, false, 0);
-    }
-    throw unexpected(type, "a struct");
+    return new StructReader(
+        this, schema, isArray(type), isArray(type) ? arrayHeader() : mapHeader());
   }
 
-  /** Reads a map's key of any type; null if it is not one of the fields. */
+  /** Reads a map key of any type. Returns null if the key is not a field of the schema. */
   @Nullable String fieldName(StructSchema schema) {
-    int type = peek();
-    boolean text = type >>> 5 == 5 || type >= 0xc4 && type <= 0xc6 || type >= 0xd9 && type <= 0xdb;
-    if (!text) {
+    if (!isText(peek())) {
       skip();
       return null;
     }
@@ -266,7 +250,7 @@ public final class MsgpackReader {
     }
   }
 
-  /** Skips a value up to its elements, and returns how many values these are. */
+  /** Skips the header and payload of a value, and returns the number of elements that follow. */
   private long skipOne() {
     int at = position;
     int type = readType("a value");
@@ -280,7 +264,6 @@ public final class MsgpackReader {
     return elements;
   }
 
-  /** Whether the next value is an array. */
   public boolean isArray() {
     return isArray(peek());
   }
@@ -293,12 +276,13 @@ public final class MsgpackReader {
     return type >>> 4 == 8 || type == 0xde || type == 0xdf;
   }
 
-  private long arrayLength(int type) {
-    return type >>> 4 == 9 ? type & 0x0f : bigEndian(type == 0xdc ? 2 : 4);
+  private static boolean isText(int type) {
+    return type >>> 5 == 5 || type >= 0xc4 && type <= 0xc6 || type >= 0xd9 && type <= 0xdb;
   }
 
-  private long mapLength(int type) {
-    return type >>> 4 == 8 ? type & 0x0f : bigEndian(type == 0xde ? 2 : 4);
+  /** Reads the length of an array or map. The short forms store it in the type byte. */
+  private long entryCount(int type) {
+    return type < 0xa0 ? type & 0x0f : bigEndian(MsgpackFormat.headerLength(type) - 1);
   }
 
   private byte[] bytesOfArray() {
@@ -309,7 +293,7 @@ public final class MsgpackReader {
     return values;
   }
 
-  /** The value of an integer. From 2^63 on, one of type {@code cf} is negative. */
+  /** Reads an integer. A value of type {@code 0xcf} is negative if it is 2^63 or above. */
   private long integer(int type) {
     if (type < 0x80) {
       return type;

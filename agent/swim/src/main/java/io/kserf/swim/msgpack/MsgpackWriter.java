@@ -23,7 +23,7 @@ public final class MsgpackWriter {
   private byte[] buffer;
   private int length;
 
-  /** A writer with {@link IntegerEncoding#UNSIGNED}, for messages of ordinary size. */
+  /** Creates a writer with {@link IntegerEncoding#UNSIGNED} for messages of typical size. */
   public MsgpackWriter() {
     this(IntegerEncoding.UNSIGNED);
   }
@@ -33,7 +33,7 @@ public final class MsgpackWriter {
   }
 
   /**
-   * @param capacity bytes to start with; grows as needed
+   * @param capacity the initial buffer size in bytes. The buffer grows as needed
    */
   public MsgpackWriter(IntegerEncoding integerEncoding, int capacity) {
     this(integerEncoding, capacity, false);
@@ -45,24 +45,27 @@ public final class MsgpackWriter {
     this.buffer = new byte[capacity];
   }
 
-  /** A writer that uses separate types for byte arrays and for strings of 32 to 255 bytes. */
+  /**
+   * Creates a writer that uses the {@code bin} types for byte arrays, and {@code str8} for strings
+   * of 32 to 255 bytes.
+   */
   public static MsgpackWriter modern() {
     return new MsgpackWriter(IntegerEncoding.UNSIGNED, 128, true);
   }
 
-  /** A copy of what was written. */
+  /** Returns a copy of the written bytes. */
   public byte[] toByteArray() {
     return Arrays.copyOf(buffer, length);
   }
 
-  /** One byte outside of msgpack, such as the type of a message. */
+  /** Writes one byte without msgpack encoding, such as a message type. */
   public MsgpackWriter rawByte(int value) {
     reserve(1);
     buffer[length++] = (byte) value;
     return this;
   }
 
-  /** Bytes outside of msgpack, without a header. */
+  /** Writes bytes without a msgpack header. */
   public MsgpackWriter rawBytes(byte[] bytes) {
     reserve(bytes.length);
     System.arraycopy(bytes, 0, buffer, length, bytes.length);
@@ -78,7 +81,7 @@ public final class MsgpackWriter {
     return rawByte(value ? 0xc3 : 0xc2);
   }
 
-  /** A value of 0 to 2^64-1: all 64 bits count. */
+  /** Writes all 64 bits as a value from 0 to 2^64-1. */
   public MsgpackWriter unsigned(long value) {
     if (value >>> 7 == 0) {
       return rawByte((int) value);
@@ -99,7 +102,8 @@ public final class MsgpackWriter {
     if (value >= -32 && value <= 127) {
       return rawByte((int) value);
     }
-    // The newer library uses int8 only for negative values: 0..127 were written above.
+    // Serf's newer library uses int8 only for negative values. Values from 0 to 127 were handled
+    // above.
     if (value == (byte) value) {
       return number(0xd0, value, 1);
     }
@@ -113,7 +117,7 @@ public final class MsgpackWriter {
     return number(0xcb, Double.doubleToRawLongBits(value), 8);
   }
 
-  /** The name of a struct's field: a short ASCII text. */
+  /** Writes the name of a struct field, which is short ASCII text. */
   public MsgpackWriter field(String name) {
     return string(name);
   }
@@ -135,7 +139,10 @@ public final class MsgpackWriter {
     return this;
   }
 
-  /** A byte array; {@code null} is nil, which Go distinguishes from an empty one. */
+  /**
+   * Writes a byte array. {@code null} is written as nil, which Go distinguishes from an empty
+   * array.
+   */
   public MsgpackWriter bytes(byte @Nullable [] value) {
     if (value == null) {
       return nil();
@@ -151,7 +158,7 @@ public final class MsgpackWriter {
   }
 
   /**
-   * @param count pairs that follow
+   * @param count the number of entries that follow
    */
   public MsgpackWriter mapHeader(int count) {
     if (count < 16) {

@@ -32,7 +32,7 @@ public final class StructReader {
     this.count = count;
   }
 
-  /** Moves to the next known field; false at the end of the struct. */
+  /** Moves to the next known field. Returns false at the end of the struct. */
   public boolean next() {
     while (read < count) {
       int index = read++;
@@ -46,7 +46,7 @@ public final class StructReader {
     return false;
   }
 
-  /** The name of the field whose value is to be read now: one of the {@link StructSchema}. */
+  /** Returns the {@link StructSchema} field whose value the caller must read next. */
   public String field() {
     return field;
   }

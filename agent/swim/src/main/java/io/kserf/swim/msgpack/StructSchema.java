@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of a struct's fields in the order of their declaration in Go, which is the order of the
- * positional form.
+ * The field names of a struct, in the order of their declaration in Go. The positional encoding
+ * uses this order.
  */
 public final class StructSchema {
   private final String[] names;
@@ -22,7 +22,7 @@ public final class StructSchema {
   }
 
   /**
-   * @param names ASCII, none empty, each at most once
+   * @param names distinct, non-empty ASCII names
    */
   public static StructSchema of(String... names) {
     return new StructSchema(names.clone());
@@ -33,7 +33,9 @@ public final class StructSchema {
     return index < names.length ? names[index] : null;
   }
 
-  /** The name with exactly these bytes, or null. Compares bytes, so that no key is decoded. */
+  /**
+   * Returns the field name with exactly these bytes, or null. Comparing bytes avoids decoding keys.
+   */
   @Nullable String find(byte[] bytes, int from, int length) {
     for (int i = 0; i < keys.length; i++) {
       byte[] key = keys[i];

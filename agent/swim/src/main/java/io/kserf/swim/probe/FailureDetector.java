@@ -13,16 +13,16 @@ import io.kserf.swim.runtime.SwimContext;
 import io.kserf.swim.runtime.TransportFailures;
 import io.kserf.swim.table.Member;
 import io.kserf.swim.table.MemberTable;
-import io.kserf.swim.table.PeerSelector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes one member at a time. Each round probes every member once, in random order (SWIM §4.3). If
- * a member does not answer within the probe interval, it becomes suspect (SWIM §3.1). {@link
+ * Probes one member at a time. Each round probes every member once, in random order (SWIM §4.3). A
+ * member that does not answer within the probe interval becomes suspect (SWIM §3.1). {@link
  * NeighbourWatch} probes a few members more often.
  *
- * <p>Lifeguard adds nacks: a member whose indirect ping was not answered sends a nack. If nacks are
- * missing as well, this member itself is probably cut off, so its {@link LocalHealth} worsens.
+ * <p>Lifeguard adds nacks, which a relaying member sends if its indirect ping is not answered. If
+ * the nacks are missing too, this member is probably disconnected itself, so its {@link
+ * LocalHealth} worsens.
  */
 public final class FailureDetector implements Probe.Listener {
   private final SwimContext context;
@@ -30,7 +30,7 @@ public final class FailureDetector implements Probe.Listener {
   private final LocalHealth localHealth;
   private final MembershipState membership;
   private final AddressConflicts conflicts;
-  private final PeerSelector peers;
+
   private final TransportFailures transportFailures;
   private final NeighbourWatch neighbourWatch;
   private final ProbeLoop probes;
@@ -42,21 +42,19 @@ public final class FailureDetector implements Probe.Listener {
 
   public FailureDetector(
       Probe.Services services,
-      MemberTable table,
       LocalHealth localHealth,
       MembershipState membership,
       Refutation refutation,
       AddressConflicts conflicts,
       TransportFailures transportFailures) {
     this.context = services.context();
-    this.table = table;
+    this.table = context.table();
     this.localHealth = localHealth;
     this.membership = membership;
     this.conflicts = conflicts;
-    this.peers = services.peers();
+
     this.transportFailures = transportFailures;
-    this.neighbourWatch =
-        new NeighbourWatch(services.withoutPayload(), table, membership, refutation);
+    this.neighbourWatch = new NeighbourWatch(services.withoutPayload(), membership, refutation);
     this.probes = new ProbeLoop(services, this::intervalNanos, this::nextTarget, this);
   }
 
@@ -79,11 +77,11 @@ public final class FailureDetector implements Probe.Listener {
     return localHealth.stretch(context.timing().probeInterval().toNanos());
   }
 
-  // Which member
+  // Choosing the target
 
   /**
-   * Address conflicts are probed out of turn, but at most with every second probe: forged claims
-   * must not stop the regular ones.
+   * Address conflicts are probed out of turn, but use at most every second probe, so that forged
+   * claims cannot block regular probes.
    */
   private @Nullable Member nextTarget() {
     Member conflicting = lastWasOutOfTurn ? null : conflicts.nextToProbe();
@@ -118,7 +116,7 @@ public final class FailureDetector implements Probe.Listener {
         context.random());
   }
 
-  // What follows
+  // Handling the result
 
   @Override
   public void onAckAfterEnd(Member target) {
@@ -130,7 +128,7 @@ public final class FailureDetector implements Probe.Listener {
     switch (result) {
       case Result.Ack ack -> {
         localHealth.improve();
-        peers.onResponse(target.name());
+        context.peers().onResponse(target.name());
         context.delegate().onRoundTrip(target, ack.roundTripNanos(), ack.payload());
       }
       case Result.LateAck _ -> localHealth.improve();

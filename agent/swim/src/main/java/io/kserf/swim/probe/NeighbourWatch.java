@@ -18,36 +18,36 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes the next {@value #NEIGHBOURS} members on a ring in each probe interval. All members form
- * the same ring, so each is watched by {@value #NEIGHBOURS} others, which notice its failure within
- * one interval. Random probes alone would take a second on average, and now and then five.
- * HashiCorp's members are on the ring, too, but watch no neighbours.
+ * Probes the next {@value #NEIGHBOURS} members on a ring in every probe interval. All members
+ * compute the same ring, so each member is watched by {@value #NEIGHBOURS} others, which detect its
+ * failure within one interval. Random probes alone would take one second on average, and
+ * occasionally five. HashiCorp's members are also on the ring, but do not watch their neighbours.
  *
- * <p>That a neighbour's port is closed or silent counts only if it has accepted a connection
- * before, and if at least half of the neighbours respond. Otherwise a firewall or this member's own
- * network may be the cause.
+ * <p>A closed or silent port counts only if the neighbour has accepted a connection before, and if
+ * at least half of the neighbours respond. Otherwise, the cause may be a firewall or this member's
+ * own network.
  *
- * <p>Late is not dead. Two rules keep a member behind a slow link from failing:
+ * <p>Two rules keep a member behind a slow link from being declared failed:
  *
  * <ul>
  *   <li>An ack or an accepted connection counts even after its probe has ended. A neighbour that
- *       answers late is not accused, and other members are told if they suspect it.
- *   <li>If no neighbour answers in time, this member's own link is probably slow or down, and
- *       others are about to suspect this member. It refutes in advance, once in each probe
- *       interval, because the refutation then has to cross the link only one way. It stops if no
- *       answer at all has arrived for the failure timeout, so that a member that can only send does
- *       fail.
+ *       answers late is not accused, and members that suspect it are informed.
+ *   <li>If no neighbour answers in time, this member's own link is probably slow or down, and other
+ *       members are about to suspect it. It refutes in advance once per probe interval, because the
+ *       refutation then has to cross the link in only one direction. It stops when no answer has
+ *       arrived for the failure timeout, so that a member that can send but not receive still
+ *       fails.
  * </ul>
  */
 public final class NeighbourWatch {
   private static final int NEIGHBOURS = 4;
 
-  /** After so many answers a connection is tried, since firewalls change. */
+  /** The TCP port is checked again after this many answers, because firewall rules can change. */
   private static final int ANSWERS_PER_CONNECTION = 30;
 
   /**
-   * Neighbours are searched at least this often: if one member leaves and another one joins between
-   * two ticks, their number does not change.
+   * The neighbours are recomputed at least this often. The member count alone does not reveal that
+   * one member left and another joined between two ticks.
    */
   private static final int TICKS_PER_SEARCH = 30;
 
@@ -58,29 +58,25 @@ public final class NeighbourWatch {
   private final Duration probeInterval;
   private final Duration failureTimeout;
 
-  /** By name. */
+  /** The current neighbours, by name. */
   private Map<String, Neighbour> neighbours = Map.of();
 
   private int ticks;
   private boolean hasRefutedSinceTick;
 
-  /** At the last tick. */
+  /** The number of living members at the last tick. */
   private int livingCount;
 
-  NeighbourWatch(
-      Probe.Services services,
-      MemberTable table,
-      MembershipState membership,
-      Refutation refutation) {
+  NeighbourWatch(Probe.Services services, MembershipState membership, Refutation refutation) {
     this.services = services;
-    this.table = table;
+    this.table = services.context().table();
     this.membership = membership;
     this.refutation = refutation;
     this.probeInterval = services.context().timing().probeInterval();
     this.failureTimeout = services.context().detection().failureTimeout();
   }
 
-  /** Called once in each probe interval. */
+  /** Called once per probe interval. */
   void tick() {
     hasRefutedSinceTick = false;
     boolean mayHaveNewMembers =
@@ -115,7 +111,9 @@ public final class NeighbourWatch {
     return List.copyOf(nearest.values());
   }
 
-  /** The port state that a regular probe may report: silence is reported only by this class. */
+  /**
+   * Returns the port state that a regular probe may report. Only this class reports silent ports.
+   */
   PortState reportablePort(String name, PortState port) {
     Neighbour neighbour = neighbours.get(name);
     boolean hasAcceptedConnection = neighbour != null && neighbour.hasAcceptedConnection;
@@ -150,16 +148,16 @@ public final class NeighbourWatch {
     private boolean hasAcceptedConnection;
     private boolean isAwaitingLateConnection;
 
-    /** Whether it answers within the probe interval. */
+    /** Whether the neighbour answers within the probe interval. */
     private boolean responds;
 
-    /** Whether its last answer needed more than the direct ping and the probe timeout. */
+    /** Whether the last direct ping went unanswered within the probe timeout. */
     private boolean isUsuallyOverdue;
 
-    /** Until when its last answer, however late, shows that this member can receive. */
+    /** Until this time, the last answer counts as proof that this member can receive packets. */
     private long answerValidUntilNanos = now();
 
-    /** Until when its last late answer protects it from accusations. */
+    /** Until this time, the last late answer protects the neighbour from accusations. */
     private long lateUntilNanos = now();
 
     private int answers;
@@ -169,7 +167,7 @@ public final class NeighbourWatch {
       this.probes = new ProbeLoop(services, probeInterval::toNanos, this::member, this);
     }
 
-    /** Null if it is gone. */
+    /** Returns null if the neighbour has failed or left. */
     private @Nullable Member member() {
       Member member = table.find(name);
       return member == null || member.state().isGone() ? null : member;
@@ -210,7 +208,7 @@ public final class NeighbourWatch {
     @Override
     public void onAckAfterEnd(Member target) {
       answerValidUntilNanos = now() + failureTimeout.toNanos();
-      // Until the next late ack is due, with one interval to spare.
+      // The protection lasts until the next late ack is due, plus one interval.
       lateUntilNanos = now() + 2 * probeInterval.toNanos();
       membership.onLateAnswer(target);
     }
@@ -218,7 +216,7 @@ public final class NeighbourWatch {
     private void onNoAck(Member target, PortState port) {
       responds = false;
       boolean isLate = port != PortState.CLOSED && lateUntilNanos - now() > 0;
-      // A paused process is accused by regular probes only, as often as in Serf.
+      // Only regular probes accuse a paused process, so it is accused as often as in Serf.
       if (port == PortState.OPEN || isLate || !atLeastHalfRespond()) {
         return;
       }
@@ -229,8 +227,8 @@ public final class NeighbourWatch {
     }
 
     /**
-     * Connects with more patience than a probe has: behind a slow link, only the kernel of a paused
-     * process answers. The outcome is known well before the suspicion ends.
+     * Connects with a longer timeout than a probe, because only the kernel answers for a paused
+     * process behind a slow link. The result is known well before the suspicion ends.
      */
     private void awaitLateConnection(Member target) {
       isAwaitingLateConnection = true;

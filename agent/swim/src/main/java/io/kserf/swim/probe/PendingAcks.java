@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Pings that wait for their ack, by sequence number. An ack ends the wait; a nack does not. Acks
- * that nothing waits for are dropped.
+ * The pings that are waiting for an ack, by sequence number. An ack ends the wait, but a nack does
+ * not. Unexpected acks are dropped.
  */
 public final class PendingAcks {
   private static final long SEQUENCE_MASK = 0xffff_ffffL;
@@ -21,7 +21,7 @@ public final class PendingAcks {
     default void onNack() {}
   }
 
-  /** Registers a waiter under a new sequence number, which it returns. */
+  /** Registers a waiter and returns its new sequence number. */
   long register(Waiter waiter) {
     lastSeqNo = lastSeqNo + 1 & SEQUENCE_MASK;
     waiters.put(lastSeqNo, waiter);

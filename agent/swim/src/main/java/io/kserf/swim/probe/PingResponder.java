@@ -13,12 +13,12 @@ import io.kserf.swim.wire.Message.Ping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers pings, and relays indirect pings. Pings from unknown addresses are answered, too: a new
- * member may send some before gossip has announced it. But such an address gets no more than {@link
- * AmplificationLimiter} allows, as forged packets can name a victim's address.
+ * Answers pings and relays indirect pings. Pings from unknown addresses are also answered, because
+ * a new member can send them before gossip has announced it. Forged packets can name a victim's
+ * address, so {@link AmplificationLimiter} limits these replies.
  */
 public final class PingResponder {
-  /** The most relayed pings at once. Each lasts for the probe timeout at most. */
+  /** The maximum number of concurrent relayed pings. Each lasts at most the probe timeout. */
   private static final int MAX_RELAYS = 4096;
 
   private final SwimContext context;
@@ -32,7 +32,10 @@ public final class PingResponder {
     this.packetSender = packetSender;
   }
 
-  /** The ack carries the delegate's payload, for the member that measures the round trip. */
+  /**
+   * Answers a ping. The ack carries the delegate's payload for the member that measures the round
+   * trip.
+   */
   public void onPing(Address from, Ping ping) {
     if (!isForUs(ping, from)) {
       return;
@@ -45,8 +48,8 @@ public final class PingResponder {
   }
 
   /**
-   * Whether the ping is meant for this member. An ack to a ping for another name would make that
-   * member look alive.
+   * Returns whether the ping is meant for this member. Acknowledging a ping for another name would
+   * make that member appear alive.
    */
   public boolean isForUs(Ping ping, Address from) {
     boolean forUs = ping.node().isEmpty() || context.isSelf(ping.node());
@@ -62,9 +65,9 @@ public final class PingResponder {
   }
 
   /**
-   * Whether this member has sent the ping itself. That happens when it looks for another member
-   * with its name, see {@link StreamTransport#verifyName}, at an address that it had before a
-   * restart and that still leads to its host.
+   * Returns whether this member sent the ping itself. This happens when {@link
+   * StreamTransport#verifyName} looks for another member with the same name at an address that this
+   * member had before a restart, and that still leads to its host.
    */
   public boolean isOwn(Ping ping) {
     return context.isSelf(ping.sourceNode())
@@ -90,7 +93,7 @@ public final class PingResponder {
     new Relay(replyAddress(from, request.sourceAddr(), request.sourcePort()), request).ping(target);
   }
 
-  /** The source address that the ping names, if it is valid; else that of the packet. */
+  /** Returns the source address stated in the ping if it is valid, or else the packet's source. */
   private static Address replyAddress(
       Address packetSource, byte @Nullable [] claimedIp, int claimedPort) {
     if (claimedIp == null) {
@@ -100,7 +103,7 @@ public final class PingResponder {
     return source.isDialable() ? source : packetSource;
   }
 
-  /** One ping on behalf of another member. */
+  /** A ping that is sent on behalf of another member. */
   private final class Relay implements PendingAcks.Waiter {
     private final Address requester;
     private final IndirectPing request;
@@ -119,8 +122,8 @@ public final class PingResponder {
     }
 
     /**
-     * Serf's members send it after the probe timeout. But then the requester's probe is over with
-     * the settings of most profiles, and it takes itself for cut off.
+     * Serf sends the nack after the full probe timeout. With most profiles, the requester's probe
+     * has ended by then, so the requester wrongly concludes that it is disconnected.
      */
     private long nackDelay(long probeTimeout) {
       return context.detection().isExtended() ? probeTimeout * 4 / 5 : probeTimeout;
@@ -130,7 +133,7 @@ public final class PingResponder {
       packetSender.reply(target, request.node(), context.pingMessage(seqNo, request.node()));
     }
 
-    /** Without payload: it is of use only for the round trip of a direct ping. */
+    /** Forwards the ack without its payload, which is only useful for a direct ping. */
     @Override
     public void onAck(Message.Ack ack, long arrivedNanos) {
       activeRelays--;

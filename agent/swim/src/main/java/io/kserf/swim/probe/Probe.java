@@ -13,7 +13,6 @@ import io.kserf.swim.runtime.Timers;
 import io.kserf.swim.table.Invariant;
 import io.kserf.swim.table.Member;
 import io.kserf.swim.table.MemberState;
-import io.kserf.swim.table.PeerSelector;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.PortState;
 import java.time.Duration;
@@ -23,21 +22,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One probe of one member (SWIM §3.1). It starts with a direct ping. If no ack arrives in time,
- * other members send indirect pings, and this member tries a ping over TCP.
+ * other members send indirect pings, and this member sends a ping over TCP.
  */
 public final class Probe implements PendingAcks.Waiter {
   private static final int STREAM_PING_PROTOCOL = 3;
   private static final int NACK_PROTOCOL = 4;
 
-  /** How much earlier than the probe the ping over TCP ends, as a part of the probe timeout. */
+  /** The TCP ping ends before the probe, by the probe timeout divided by this number. */
   private static final int STREAM_MARGIN = 10;
 
-  /** How a probe has ended. */
+  /** The outcome of a probe. */
   sealed interface Result {
-    /** The ping was answered. */
+    /** The direct ping was answered in time. */
     record Ack(long roundTripNanos, byte[] payload) implements Result {}
 
-    /** An indirect ping was answered, or the direct one late. */
+    /** An indirect ping was answered, or the direct ping was answered late. */
     record LateAck() implements Result {}
 
     /**
@@ -50,25 +49,25 @@ public final class Probe implements PendingAcks.Waiter {
     /**
      * No ping was answered.
      *
-     * @param missingNacks how many of the members that should have sent indirect pings did not
-     *     respond; 1 if none was asked
-     * @param port what its port did when this member connected to it
+     * @param missingNacks how many relaying members sent no nack, or 1 if no member was asked for a
+     *     nack
+     * @param port the state of the target's port when this member connected to it
      */
     record NoAck(int missingNacks, PortState port) implements Result {}
 
-    /** This member could not send. */
+    /** A local error prevented this member from sending the ping. */
     record NotSent(SwimException cause) implements Result {}
   }
 
-  /** Is told how a probe goes. */
+  /** Receives the progress and the result of a probe. */
   interface Listener {
     /** The direct ping was not answered within the probe timeout. The probe continues. */
     default void onOverdue(Member target) {}
 
-    /** Called once. */
+    /** Called exactly once per probe. */
     void onResult(Member target, Result result);
 
-    /** An ack has arrived after the result {@link Result.NoAck}. */
+    /** Called when an ack arrives after the result {@link Result.NoAck}. */
     void onAckAfterEnd(Member target);
   }
 
@@ -96,19 +95,18 @@ public final class Probe implements PendingAcks.Waiter {
   private boolean isOver;
 
   /**
-   * Everything that probes need.
+   * The dependencies of a probe.
    *
-   * @param withPayload whether acks carry the target's payload, which is as long as all the rest
+   * @param withPayload whether acks should carry the target's payload, which doubles their size
    */
   public record Services(
       SwimContext context,
       PendingAcks acks,
       PacketSender packetSender,
       StreamTransport streamTransport,
-      PeerSelector peers,
       boolean withPayload) {
     Services withoutPayload() {
-      return new Services(context, acks, packetSender, streamTransport, peers, false);
+      return new Services(context, acks, packetSender, streamTransport, false);
     }
   }
 
@@ -169,7 +167,7 @@ public final class Probe implements PendingAcks.Waiter {
 
   private void probeIndirectly() {
     isIndirect = true;
-    for (Member peer : services.peers.random(context.timing().indirectChecks(), this::canRelay)) {
+    for (Member peer : context.peers().random(context.timing().indirectChecks(), this::canRelay)) {
       boolean supportsNacks = peer.maxProtocol() >= NACK_PROTOCOL;
       if (supportsNacks) {
         expectedNacks++;
@@ -201,7 +199,7 @@ public final class Probe implements PendingAcks.Waiter {
         context.config().name());
   }
 
-  /** Ends a little before the probe, so that its outcome is known then. */
+  /** The TCP ping ends shortly before the probe, so that its outcome is part of the result. */
   private void pingByStream() {
     long margin = context.timing().probeTimeout().toNanos() / STREAM_MARGIN;
     long remaining = deadlineNanos - context.timers().nowNanos() - margin;
@@ -214,7 +212,9 @@ public final class Probe implements PendingAcks.Waiter {
     }
   }
 
-  /** An ack over TCP counts only at the end: until then a UDP ack may still arrive. */
+  /**
+   * A TCP ack counts only at the end of the probe, because a UDP ack may still arrive until then.
+   */
   private void onStreamReply(Message reply) {
     if (reply instanceof Message.Ack ack && ack.seqNo() == seqNo) {
       isAnsweredByStream = true;

@@ -6,7 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes that never overlap. If ticks come during a long one, one more probe follows it directly.
+ * Runs probes one at a time. If ticks occur during a long probe, one more probe starts as soon as
+ * it ends.
  */
 final class ProbeLoop {
   private final Probe.Services services;
@@ -17,8 +18,8 @@ final class ProbeLoop {
   private boolean missedTick;
 
   /**
-   * @param intervalNanos limits a probe
-   * @param nextTarget returns null if there is no member to probe
+   * @param intervalNanos the time limit for a probe
+   * @param nextTarget returns the member to probe, or null if there is none
    */
   ProbeLoop(
       Probe.Services services,
@@ -31,7 +32,7 @@ final class ProbeLoop {
     this.listener = listener;
   }
 
-  /** Called once in each probe interval. */
+  /** Called once per probe interval. */
   void tick() {
     if (isProbing) {
       missedTick = true;

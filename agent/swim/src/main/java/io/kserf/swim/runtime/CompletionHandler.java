@@ -4,10 +4,10 @@ import io.kserf.swim.SwimException;
 import java.util.function.Consumer;
 
 /**
- * The outcome of an operation that takes time: exactly one of the two methods is called, once, on
- * the instance's thread.
+ * Receives the outcome of an asynchronous operation. Exactly one of the two methods is called,
+ * once, on the instance's thread.
  *
- * @param <T> the result of a success
+ * @param <T> the type of the result
  */
 public interface CompletionHandler<T> {
   void succeeded(T result);
@@ -29,8 +29,8 @@ public interface CompletionHandler<T> {
     };
   }
 
-  /** Reports the success of an operation without a result. */
-  @SuppressWarnings("NullAway") // Void has no value but null.
+  /** Reports the success of an operation that has no result. */
+  @SuppressWarnings("NullAway") // Null is the only value of Void.
   static void succeed(CompletionHandler<Void> handler) {
     handler.succeeded(null);
   }

@@ -4,14 +4,15 @@ import io.kserf.swim.SwimException;
 import io.kserf.swim.wire.PortState;
 import org.jspecify.annotations.Nullable;
 
-/** No connection to a member was possible. */
+/** A connection to a member could not be established. */
 public final class ConnectFailedException extends SwimException {
   private static final long serialVersionUID = 1L;
 
   private final PortState port;
 
   /**
-   * @param port {@link PortState#UNKNOWN} if this host itself is the cause
+   * @param port the state of the remote port, or {@link PortState#UNKNOWN} if the cause is on this
+   *     host
    */
   public ConnectFailedException(String message, @Nullable Throwable cause, PortState port) {
     super(message, cause);

@@ -7,70 +7,70 @@ import io.kserf.swim.wire.PortState;
 import java.util.List;
 
 /**
- * The layer above membership: Serf, or an application's own. All calls come from the instance's
- * thread and must not block.
+ * The layer above SWIM, which is Serf or an application's own protocol. All calls come from the
+ * instance's thread and must not block.
  */
 public interface Delegate {
-  /** The meta to gossip with this member's own entry, at most {@code limit} bytes. */
+  /** Returns the metadata to gossip about this member, which is at most {@code limit} bytes. */
   byte[] meta(int limit);
 
-  /** A user message arrived, by packet or stream. The array is not used elsewhere. */
+  /** Called when a user message arrives in a packet or stream. The delegate may keep the array. */
   void onUserMessage(byte[] message);
 
   /**
-   * User messages to piggyback: each costs {@code overhead} bytes beyond its length, and all must
-   * fit into {@code limit} bytes. Each returned message counts as sent. See {@code
+   * Returns user messages to piggyback. Each message costs its length plus {@code overhead} bytes,
+   * and the total must not exceed {@code limit}. Each returned message counts as sent. See {@code
    * BroadcastQueue.take}.
    */
   List<byte[]> broadcasts(TransmitRound round, int overhead, int limit);
 
   /**
-   * Whether {@link #broadcasts} may return something. After false, gossip pauses until the delegate
-   * calls {@code Swim.scheduleEagerGossip}.
+   * Returns whether {@link #broadcasts} may return any messages. If not, gossip pauses until the
+   * delegate calls {@code Swim.scheduleEagerGossip}.
    */
   default boolean hasBroadcasts() {
     return true;
   }
 
-  /** State to exchange by push/pull. */
+  /** Returns the state to send in a push/pull. */
   byte[] localState(boolean join);
 
   void mergeRemoteState(byte[] state, boolean join);
 
-  /** Extra payload of an ack to a direct datagram ping; empty for none. */
+  /** Returns the payload for the ack to a direct UDP ping, or an empty array for none. */
   byte[] ackPayload();
 
-  /** A direct datagram ping of this member was answered after {@code rttNanos}. */
+  /** Called when {@code target} has answered a direct UDP ping after {@code rttNanos}. */
   void onRoundTrip(Member target, long rttNanos, byte[] payload);
 
   /**
-   * A member became alive: seen for the first time, or back from dead or left. Also called for this
-   * member itself at start.
+   * Called when a member is seen for the first time, or returns after it failed or left. It is also
+   * called for this member at startup.
    */
   void onJoin(Member member);
 
   /**
-   * A member is gone: {@link MemberState#DEAD} or {@link MemberState#LEFT}.
+   * Called when a member becomes {@link MemberState#DEAD} or {@link MemberState#LEFT}.
    *
-   * @param port what its port did meanwhile, if other members have tried it
+   * @param port the state of the member's port, if other members have tried to connect to it
    */
   void onLeave(Member member, PortState port);
 
   /**
-   * A suspect became unreachable, or has answered again. Not called when an unreachable member
-   * fails or leaves.
+   * Called when a suspect becomes unreachable or answers again. It is not called when an
+   * unreachable member fails or leaves.
    */
   default void onReachability(Member member, boolean isUnreachable) {}
 
-  /** A member's meta changed. */
+  /** Called when a member's metadata changes. */
   void onUpdate(Member member);
 
   /**
-   * This member is about to announce a new incarnation. A delegate that records it can pass it to
+   * Called before this member announces a new incarnation. A delegate that stores it can pass it to
    * {@code Swim.start(long)} after a restart.
    */
   default void onIncarnation(long incarnation) {}
 
-  /** Another address claims {@code known}'s name. */
+  /** Called when a different address claims the name of {@code known}. */
   void onConflict(Member known, Address claimant);
 }

@@ -6,9 +6,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks so that a defect, in Kserf or in the application, costs only one input. The exception
- * is counted, and logged as one line, at most one a second. It also catches errors from classes
- * that are missing because a running process's files were replaced. Use it on one thread.
+ * Runs tasks so that a bug in Kserf or in the application affects only one input. Each exception is
+ * counted and logged as a single line, at most once per second. Linkage errors are also caught,
+ * because they occur when the files of a running process are replaced. This class is not
+ * thread-safe.
  */
 public final class ErrorBoundary {
   private final String component;
@@ -16,9 +17,9 @@ public final class ErrorBoundary {
   private final Runnable counter;
 
   /**
-   * @param component the beginning of each log line, such as {@code memberlist}
-   * @param nanoTime monotonic
-   * @param counter counts errors
+   * @param component the prefix of each log line, such as {@code memberlist}
+   * @param nanoTime a monotonic clock
+   * @param counter called once for each error
    */
   public ErrorBoundary(String component, Log log, LongSupplier nanoTime, Runnable counter) {
     this.component = component;
@@ -27,15 +28,15 @@ public final class ErrorBoundary {
   }
 
   /**
-   * @param what the input that is handled, for the log
+   * @param what describes the input being handled, for the log
    */
   public void run(String what, Runnable task) {
     run(() -> what, task);
   }
 
   /**
-   * As {@link #run(String, Runnable)}, for frequent tasks: creates the description only when it is
-   * needed.
+   * Runs a task as {@link #run(String, Runnable)} does, but creates the description only if the
+   * task fails.
    */
   public void run(Supplier<String> what, Runnable task) {
     this.<Boolean>call(
@@ -46,7 +47,7 @@ public final class ErrorBoundary {
         });
   }
 
-  /** As {@link #run}; null when the task fails. */
+  /** Runs a task and returns its result, or null if the task fails. */
   public <T> @Nullable T call(Supplier<String> what, Supplier<? extends @Nullable T> task) {
     try {
       return task.get();

@@ -10,8 +10,8 @@ import io.kserf.swim.Telemetry;
 import java.util.function.Supplier;
 
 /**
- * Logs what is wrong with packets and streams, and counts what was dropped by {@link DropReason}.
- * Each kind is logged at most once a second, as any host on the network can cause it.
+ * Logs problems with packets and streams, and counts dropped input by {@link DropReason}. Any host
+ * on the network can cause these problems, so each kind is logged at most once per second.
  */
 public final class InputErrors {
   public static final String INTERNAL_ERROR = "memberlist.internal_error";
@@ -37,9 +37,9 @@ public final class InputErrors {
   }
 
   /**
-   * A packet, stream or message is malformed.
+   * Reports a malformed packet, stream or message.
    *
-   * @param where the sender, and what to check
+   * @param where the sender, and a hint about what to check
    */
   public void malformed(MalformedMessageException cause, String where) {
     countDropped(cause.reason());
@@ -47,47 +47,47 @@ public final class InputErrors {
     malformed.log(level, () -> "memberlist: " + cause.logText() + where);
   }
 
-  /** Valid input that this member rejects. Only logged. */
+  /** Logs valid input that this member rejects, without counting it. */
   public void rejected(Supplier<String> line) {
     rejected.log(line);
   }
 
-  /** As {@link #rejected}, at level ERR: the operator has to act. */
+  /** Logs rejected input at level ERR, because an administrator needs to act. */
   public void conflicting(Supplier<String> line) {
     rejected.log(Log.Level.ERR, line);
   }
 
-  /** A ping was meant for another member. */
+  /** Reports a ping that was meant for another member. */
   public void wrongTarget(Supplier<String> line) {
     countDropped(DropReason.MISDIRECTED);
     rejected.log(line);
   }
 
-  /** A request was dropped, because there are too many at once. */
+  /** Reports a request that was dropped because too many are in progress. */
   public void overloaded(Supplier<String> line) {
     countDropped(DropReason.RATE_LIMITED);
     rejected.log(line);
   }
 
-  /** A packet could not be sent. The protocol tolerates lost packets. */
+  /** Reports a packet that could not be sent. The protocol tolerates lost packets. */
   public void sendFailed(Address to, SwimException cause) {
     sendFailed.log(
         () -> "memberlist: Failed to send a packet to " + to + ": " + cause.getMessage());
   }
 
-  /** A message was dropped because of {@link AllowedSources}. */
+  /** Reports a message that was dropped because of {@link AllowedSources}. */
   public void sourceRejected(String what, String why) {
     countDropped(DropReason.SOURCE_REJECTED);
     sourceRejected.log(() -> "memberlist: Dropped " + what + ": " + why);
   }
 
-  /** A reply to a non-member was dropped because of {@code AmplificationLimiter}. */
+  /** Reports a reply to a non-member that {@code AmplificationLimiter} suppressed. */
   public void rateLimited(Address to) {
     countDropped(DropReason.RATE_LIMITED);
     rateLimited.log(
         () ->
-            "memberlist: Too many pings in the name of %s, which is no member: left one unanswered"
+            "memberlist: Too many pings in the name of %s, which is not a member: dropped a reply"
                     .formatted(to)
-                + " (are packets forged? an encryption key keeps them out)");
+                + " (if the packets are forged, set an encryption key)");
   }
 }

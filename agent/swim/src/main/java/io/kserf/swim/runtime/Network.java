@@ -4,24 +4,23 @@ import io.kserf.swim.Address;
 import java.time.Duration;
 
 /**
- * How the instance reaches other members. Implemented by the shell; called from the instance's
- * thread; never blocks.
+ * Connects an instance to other members. The shell implements this interface. Its methods are
+ * called from the instance's thread and must not block.
  */
 public interface Network {
   /**
-   * Sends one datagram from the gossip socket. Best effort: a datagram may be lost, repeated or
-   * reordered without notice.
+   * Sends one packet from the gossip socket. Delivery is best effort: packets can be lost,
+   * duplicated or reordered without notice.
    *
-   * @throws SendFailedException if the send fails for a reason that lies with the remote side
-   *     (unreachable, refused)
+   * @throws SendFailedException if the remote host is unreachable or refuses the packet
    */
   void send(Address to, byte[] datagram);
 
   /**
-   * Opens a stream to {@code to}, writes {@code request} and reads one complete message as the
-   * reply, in raw bytes from the start of the stream (see {@link
-   * io.kserf.swim.wire.StreamFrameDecoder}). Calls exactly one of the reply's methods, later, on
-   * the instance's thread, at the latest after {@code timeout}. If there is no connection, the
+   * Opens a stream to {@code to}, writes {@code request}, and reads one complete message as the
+   * reply. The reply consists of the raw bytes from the start of the stream; see {@link
+   * io.kserf.swim.wire.StreamFrameDecoder}. The handler is called once, asynchronously on the
+   * instance's thread, and no later than {@code timeout}. If no connection is established, the
    * failure is a {@link ConnectFailedException}.
    */
   void exchange(Address to, byte[] request, Duration timeout, CompletionHandler<byte[]> reply);

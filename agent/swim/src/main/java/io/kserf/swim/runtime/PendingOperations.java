@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Operations that callers wait for. Each gets an outcome, at the latest by {@link #failAll}. Use it
- * only on the instance's thread.
+ * Tracks operations that callers are waiting for, so that {@link #failAll} can complete the
+ * remaining operations. Use it only on the instance's thread.
  */
 public final class PendingOperations {
   private final Set<Operation<?>> open = new LinkedHashSet<>();
 
-  /** Registers an operation. {@code done} gets only its first outcome. */
+  /** Registers an operation. Only its first outcome is passed to {@code done}. */
   public <T> CompletionHandler<T> register(CompletionHandler<T> done) {
     var operation = new Operation<>(done);
     open.add(operation);
     return operation;
   }
 
-  /** Fails all that are still open, in the order in which they were registered. */
+  /** Fails all pending operations in the order in which they were registered. */
   public void failAll(String why) {
     for (Operation<?> operation : List.copyOf(open)) {
       operation.failed(new SwimException(why));

@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Logs at most one line a second, because forged packets can cause any number. Each line says how
- * many were suppressed before it.
+ * Logs at most one line per second, because forged packets can trigger any number of lines. Each
+ * line reports how many earlier lines were suppressed.
  */
 public final class RateLimitedLog {
   private static final long INTERVAL_NANOS = 1_000_000_000;
@@ -18,15 +18,15 @@ public final class RateLimitedLog {
   private long suppressed;
 
   /**
-   * @param level of lines that have none of their own
+   * @param level the default level
    */
   public RateLimitedLog(Log log, Log.Level level, Timers timers) {
     this(log, level, timers::nowNanos);
   }
 
   /**
-   * @param level of lines that have none of their own
-   * @param nanoTime monotonic
+   * @param level the default level
+   * @param nanoTime a monotonic clock
    */
   public RateLimitedLog(Log log, Log.Level level, LongSupplier nanoTime) {
     this.log = log;
@@ -39,7 +39,7 @@ public final class RateLimitedLog {
     log(level, message);
   }
 
-  /** Logs as {@link #log(Supplier)}, at another level. */
+  /** Logs as {@link #log(Supplier)} does, but at the given level. */
   public void log(Log.Level other, Supplier<String> message) {
     long now = nanoTime.getAsLong();
     if (now < nextLineNanos) {

@@ -2,7 +2,7 @@ package io.kserf.swim.runtime;
 
 import io.kserf.swim.SwimException;
 
-/** A datagram could not be sent for a reason that lies with the remote side or the path to it. */
+/** A packet could not be sent because of the remote host or the path to it. */
 public final class SendFailedException extends SwimException {
   private static final long serialVersionUID = 1L;
 

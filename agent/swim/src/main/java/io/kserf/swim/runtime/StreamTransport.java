@@ -9,7 +9,7 @@ import io.kserf.swim.wire.StreamRole;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Exchanges one message each way over a stream, as client and as server. */
+/** Exchanges one request and one reply over a stream, as either the client or the server. */
 public final class StreamTransport {
   private final SwimContext context;
   private final StreamCodec codec;
@@ -33,8 +33,8 @@ public final class StreamTransport {
   }
 
   /**
-   * Checks whether a member with this name runs at an address. Succeeds if it answers the ping; a
-   * member with another name closes the stream.
+   * Checks whether a member with this name runs at an address. Succeeds if the member answers the
+   * ping. A member with a different name closes the stream.
    */
   public void verifyName(Address address, String name, CompletionHandler<Void> done) {
     verifyName(address, name, context.timing().tcpTimeout(), done);

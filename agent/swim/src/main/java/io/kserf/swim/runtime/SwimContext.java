@@ -7,15 +7,17 @@ import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Telemetry;
 import io.kserf.swim.Timing;
 import io.kserf.swim.table.Identities;
+import io.kserf.swim.table.MemberTable;
+import io.kserf.swim.table.PeerSelector;
 import io.kserf.swim.wire.Message;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Settings and services that all parts of the instance use.
+ * The settings, services and member table that all parts of an instance share.
  *
- * @param timers the shell's, behind the instance's own scope
- * @param random for choices of the protocol, not for secrets
+ * @param timers the shell's timers, scoped to this instance
+ * @param random the source for protocol choices, which must not be used for secrets
  */
 public record SwimContext(
     SwimConfig config,
@@ -27,6 +29,8 @@ public record SwimContext(
     InputErrors errors,
     ErrorBoundary errorBoundary,
     Identities identities,
+    MemberTable table,
+    PeerSelector peers,
     RandomGenerator random) {
 
   public Timing timing() {
@@ -41,12 +45,14 @@ public record SwimContext(
     return config.name().equals(name);
   }
 
-  /** A port as received: 0 stands for the port that all members bind. */
+  /**
+   * Replaces a received port of 0 with this member's port, which all members are assumed to use.
+   */
   public int portOrDefault(int port) {
     return port == 0 ? config.advertise().port() : port;
   }
 
-  /** A ping of the member that is expected to have this name. */
+  /** Creates a ping for the member with the given name. */
   public Message.Ping pingMessage(long seqNo, String target) {
     Address source = config.advertise();
     return new Message.Ping(seqNo, target, source.ip(), source.port(), config.name());

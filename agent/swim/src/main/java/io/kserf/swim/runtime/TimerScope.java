@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * All timers of one instance. {@link #stop()} cancels them together. An exception in a task affects
- * neither the shell's thread nor other tasks. Use it only on the instance's thread.
+ * Tracks all timers of one instance, so that {@link #stop()} can cancel them together. An exception
+ * in a task affects neither the shell's thread nor other tasks. Use it only on the instance's
+ * thread.
  */
 public final class TimerScope implements Timers {
   /** 2026-01-01. */
@@ -32,13 +33,13 @@ public final class TimerScope implements Timers {
     return shell.nowNanos();
   }
 
-  /** At least 2026-01-01, for hosts whose clock was never set. */
+  /** Returns at least 2026-01-01, in case the host's clock was never set. */
   @Override
   public long epochMicros() {
     return Math.max(EARLIEST_EPOCH_MICROS, shell.epochMicros());
   }
 
-  /** As the shell's. Has no effect after {@link #stop()}. */
+  /** Schedules a task with the shell. Has no effect after {@link #stop()}. */
   @Override
   public ScheduledTask after(long delayNanos, Runnable task) {
     if (stopped) {
@@ -48,8 +49,9 @@ public final class TimerScope implements Timers {
   }
 
   /**
-   * Runs {@code task} every {@code intervalNanos}, for the first time after a random part of it, so
-   * that members that start together do not run in step. An interval of 0 means never.
+   * Runs {@code task} every {@code intervalNanos}. The first run follows a random fraction of the
+   * interval, so that members that start together are not synchronised. An interval of 0 disables
+   * the task.
    */
   public void every(long intervalNanos, RandomGenerator random, Runnable task) {
     if (intervalNanos > 0) {

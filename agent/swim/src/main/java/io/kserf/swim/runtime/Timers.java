@@ -1,28 +1,28 @@
 package io.kserf.swim.runtime;
 
 /**
- * The instance's only source of time. Implemented by the shell: a real clock on an event loop, or
- * virtual time. A task runs on the instance's thread, never inside the call that sets it.
+ * The instance's only source of time. The shell implements it with a real clock on an event loop,
+ * or with virtual time. Tasks run on the instance's thread, and never inside the call that
+ * schedules them.
  */
 public interface Timers {
-  /** Monotonic time in nanoseconds, from an arbitrary origin, never negative. */
+  /**
+   * Returns monotonic time in nanoseconds from an arbitrary origin. The value is never negative.
+   */
   long nowNanos();
 
   /**
-   * Microseconds since 1970 as the machine's clock has them. That clock may be wrong and may jump:
-   * it is for plausibility only, see {@code Incarnation} and Serf's Lamport clocks.
+   * Returns the wall clock time in microseconds since 1970. This clock can be wrong and can jump,
+   * so it is used only for plausibility checks of incarnations and Lamport times.
    */
   long epochMicros();
 
-  /**
-   * Runs {@code task} once, {@code delayNanos} (at least 0) from now, unless the timer is cancelled
-   * before.
-   */
+  /** Runs {@code task} once after a non-negative delay, unless it is cancelled first. */
   ScheduledTask after(long delayNanos, Runnable task);
 
-  /** A task that waits for its time. */
+  /** A task that has been scheduled. */
   interface ScheduledTask {
-    /** Cancels the task. Has no effect if it has run or was cancelled before. */
+    /** Cancels the task. Has no effect if the task has already run or been cancelled. */
     void cancel();
   }
 }

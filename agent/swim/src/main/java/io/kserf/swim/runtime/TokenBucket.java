@@ -1,19 +1,19 @@
 package io.kserf.swim.runtime;
 
 /**
- * Limits a rate. The bucket holds the budget of one second. While anything is left, a caller may
- * spend more than that; then the bucket stays empty for longer.
+ * A rate limiter that holds the budget for one second. While any budget remains, a caller may
+ * overspend it, and the bucket then stays empty for longer.
  */
 public final class TokenBucket {
   private static final long SECOND_NANOS = 1_000_000_000;
 
   private final int perSecond;
 
-  /** When the bucket would be full again. */
+  /** The time at which the bucket is full again. */
   private long fullAtNanos;
 
   /**
-   * @param perSecond 0 for nothing at all
+   * @param perSecond the budget per second. A value of 0 allows nothing
    */
   public TokenBucket(int perSecond, long nowNanos) {
     this.perSecond = perSecond;

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Members that this one reaches only by UDP or only by TCP, for example because of a firewall or a
- * wrong port: a probe was answered over TCP but not over UDP, or a push/pull failed with a member
- * that answers probes.
+ * Tracks members that respond over only one transport: either a probe was answered over TCP but not
+ * over UDP, or a push/pull failed with a member that answers probes. Possible causes are a
+ * firewall, packet loss, or a lack of CPU time on either member.
  */
 public final class TransportFailures {
   /** After this time without another failure, the path counts as working again. */
   private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(5);
 
-  /** Bounded, because names can be forged. */
+  /** Limits memory use, because names can be forged. */
   private static final int MAX_PATHS = 100;
 
   private final Timers timers;
@@ -39,7 +39,7 @@ public final class TransportFailures {
     }
   }
 
-  /** The paths that failed in the last five minutes. */
+  /** Returns the paths that failed in the last five minutes. */
   public List<TransportFailure> recent() {
     long now = timers.nowNanos();
     forgetOld(now);

@@ -6,16 +6,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member announces about itself and rarely changes. Immutable and thread-safe. Instances of
- * one process can share the object, see {@link Identities}.
+ * The data that a member announces about itself, which rarely changes. It is immutable and
+ * thread-safe, so the instances in a process can share it; see {@link Identities}.
  */
 public final class Identity {
   /**
-   * The most characters of a name. A longer one would not fit into a packet with the member's tags.
+   * The maximum length of a name. A longer name would not fit into a packet with the member's tags.
    */
   public static final int MAX_NAME_CHARS = 512;
 
-  /** Memberlist's limit. Only a forged message can exceed it, and it would fill whole packets. */
+  /** Memberlist's limit for metadata. Only a forged message can exceed it. */
   public static final int MAX_META_BYTES = 512;
 
   private final String name;
@@ -25,11 +25,11 @@ public final class Identity {
   private volatile @Nullable Object view;
 
   /**
-   * @param name unique in the cluster, at most {@link #MAX_NAME_CHARS} long
-   * @param address as advertised, in the form received
-   * @param meta opaque to membership, at most {@link #MAX_META_BYTES}; the caller must not change
-   *     it afterwards
-   * @param versions the six protocol numbers as received; the caller must not change them
+   * @param name a name that is unique in the cluster, of at most {@link #MAX_NAME_CHARS} characters
+   * @param address the advertised address, in the form in which it was received
+   * @param meta opaque metadata of at most {@link #MAX_META_BYTES} bytes, which the caller must not
+   *     modify afterwards
+   * @param versions the six protocol versions as received, which the caller must not modify
    *     afterwards
    */
   public Identity(String name, Address address, byte[] meta, byte[] versions) {
@@ -47,23 +47,23 @@ public final class Identity {
     return address;
   }
 
-  /** Shared: callers must not change it. */
+  /** The array is shared, so callers must not modify it. */
   public byte[] meta() {
     return meta;
   }
 
-  /** Shared: callers must not change it. */
+  /** The array is shared, so callers must not modify it. */
   public byte[] versions() {
     return versions;
   }
 
   /**
-   * The delegate's decoded form of this identity, cached here so that it is created once and
-   * shared, too.
+   * Returns the delegate's decoded form of this identity. It is cached here, so that it is created
+   * once and shared with the identity.
    *
    * @param type the type of the view. Only one view is cached, so all layers that share this
    *     identity must use the same type
-   * @param decode a pure function. Two threads may both call it; either result may be cached
+   * @param decode a pure function. If two threads call it concurrently, either result may be cached
    */
   public <V> V view(Class<V> type, Function<Identity, V> decode) {
     Object cached = view;

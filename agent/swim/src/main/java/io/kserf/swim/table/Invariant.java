@@ -1,8 +1,9 @@
 package io.kserf.swim.table;
 
 /**
- * Checks rules that must hold for any input. The checks are cheap and stay on in production. If one
- * fails, only the current input is dropped, and an internal error is logged; a simulation fails.
+ * Checks rules that must hold for any input. The checks are cheap and stay enabled in production,
+ * where a failure drops the current input and logs an internal error. In a simulation, it fails the
+ * run.
  */
 public final class Invariant {
   private Invariant() {}

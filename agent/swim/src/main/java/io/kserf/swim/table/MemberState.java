@@ -2,19 +2,19 @@ package io.kserf.swim.table;
 
 import io.kserf.swim.MalformedMessageException;
 
-/** The state of a member. The ordinal is memberlist's number on the wire. */
+/** The state of a member. The ordinal is memberlist's wire value. */
 public enum MemberState {
   ALIVE,
   SUSPECT,
   DEAD,
   LEFT;
 
-  /** Whether the member is gone, by failure or by its own leave. */
+  /** Returns whether the member has failed or left. */
   public boolean isGone() {
     return this == DEAD || this == LEFT;
   }
 
-  /** The state with memberlist's {@code number}. */
+  /** Returns the state for memberlist's wire value. */
   public static MemberState ofWire(int number) {
     return switch (number) {
       case 0 -> ALIVE;

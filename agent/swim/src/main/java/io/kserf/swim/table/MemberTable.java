@@ -13,11 +13,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All known members: by name, and in the order in which they are probed (SWIM §4.3). A position in
- * that order is valid until the next {@link #insert} or {@link #reapAndShuffle}.
+ * All known members, indexed by name and kept in probe order (SWIM §4.3). A position in that order
+ * is valid until the next {@link #insert} or {@link #reapAndShuffle}.
  */
 public final class MemberTable {
-  /** As many as one push/pull may carry. */
+  /** The maximum number of members that one push/pull may carry. */
   public static final int MAX_MEMBERS = 1 << 20;
 
   private final Map<String, Member> members = new HashMap<>();
@@ -28,8 +28,8 @@ public final class MemberTable {
   private final Map<Address, Integer> membersPerHost = new HashMap<>();
 
   /**
-   * @param limit the most members that it takes
-   * @param indexesHosts whether {@link #hasHost} is needed; its index takes about 100 bytes per
+   * @param limit the maximum number of members
+   * @param indexesHosts whether {@link #hasHost} is needed. Its index takes about 100 bytes per
    *     address
    */
   public MemberTable(int limit, boolean indexesHosts) {
@@ -49,7 +49,7 @@ public final class MemberTable {
     return counts[state.ordinal()];
   }
 
-  /** Members that are neither dead nor left. */
+  /** Returns the number of alive and suspect members. */
   public int livingCount() {
     return count(MemberState.ALIVE) + count(MemberState.SUSPECT);
   }
@@ -58,7 +58,7 @@ public final class MemberTable {
     return members.get(name);
   }
 
-  /** A member that must be in the table. */
+  /** Returns a member that must be in the table. */
   public Member get(String name) {
     Member member = members.get(name);
     if (member == null) {
@@ -67,17 +67,17 @@ public final class MemberTable {
     return member;
   }
 
-  /** The member at a position of the probe order. */
+  /** Returns the member at a position in the probe order. */
   public Member at(int position) {
     return get(probeOrder.get(position));
   }
 
-  /** A copy of the whole table, in the probe order. */
+  /** Returns a copy of the table in probe order. */
   public List<Member> members() {
     return probeOrder.stream().map(this::get).toList();
   }
 
-  /** The whole table as the entries of a push/pull. */
+  /** Returns all members as push/pull entries. */
   public List<NodeState> nodeStates() {
     var entries = new ArrayList<NodeState>(size());
     for (String name : probeOrder) {
@@ -95,14 +95,14 @@ public final class MemberTable {
     return entries;
   }
 
-  /** Whether a member has this address. Searches the whole table. */
+  /** Returns whether any member has this address. This scans the whole table. */
   public boolean hasAddress(Address address) {
     return members.values().stream().anyMatch(member -> member.address().equals(address));
   }
 
   /**
-   * Whether an alive claim is old: the member is known at that address, with this incarnation or a
-   * later one.
+   * Returns whether the member is already known at this address with the same or a later
+   * incarnation.
    */
   public boolean isStale(String name, long incarnation, byte @Nullable [] ip, int port) {
     Member known = members.get(name);
@@ -113,8 +113,8 @@ public final class MemberTable {
   }
 
   /**
-   * Adds a member that is not known yet at a random place of the probe order, so that on average it
-   * is probed soon.
+   * Adds a new member at a random position in the probe order, so that it is probed soon on
+   * average.
    */
   public void insert(Member member, RandomGenerator random) {
     Invariant.check(!isFull(), "the table is bounded");
@@ -146,8 +146,8 @@ public final class MemberTable {
   }
 
   /**
-   * Removes members that have expired, and brings the others into a new random order: each round
-   * probes all members once, in an unpredictable order.
+   * Removes expired members and shuffles the rest, so that each round probes all members in an
+   * unpredictable order.
    */
   public void reapAndShuffle(Predicate<Member> isExpired, RandomGenerator random) {
     for (Member member : members.values().stream().filter(isExpired).toList()) {

@@ -8,17 +8,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects peers for gossip, indirect pings and push/pull: at random as in SWIM, in turn, or among
- * those that have recently responded.
+ * Selects peers for gossip, indirect pings and push/pull: at random as in SWIM, round-robin, or
+ * from the members that responded recently.
  */
 public final class PeerSelector {
   /**
-   * Up to this many members for each one to select, searching the table costs less than random
-   * draws.
+   * Scanning the table is cheaper than random draws if it has at most this many members per
+   * requested peer.
    */
   private static final int DRAW_FACTOR = 3;
 
-  /** In a small cluster all members, in a large one a sample that changes with each probe. */
+  /** This covers all members of a small cluster, and a rolling sample of a large cluster. */
   private static final int MAX_RESPONSIVE = 64;
 
   private final MemberTable table;
@@ -33,8 +33,9 @@ public final class PeerSelector {
   }
 
   /**
-   * Up to {@code count} distinct members that are {@code eligible}. In a small cluster all members
-   * are checked. In a large one the number of draws is bounded, so it may return too few.
+   * Returns up to {@code count} distinct {@code eligible} members at random. In a small cluster,
+   * all members are checked. In a large cluster, the number of draws is limited, so the result can
+   * be too short.
    */
   public List<Member> random(int count, Predicate<Member> eligible) {
     return table.size() <= DRAW_FACTOR * count
@@ -73,13 +74,13 @@ public final class PeerSelector {
   }
 
   /**
-   * Up to {@code count} distinct members that are {@code eligible}. None is selected a second time
-   * before all were selected once. Random selection would repeat some and miss others for long,
-   * which matters for messages that are sent only a few times.
+   * Returns up to {@code count} distinct {@code eligible} members in round-robin order. Random
+   * selection would repeat some members and miss others for a long time, which matters for messages
+   * that are sent only a few times.
    */
   public List<Member> inTurn(int count, Predicate<Member> eligible) {
     var selected = new ArrayList<Member>(count);
-    // What is left of a round, and one more: no member is missed.
+    // The rest of this round plus one full round visits every member.
     int maxSteps = 2 * table.size();
     for (int i = 0; i < maxSteps && selected.size() < count; i++) {
       addIfEligible(table.at(round.next(table.size())), eligible, selected);
@@ -88,9 +89,9 @@ public final class PeerSelector {
   }
 
   /**
-   * Each round steps through the table by a random stride that shares no factor with its size, so
-   * that it needs no list of its own. The table's order is random itself. When the table grows,
-   * shrinks or is shuffled, a round is no longer exact; that evens out with the next.
+   * A round steps through the table with a random stride that is coprime to the table size, so it
+   * needs no list of its own. A round is inexact if the table grows, shrinks or is shuffled, but
+   * the next round evens that out.
    */
   private final class Round {
     private int size;
@@ -122,7 +123,7 @@ public final class PeerSelector {
     }
   }
 
-  /** A member has answered a probe. */
+  /** Records that a member has answered a probe. */
   public void onResponse(String name) {
     if (responsive.contains(name)) {
       return;
@@ -136,9 +137,9 @@ public final class PeerSelector {
   }
 
   /**
-   * A random member that has recently answered a probe; null if most members have, so that any peer
-   * will do. This protects gossip from forged members: thousands of them would get nearly all of
-   * it, for the hours that probes need to find out that they do not exist.
+   * Returns a random member that recently answered a probe, or null if most members did and any
+   * peer will do. This protects gossip from forged members. Thousands of forged members would
+   * otherwise receive nearly all gossip during the hours that probes need to expose them.
    */
   public @Nullable Member randomResponsive() {
     if (responsive.isEmpty() || table.livingCount() <= 2 * responsive.size()) {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 final class Bytes {
   private Bytes() {}
 
-  /** Both in one array. If the first is empty, returns the second itself. */
+  /** Concatenates two arrays. If the first is empty, the second is returned without a copy. */
   static byte[] concat(byte[] first, byte[] second) {
     if (first.length == 0) {
       return second;

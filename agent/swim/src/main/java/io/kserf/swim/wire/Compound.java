@@ -3,18 +3,18 @@ package io.kserf.swim.wire;
 import io.kserf.swim.MalformedMessageException;
 import java.util.List;
 
-/** Several messages in one datagram, each of at most 65,535 bytes. */
+/** A compound message, which packs several messages of at most 65,535 bytes into one datagram. */
 public final class Compound {
   /**
-   * The most messages in one compound that every version of Serf can decode: memberlist before
-   * 0.2.4 computes the size of the table of lengths in 8 bits.
+   * The maximum number of parts that every Serf version can decode. Memberlist before 0.2.4
+   * computes the size of the length table in 8 bits.
    */
   public static final int MAX_PARTS = 127;
 
-  /** The bytes of a compound beyond its parts. */
+  /** The size of the compound header. */
   public static final int OVERHEAD_BYTES = 2;
 
-  /** The bytes for each part beyond its own. */
+  /** The size of the length field of each part. */
   public static final int PART_OVERHEAD_BYTES = 2;
 
   private static final int MAX_PARTS_OF_FORMAT = 255;
@@ -23,9 +23,9 @@ public final class Compound {
   private Compound() {}
 
   /**
-   * One compound of all the messages, with their type bytes.
+   * Encodes messages, including their type bytes, as one compound.
    *
-   * @throws IllegalArgumentException if there are more than 255 or one is too long
+   * @throws IllegalArgumentException if there are more than 255 messages, or a message is too long
    */
   public static byte[] of(List<byte[]> messages) {
     int count = messages.size();
@@ -54,7 +54,7 @@ public final class Compound {
     return bytes;
   }
 
-  /** One packet of all the messages: a compound, or a single message as it is. */
+  /** Returns a single message unchanged, or a compound of several messages. */
   public static byte[] packet(List<byte[]> messages) {
     return messages.size() == 1 ? messages.getFirst() : of(messages);
   }
@@ -65,28 +65,18 @@ public final class Compound {
   }
 
   /**
-   * Checks that a compound contains the lengths of all its parts.
+   * Passes the parts of a compound to {@code parts} in order.
    *
-   * @throws MalformedMessageException if not: then none of its parts can be located
+   * @throws MalformedMessageException if the compound is truncated. All complete parts are passed
+   *     on first
    */
-  public static void requireLengths(byte[] bytes, int from, int length) {
+  public static void split(byte[] bytes, int from, int length, Parts parts) {
     if (length < OVERHEAD_BYTES) {
       throw new MalformedMessageException("missing compound length byte").causing(DECODE_FAILED);
     }
     if (length < OVERHEAD_BYTES + PART_OVERHEAD_BYTES * (bytes[from + 1] & 0xff)) {
       throw new MalformedMessageException("truncated len slice").causing(DECODE_FAILED);
     }
-  }
-
-  public static MalformedMessageException truncated(int parts) {
-    return new MalformedMessageException("Compound request had " + parts + " truncated messages");
-  }
-
-  /**
-   * Passes on the complete parts in order, and returns how many parts at the end are missing or
-   * truncated. The lengths of all parts must be present.
-   */
-  public static int split(byte[] bytes, int from, int length, Parts parts) {
     int count = bytes[from + 1] & 0xff;
     int table = from + OVERHEAD_BYTES;
     int body = table + PART_OVERHEAD_BYTES * count;
@@ -94,11 +84,11 @@ public final class Compound {
     for (int i = 0; i < count; i++, table += PART_OVERHEAD_BYTES) {
       int partLength = (bytes[table] & 0xff) << 8 | bytes[table + 1] & 0xff;
       if (partLength > end - body) {
-        return count - i;
+        throw new MalformedMessageException(
+            "Compound request had " + (count - i) + " truncated messages");
       }
       parts.onPart(body, partLength);
       body += partLength;
     }
-    return 0;
   }
 }

@@ -6,7 +6,7 @@ import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
 
-/** The layer of a compressed message: a struct of the algorithm and the LZW data. */
+/** The compression layer, which is a struct that holds the algorithm and the LZW data. */
 public final class Compression {
   private static final StructSchema COMPRESS = StructSchema.of("Algo", "Buf");
   private static final int LZW = 0;
@@ -26,15 +26,17 @@ public final class Compression {
         .toByteArray();
   }
 
-  /** As the other method with a new decompressor, for rare messages. */
+  /**
+   * Decompresses a message with a new decompressor. Use this method only for infrequent messages.
+   */
   public static DecompressedMessage unwrap(byte[] bytes, int from, int length, int limit) {
     return unwrap(bytes, from, length, limit, new Lzw.Decompressor());
   }
 
   /**
-   * Decompresses a message. Both forms include their type bytes.
+   * Decompresses a message. Both the input and the result include their type bytes.
    *
-   * @param limit the most bytes of the decompressed message
+   * @param limit the maximum size of the decompressed message in bytes
    */
   static DecompressedMessage unwrap(
       byte[] bytes, int from, int length, int limit, Lzw.Decompressor lzw) {

@@ -3,14 +3,14 @@ package io.kserf.swim.wire;
 import java.util.Arrays;
 
 /**
- * Compresses packets, and caches the last few results: each packet is sent to several peers, and a
- * burst of messages takes several packets per peer. Not thread-safe.
+ * Compresses packets and caches the last few results, because each packet is sent to several peers
+ * and a burst takes several packets per peer. This class is not thread-safe.
  */
 final class CompressionCache {
   /** Shorter packets are mostly pings, and do not shrink. */
   private static final int MIN_BYTES = 80;
 
-  /** As many packets as one peer gets at once. */
+  /** The number of packets that one peer can receive at once. */
   private static final int MAX_ENTRIES = 8;
 
   private final Lzw.Compressor lzw;

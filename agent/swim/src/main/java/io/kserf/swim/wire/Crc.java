@@ -5,7 +5,7 @@ import io.kserf.swim.MalformedMessageException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
-/** The checksum layer: IEEE CRC-32, big endian, over all bytes after it. Datagrams only. */
+/** The checksum layer of datagrams: a big-endian IEEE CRC-32 of all bytes that follow it. */
 public final class Crc {
   public static final int HEADER_BYTES = 5;
 
@@ -17,7 +17,7 @@ public final class Crc {
     return wrapped.put(message).array();
   }
 
-  /** Whether the bytes begin with a checksum. */
+  /** Returns whether the bytes start with a checksum. */
   public static boolean isPresent(byte[] bytes, int from, int length) {
     return length >= HEADER_BYTES && bytes[from] == MessageType.HAS_CRC;
   }
@@ -35,7 +35,7 @@ public final class Crc {
     }
   }
 
-  /** The sum in the header. */
+  /** Returns the checksum that the header states. */
   public static int claimed(byte[] bytes, int from) {
     return ByteBuffer.wrap(bytes).getInt(from + 1);
   }

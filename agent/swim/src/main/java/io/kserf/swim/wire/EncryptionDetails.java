@@ -4,23 +4,23 @@ import io.kserf.swim.Keyring;
 import javax.crypto.SecretKey;
 
 /**
- * How a message was encrypted.
+ * A decrypted message and the parameters that were used to encrypt it.
  *
- * @param version 0 or 1
- * @param secret the key that decrypted it
- * @param nonce 12 bytes
- * @param associatedData the associated data, which is authenticated but not encrypted
- * @param plaintext without padding
+ * @param version the encryption version, 0 or 1
+ * @param secret the key that decrypted the message
+ * @param nonce the 12-byte nonce
+ * @param associatedData the data that is authenticated but not encrypted
+ * @param plaintext the message without padding
  */
 public record EncryptionDetails(
     int version, SecretKey secret, byte[] nonce, byte[] associatedData, byte[] plaintext) {
 
-  /** How many bytes the encrypted message has, with nonce, tag and padding. */
+  /** Returns the length of the encrypted message, including the nonce, tag and padding. */
   public int length() {
     return PacketEncryption.sealedLength(version, plaintext.length);
   }
 
-  /** A copy of the key. */
+  /** Returns a copy of the key. */
   public byte[] key() {
     return secret.getEncoded();
   }

@@ -6,8 +6,9 @@ import io.kserf.swim.msgpack.GoString;
 import java.util.Arrays;
 
 /**
- * Memberlist's label separates clusters that share a network. It precedes everything else, in
- * clear, and encryption authenticates it. Serf's own agent uses none.
+ * Memberlist's label, which separates clusters that share a network. It is the outermost layer, is
+ * sent in cleartext, and is authenticated by encryption. HashiCorp's Serf agent does not use
+ * labels.
  */
 public final class Label {
   private static final int HEADER_BYTES = 2;
@@ -18,7 +19,7 @@ public final class Label {
   private final byte[] header;
 
   /**
-   * @param text at most 255 bytes of UTF-8; empty for none
+   * @param text at most 255 bytes of UTF-8, or empty for no label
    */
   public Label(String text) {
     this.text = text;
@@ -35,21 +36,21 @@ public final class Label {
     return text;
   }
 
-  /** The label as associated data of encryption; empty without a label. Shared. */
+  /** Returns the label as associated data for encryption. The array is shared and may be empty. */
   public byte[] bytes() {
     return bytes;
   }
 
   /**
-   * The header of datagrams and of the client's side of a stream; empty without a label. Shared.
+   * Returns the header for datagrams and for the client's side of a stream. The array is shared,
+   * and is empty if there is no label.
    */
   public byte[] header() {
     return header;
   }
 
   /**
-   * The text of the label at the beginning of these bytes; empty if there is none or it is
-   * malformed.
+   * Returns the label at the start of the data, or an empty string if it is missing or malformed.
    */
   public static String textIn(byte[] data) {
     int length =
@@ -60,16 +61,15 @@ public final class Label {
   }
 
   /**
-   * The index after the header.
+   * Checks the label of a datagram and returns the index after it.
    *
-   * @throws MalformedMessageException if the label of the bytes is not this one, missing where one
-   *     is expected, or present where none is
+   * @throws MalformedMessageException if the label is different, missing or unexpected
    */
   public int strip(byte[] data) {
     return strip(data, "packet");
   }
 
-  /** As {@link #strip}, for the client's side of a stream. */
+  /** Checks the label on the client's side of a stream, as {@link #strip} does for a datagram. */
   int stripStream(byte[] data) {
     try {
       return strip(data, "stream");

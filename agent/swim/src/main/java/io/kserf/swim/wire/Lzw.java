@@ -5,9 +5,9 @@ import io.kserf.swim.MalformedMessageException;
 import java.util.Arrays;
 
 /**
- * LZW as in Go's {@code compress/lzw} with literals of 8 bits, least significant bit first: the
- * codes of GIF. Codes are 9 bits wide at first and 12 at most; 256 clears the table, 257 ends the
- * data. Tables are sized by the input, so that a short message costs little.
+ * LZW as implemented by Go's {@code compress/lzw}, with 8-bit literals and the least significant
+ * bit first, as in GIF. Codes grow from 9 to 12 bits. Code 256 clears the table, and code 257 ends
+ * the data. Tables are sized to the input, so short messages are cheap.
  */
 final class Lzw {
   private static final int CLEAR = 256;
@@ -34,16 +34,16 @@ final class Lzw {
   }
 
   /**
-   * The table maps (code of a string, next byte) to the code of the longer string. It is kept for
-   * the next input, unless it is large. Not thread-safe.
+   * Uses a table that maps the code of a string and the next byte to the code of the longer string.
+   * The table is reused for the next input unless it is large. This class is not thread-safe.
    */
   static final class Compressor {
     private final int secret;
     private byte[] in = NOTHING;
     private int mask;
     private int shift;
-    // Open addressing; an entry holds its 20-bit key and its 12-bit code; 0 is no entry, as every
-    // stored code is at least 258.
+    // The table uses open addressing. An entry holds a 20-bit key and a 12-bit code. Every stored
+    // code is at least 258, so 0 marks an empty slot.
     private int[] table = NO_CODES;
     private byte[] out = NOTHING;
     private int size;
@@ -53,9 +53,9 @@ final class Lzw {
     private int highestCode;
 
     /**
-     * @param secret a random number for the table's hash function. Members compress data of other
-     *     members. Without the secret, such data could be made to collide in the table, so that
-     *     each byte takes a thousand steps
+     * @param secret a random seed for the hash function. Members compress data from other members,
+     *     and without a secret, an attacker could craft collisions that cost a thousand steps per
+     *     byte
      */
     Compressor(int secret) {
       this.secret = secret | 1;
@@ -73,7 +73,7 @@ final class Lzw {
     private void begin(byte[] bytes) {
       in = bytes;
       int entries = Math.min(bytes.length, MAX_CODE - END);
-      // At most 70 % full, and small enough to be kept for a packet of the usual size.
+      // The table is at most 70% full, and small enough to be reused for a typical packet.
       int slots = Integer.highestOneBit(Math.max(entries * 23 / 16, 8)) << 1;
       if (table.length < slots) {
         table = new int[slots];
@@ -177,12 +177,11 @@ final class Lzw {
   }
 
   /**
-   * Needs no table of strings: the string of a code is the output of one earlier code and the byte
-   * after it, so the position of each code's output is enough.
+   * Decompresses without a string table. The string of a code is the output of an earlier code plus
+   * the byte after it, so it is enough to store where the output of each code starts.
    *
-   * <p>Can be used for any number of inputs, and keeps its tables for the next one unless they are
-   * large: most packets are compressed, and new tables for each would be larger than the packet.
-   * Not thread-safe.
+   * <p>Buffers are reused for the next input unless they are large, because most packets are
+   * compressed and new buffers would be larger than the packet. This class is not thread-safe.
    */
   static final class Decompressor {
     private byte[] in = NOTHING;
@@ -191,16 +190,17 @@ final class Lzw {
     private int position;
     private int bits;
     private int bitCount;
-    // Where the output of each data code since the last clear begins, if it defines a new code.
+    // The output position of each data code since the last clear code, while new codes are still
+    // being defined.
     private int[] starts = NO_CODES;
     private int codeCount;
     private byte[] out = NOTHING;
     private int size;
 
     /**
-     * @param maxBytes the most bytes of the result
-     * @throws MalformedMessageException if the data is malformed, has no end code, or inflates
-     *     beyond that
+     * @param maxBytes the maximum size of the result
+     * @throws MalformedMessageException if the data is malformed, has no end code, or exceeds
+     *     {@code maxBytes} when decompressed
      */
     byte[] run(byte[] bytes, int from, int length, int maxBytes) {
       begin(bytes, from, length, maxBytes);
@@ -270,7 +270,7 @@ final class Lzw {
     }
 
     private void emit(int code) {
-      // After the last code was defined, the data may go on without new ones.
+      // When the table is full, the data may continue without defining new codes.
       boolean full = END + codeCount > MAX_CODE;
       if (!full) {
         starts[codeCount] = size;
@@ -279,7 +279,8 @@ final class Lzw {
         reserve(1);
         out[size++] = (byte) code;
       } else {
-        // The code that is being defined (KwKwK) is legal, too: starts contains its start and end.
+        // The code that is being defined (the KwKwK case) is also valid, because starts already
+        // holds its start and end.
         int index = code - FIRST_FREE;
         if (index >= codeCount) {
           throw new MalformedMessageException("compressed data has the undefined code " + code);
@@ -293,7 +294,8 @@ final class Lzw {
 
     private void repeat(int from, int to) {
       reserve(to - from);
-      // Byte by byte and forwards: the last byte may be the first one that is written here.
+      // Copy forwards one byte at a time, because the last source byte may be the first byte
+      // written here.
       for (int i = from; i < to; i++) {
         out[size++] = out[i];
       }

@@ -4,18 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message of memberlist, as carried by a packet or a stream, without any layer around it. Byte
- * arrays are shared, not to be changed; {@code null} stands for msgpack's nil where the format
- * distinguishes nil from empty. Numbers are unsigned 32 bit unless said otherwise. Source fields
- * are absent ({@code null}, {@code ""}, 0) from peers older than memberlist 0.2.
+ * A memberlist message, without the layers of the packet or stream that carries it. Byte arrays are
+ * shared and must not be modified. {@code null} represents msgpack's nil where the format
+ * distinguishes nil from empty. Numbers are unsigned 32-bit values unless stated otherwise. Peers
+ * older than memberlist 0.2 omit the source fields, which are then {@code null}, {@code ""} and 0.
  */
 public sealed interface Message {
 
   /**
-   * Requests an ack. Ignored by a receiver with another name, unless {@code node} is empty.
+   * Requests an ack. A receiver with a different name ignores the ping unless {@code node} is
+   * empty.
    *
-   * @param noPayload whether the ack needs no payload. HashiCorp's members do not know this field,
-   *     and add their payload
+   * @param noPayload whether the ack can omit its payload. HashiCorp's members ignore this field
    */
   record Ping(
       long seqNo,
@@ -35,7 +35,7 @@ public sealed interface Message {
     }
   }
 
-  /** Requests the receiver to ping {@code target}. */
+  /** Asks the receiver to ping {@code target}. */
   record IndirectPing(
       long seqNo,
       byte @Nullable [] target,
@@ -53,9 +53,9 @@ public sealed interface Message {
   record Nack(long seqNo) implements Message {}
 
   /**
-   * {@code from} accuses {@code node}.
+   * Reports that {@code from} suspects {@code node}.
    *
-   * @param port what {@code from} has seen of its port, which HashiCorp's members do not tell
+   * @param port the port state that {@code from} observed. HashiCorp's members do not report it
    */
   record Suspect(long incarnation, String node, String from, PortState port) implements Message {
     public Suspect(long incarnation, String node, String from) {
@@ -64,9 +64,9 @@ public sealed interface Message {
   }
 
   /**
-   * {@code node} is dead, or has left if it sends this itself ({@code from} equals {@code node}).
+   * Reports that {@code node} is dead, or that it has left if {@code from} equals {@code node}.
    *
-   * @param port what its port did while it was suspect, which HashiCorp's members do not tell
+   * @param port the port state during the suspicion. HashiCorp's members do not report it
    */
   record Dead(long incarnation, String node, String from, PortState port) implements Message {
     public Dead(long incarnation, String node, String from) {
@@ -87,23 +87,20 @@ public sealed interface Message {
       byte @Nullable [] vsn)
       implements Message {}
 
-  /** Opaque to membership. */
+  /** A message of the delegate, which SWIM does not interpret. */
   record User(byte[] payload) implements Message {}
 
   /** The reason why a stream was rejected, as readable text. */
   record ErrorResponse(String error) implements Message {}
 
   /**
-   * The whole state of one side of a push/pull.
+   * The full state of one side of a push/pull.
    *
-   * @param userState the delegate's; empty for none
+   * @param userState the delegate's state, or an empty array for none
    */
   record PushPull(boolean join, List<NodeState> nodes, byte[] userState) implements Message {}
 
-  /**
-   * An entry of a push/pull. {@code state} is memberlist's number, see {@link
-   * io.kserf.swim.table.MemberState}.
-   */
+  /** An entry of a push/pull. {@code state} is the ordinal of a {@code MemberState}. */
   record NodeState(
       String name,
       byte @Nullable [] addr,

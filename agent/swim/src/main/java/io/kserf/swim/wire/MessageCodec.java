@@ -38,9 +38,9 @@ public final class MessageCodec {
   private MessageCodec() {}
 
   /**
-   * The message with its type byte.
+   * Encodes a message, including its type byte.
    *
-   * @throws IllegalArgumentException for a push/pull, which no datagram carries
+   * @throws IllegalArgumentException for a push/pull, which datagrams cannot carry
    */
   public static byte[] encode(Message message) {
     return switch (message) {
@@ -59,12 +59,12 @@ public final class MessageCodec {
           encodeAccusation(
               MessageType.DEAD, new Suspect(m.incarnation(), m.node(), m.from(), m.port()));
       case Alive m -> encodeAlive(m);
-      case User m -> encodeUser(m);
+      case User m -> Bytes.concat(new byte[] {MessageType.USER}, m.payload());
       case Message.ErrorResponse m ->
           start(MessageType.ERROR, 1).field("Error").string(m.error()).toByteArray();
       case PushPull m ->
           throw new IllegalArgumentException(
-              "a push/pull of " + m.nodes().size() + " nodes goes by stream only");
+              "a push/pull of " + m.nodes().size() + " nodes can only be sent over a stream");
     };
   }
 
@@ -86,35 +86,31 @@ public final class MessageCodec {
     var in = new MsgpackReader(bytes, from, length);
     int type = in.rawByte();
     try {
-      return decode(type, in, bytes, from, length);
+      return switch (type) {
+        case MessageType.PING -> decodePing(in);
+        case MessageType.INDIRECT_PING -> decodeIndirectPing(in);
+        case MessageType.ACK -> decodeAck(in);
+        case MessageType.NACK -> decodeNack(in);
+        case MessageType.SUSPECT -> decodeAccusation(in);
+        case MessageType.DEAD -> {
+          Suspect m = decodeAccusation(in);
+          yield new Dead(m.incarnation(), m.node(), m.from(), m.port());
+        }
+        case MessageType.ALIVE -> decodeAlive(in);
+        case MessageType.USER -> new User(Arrays.copyOfRange(bytes, from + 1, from + length));
+        case MessageType.ERROR -> decodeError(in);
+        default -> throw unsupported(type);
+      };
     } catch (MalformedMessageException e) {
       throw e.causing(failureOf(type));
     }
-  }
-
-  private static Message decode(int type, MsgpackReader in, byte[] bytes, int from, int length) {
-    return switch (type) {
-      case MessageType.PING -> decodePing(in);
-      case MessageType.INDIRECT_PING -> decodeIndirectPing(in);
-      case MessageType.ACK -> decodeAck(in);
-      case MessageType.NACK -> decodeNack(in);
-      case MessageType.SUSPECT -> decodeAccusation(in);
-      case MessageType.DEAD -> {
-        Suspect m = decodeAccusation(in);
-        yield new Dead(m.incarnation(), m.node(), m.from(), m.port());
-      }
-      case MessageType.ALIVE -> decodeAlive(in);
-      case MessageType.USER -> new User(Arrays.copyOfRange(bytes, from + 1, from + length));
-      case MessageType.ERROR -> decodeError(in);
-      default -> throw unsupported(type);
-    };
   }
 
   static MalformedMessageException unsupported(int type) {
     return new MalformedMessageException("msg type (" + type + ") not supported");
   }
 
-  /** Serf's log text for a message of this type that cannot be decoded. */
+  /** Returns Serf's log text for a message of this type that cannot be decoded. */
   private static String failureOf(int type) {
     return switch (type) {
       case MessageType.PING -> "Failed to decode ping request";
@@ -156,7 +152,7 @@ public final class MessageCodec {
     return addr != null && addr.length > 0;
   }
 
-  /** Empty source fields are left out: peers older than memberlist 0.2 have none. */
+  /** Empty source fields are omitted, because peers older than memberlist 0.2 do not have them. */
   private static int countSourceFields(byte @Nullable [] addr, String node, int port) {
     return (has(addr) ? 1 : 0) + (node.isEmpty() ? 0 : 1) + (port == 0 ? 0 : 1);
   }
@@ -174,7 +170,7 @@ public final class MessageCodec {
     }
   }
 
-  /** HashiCorp's members skip the port's state, which they do not know. */
+  /** HashiCorp's members skip the PortState field, because they do not know it. */
   private static byte[] encodeAccusation(int type, Suspect m) {
     boolean hasPort = m.port() != PortState.UNKNOWN;
     var out = start(type, hasPort ? 4 : 3);
@@ -191,13 +187,6 @@ public final class MessageCodec {
     out.field("Addr").bytes(m.addr()).field("Incarnation").unsigned(m.incarnation());
     out.field("Meta").bytes(m.meta()).field("Node").string(m.node());
     return out.field("Port").unsigned(m.port()).field("Vsn").bytes(m.vsn()).toByteArray();
-  }
-
-  private static byte[] encodeUser(User m) {
-    byte[] bytes = new byte[1 + m.payload().length];
-    bytes[0] = MessageType.USER;
-    System.arraycopy(m.payload(), 0, bytes, 1, m.payload().length);
-    return bytes;
   }
 
   private static Ping decodePing(MsgpackReader in) {

@@ -1,6 +1,6 @@
 package io.kserf.swim.wire;
 
-/** The first byte of every message and layer. */
+/** The type byte that starts every message and layer. */
 public final class MessageType {
   static final int PING = 0;
   static final int INDIRECT_PING = 1;

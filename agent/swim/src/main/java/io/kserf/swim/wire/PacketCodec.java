@@ -10,16 +10,18 @@ import java.util.random.RandomGenerator;
  * checksum, then compression and compounds in any nesting. Use it only on the instance's thread.
  */
 public final class PacketCodec {
-  /** Senders need only two: a compound in a compressed message. */
-  public static final int MAX_NESTING = 16;
+  /** Legitimate senders nest only two layers: a compound inside a compressed message. */
+  static final int MAX_NESTING = 16;
 
   /**
-   * The most messages and layers in one datagram. Senders use one compound, which has 255 parts at
-   * most. More is an attempt to overload this member with a few bytes.
+   * The maximum number of messages and layers in one datagram. Legitimate senders use one compound
+   * with at most 255 parts, so anything more is an attempt to overload this member.
    */
   static final int MAX_PARTS = 255 + MAX_NESTING;
 
-  /** The most decompressed bytes of all parts of one datagram: four times the limit of UDP. */
+  /**
+   * The limit for all decompressed parts of one datagram, which is four times the UDP size limit.
+   */
   public static final int MAX_INFLATED_BYTES = 4 * 65_536;
 
   private final Label label;
@@ -30,10 +32,10 @@ public final class PacketCodec {
   private final CompressionCache compressionCache;
 
   /**
-   * @param label empty for none
-   * @param compression whether to compress datagrams that get shorter by it
-   * @param keyring read for every packet, so that its changes take effect at once
-   * @param nonces cryptographically strong outside of simulations
+   * @param label the cluster's label, or empty for none
+   * @param compression whether to compress datagrams that become shorter as a result
+   * @param keyring read for every packet, so that changes take effect immediately
+   * @param nonces a source that must be cryptographically strong except in simulations
    */
   public PacketCodec(String label, boolean compression, Keyring keyring, RandomGenerator nonces) {
     this.label = new Label(label);
@@ -43,21 +45,24 @@ public final class PacketCodec {
     this.compressionCache = new CompressionCache(nonces.nextInt());
   }
 
-  /** Receives the messages of a datagram. If it throws, the rest of the datagram is not decoded. */
+  /**
+   * Receives the messages of a datagram. A {@link MalformedMessageException} from {@link
+   * #onMessage} is passed to {@link #onMalformed}. Any other exception stops the decoding.
+   */
   public interface Sink {
-    /** A complete message. Its byte arrays are not shared. */
+    /** Receives a complete message. Its byte arrays are not shared. */
     void onMessage(Message message);
 
     /**
-     * A part of the datagram, or all of it, is malformed. The parts before and after it are still
+     * Reports that the datagram or one of its parts is malformed. The other parts are still
      * decoded.
      */
     void onMalformed(MalformedMessageException cause);
   }
 
   /**
-   * The most bytes that label and encryption add to a packet. They must be left free within the
-   * configured packet size. Compression and checksum do not count, as in Serf.
+   * Returns the maximum number of bytes that the label and encryption add to a packet. These bytes
+   * count towards the packet size, but as in Serf, the checksum does not.
    */
   public int overhead() {
     return label.header().length
@@ -65,9 +70,9 @@ public final class PacketCodec {
   }
 
   /**
-   * The datagram for one message or compound.
+   * Encodes one message or compound as a datagram.
    *
-   * @param withCrc whether to add a checksum: for receivers that are known to support memberlist's
+   * @param withCrc whether to add a checksum, which requires a receiver that supports memberlist
    *     protocol 5
    */
   public byte[] encode(byte[] message, boolean withCrc) {
@@ -81,14 +86,13 @@ public final class PacketCodec {
     return Bytes.concat(label.header(), packet);
   }
 
-  /** The length of a packet that {@link #encode} does not compress. */
+  /** Returns the length that {@link #encode} produces without compression. */
   public int encodedLength(int packetBytes, boolean withCrc) {
     return overhead() + (withCrc ? Crc.HEADER_BYTES : 0) + packetBytes;
   }
 
   /**
-   * Decodes a datagram. Never throws because of its bytes: malformed parts are reported to the
-   * sink.
+   * Decodes a datagram. Malformed input is reported to the sink instead of causing an exception.
    */
   public void decode(byte[] datagram, Sink sink) {
     byte[] bytes = datagram;
@@ -114,13 +118,15 @@ public final class PacketCodec {
     new Unpacking(sink, lzw).open(bytes, from, length, 0);
   }
 
-  /** The decrypted bytes, or the same array if they are in clear and that is allowed. */
+  /**
+   * Returns the decrypted bytes, or the same array if it is cleartext and cleartext is accepted.
+   */
   private byte[] decrypt(byte[] bytes, int from) {
     try {
       return encryption.open(bytes, from, bytes.length - from, label.bytes()).plaintext();
     } catch (MalformedMessageException e) {
-      // As in memberlist: only a key that fits distinguishes an encrypted datagram from a clear
-      // one.
+      // As in memberlist, only successful decryption distinguishes an encrypted datagram from
+      // cleartext.
       if (keyring.acceptsClear()) {
         return bytes;
       }
@@ -140,70 +146,53 @@ public final class PacketCodec {
       this.lzw = lzw;
     }
 
+    /** Decodes one part. An error in it does not affect the other parts. */
     void open(byte[] bytes, int from, int length, int depth) {
-      parts++;
-      if (parts > MAX_PARTS) {
-        if (parts == MAX_PARTS + 1) {
-          sink.onMalformed(
-              new MalformedMessageException(
-                  DropReason.TOO_LARGE, "a datagram has more than " + MAX_PARTS + " parts"));
+      try {
+        if (++parts <= MAX_PARTS) {
+          openPart(bytes, from, length, depth);
+        } else if (parts == MAX_PARTS + 1) {
+          throw new MalformedMessageException(
+              DropReason.TOO_LARGE, "a datagram has more than " + MAX_PARTS + " parts");
         }
-        return;
-      }
-      int type = length == 0 ? -1 : bytes[from] & 0xff;
-      boolean isLayer = type == MessageType.COMPRESS || type == MessageType.COMPOUND;
-      if (isLayer && depth == MAX_NESTING) {
-        sink.onMalformed(
-            new MalformedMessageException("layers are nested deeper than " + MAX_NESTING));
-      } else if (type == MessageType.COMPRESS) {
-        openCompressed(bytes, from, length, depth);
-      } else if (type == MessageType.COMPOUND) {
-        openCompound(bytes, from, length, depth);
-      } else {
-        openMessage(bytes, from, length);
-      }
-    }
-
-    private void openCompressed(byte[] bytes, int from, int length, int depth) {
-      byte[] plain;
-      try {
-        plain = Compression.unwrap(bytes, from, length, inflatedBytesLeft, lzw).plain();
-      } catch (MalformedMessageException e) {
-        sink.onMalformed(e.causing("Failed to decompress payload"));
-        return;
-      }
-      inflatedBytesLeft -= plain.length;
-      open(plain, 0, plain.length, depth + 1);
-    }
-
-    private void openCompound(byte[] bytes, int from, int length, int depth) {
-      try {
-        Compound.requireLengths(bytes, from, length);
       } catch (MalformedMessageException e) {
         sink.onMalformed(e);
-        return;
-      }
-      int truncated =
-          Compound.split(
-              bytes, from, length, (part, partLength) -> open(bytes, part, partLength, depth + 1));
-      if (truncated > 0) {
-        sink.onMalformed(Compound.truncated(truncated));
       }
     }
 
-    private void openMessage(byte[] bytes, int from, int length) {
-      Message message;
-      try {
-        message = MessageCodec.decode(bytes, from, length);
-      } catch (MalformedMessageException e) {
-        sink.onMalformed(e);
-        return;
-      }
-      if (message instanceof Message.ErrorResponse) {
-        sink.onMalformed(MessageCodec.unsupported(MessageType.ERROR));
-      } else {
-        sink.onMessage(message);
+    private void openPart(byte[] bytes, int from, int length, int depth) {
+      switch (typeAt(bytes, from, length, depth)) {
+        case MessageType.COMPRESS -> {
+          byte[] plain = decompress(bytes, from, length);
+          inflatedBytesLeft -= plain.length;
+          open(plain, 0, plain.length, depth + 1);
+        }
+        case MessageType.COMPOUND ->
+            Compound.split(bytes, from, length, (at, size) -> open(bytes, at, size, depth + 1));
+        case MessageType.ERROR -> throw MessageCodec.unsupported(MessageType.ERROR);
+        default -> sink.onMessage(MessageCodec.decode(bytes, from, length));
       }
     }
+
+    private byte[] decompress(byte[] bytes, int from, int length) {
+      try {
+        return Compression.unwrap(bytes, from, length, inflatedBytesLeft, lzw).plain();
+      } catch (MalformedMessageException e) {
+        throw e.causing("Failed to decompress payload");
+      }
+    }
+  }
+
+  /**
+   * Returns the type byte of a part of a datagram, or -1 if the part is empty.
+   *
+   * @throws MalformedMessageException if the part is a layer that is nested too deeply
+   */
+  public static int typeAt(byte[] bytes, int from, int length, int depth) {
+    int type = length == 0 ? -1 : bytes[from] & 0xff;
+    if (depth == MAX_NESTING && (type == MessageType.COMPRESS || type == MessageType.COMPOUND)) {
+      throw new MalformedMessageException("layers are nested deeper than " + MAX_NESTING);
+    }
+    return type;
   }
 }

@@ -12,11 +12,12 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * The encryption layer: a version byte, a nonce of 12 bytes, and AES-GCM's ciphertext with its tag
- * of 16 bytes. Version 0 pads the plaintext to blocks of 16 bytes (PKCS#7), version 1 does not.
+ * The encryption layer: a version byte, a 12-byte nonce, and the AES-GCM ciphertext with its
+ * 16-byte tag. Version 0 pads the plaintext to 16-byte blocks (PKCS#7), and version 1 does not.
+ * This class is not thread-safe.
  */
 public final class PacketEncryption {
-  /** The version that Serf has sent since its protocol 2. */
+  /** The version that Serf has sent since protocol 2. */
   static final int VERSION = 1;
 
   private static final int BLOCK_BYTES = 16;
@@ -24,8 +25,8 @@ public final class PacketEncryption {
   private static final int TAG_BYTES = 16;
   private static final int OVERHEAD_BYTES = 1 + NONCE_BYTES + TAG_BYTES;
 
-  /** For instances that only decrypt. */
-  static final RandomGenerator NO_NONCES =
+  /** The nonce source for instances that only decrypt. */
+  public static final RandomGenerator NO_NONCES =
       () -> {
         throw new IllegalStateException("there are no nonces to encrypt with");
       };
@@ -34,7 +35,7 @@ public final class PacketEncryption {
   private final RandomGenerator nonces;
   private final Cipher cipher;
 
-  PacketEncryption(Keyring keyring, RandomGenerator nonces) {
+  public PacketEncryption(Keyring keyring, RandomGenerator nonces) {
     this.keyring = keyring;
     this.nonces = nonces;
     try {
@@ -44,17 +45,12 @@ public final class PacketEncryption {
     }
   }
 
-  /** An instance that only decrypts. */
-  public static PacketEncryption decryptingOnly(Keyring keyring) {
-    return new PacketEncryption(keyring, NO_NONCES);
-  }
-
-  /** The most bytes that encryption adds. */
+  /** Returns the maximum number of bytes that encryption adds. */
   static int overhead(int version) {
     return version == 0 ? OVERHEAD_BYTES + BLOCK_BYTES : OVERHEAD_BYTES;
   }
 
-  /** The length of the encrypted message for a plaintext of {@code length} bytes. */
+  /** Returns the encrypted length of a plaintext of {@code length} bytes. */
   static int sealedLength(int version, int length) {
     int padding = version == 0 ? BLOCK_BYTES - length % BLOCK_BYTES : 0;
     return OVERHEAD_BYTES + length + padding;
@@ -63,7 +59,7 @@ public final class PacketEncryption {
   /**
    * Encrypts with the primary key and a fresh nonce.
    *
-   * @param prefix precedes the result, in clear
+   * @param prefix bytes that precede the result in cleartext
    */
   byte[] seal(int version, byte[] prefix, byte[] plaintext, byte[] associatedData) {
     byte[] nonce = new byte[NONCE_BYTES];
@@ -94,9 +90,9 @@ public final class PacketEncryption {
   }
 
   /**
-   * Decrypts with the first key that fits. The primary is tried first.
+   * Tries each key, starting with the primary key, until one decrypts the message.
    *
-   * @throws MalformedMessageException with Serf's error text
+   * @throws MalformedMessageException with Serf's error text if decryption fails
    */
   public EncryptionDetails open(byte[] bytes, int from, int length, byte[] associatedData) {
     int version = length == 0 ? -1 : bytes[from] & 0xff;

@@ -1,20 +1,20 @@
 package io.kserf.swim.wire;
 
-/** What a member's gossip port does if another member connects to it. */
+/** How a member's gossip port responds when another member connects to it. */
 public enum PortState {
   UNKNOWN,
-  /** The kernel accepts the connection: the process is there, but may be slow or hang. */
+  /** The kernel accepts the connection. The process exists, but may be slow or hung. */
   OPEN,
-  /** The kernel refuses the connection: the machine is there, the process is not. */
+  /** The kernel refuses the connection. The machine is up, but the process is not running. */
   CLOSED,
-  /** There is no answer: the machine is down or cut off. */
+  /** Nothing answers. The machine is down or disconnected. */
   SILENT,
-  /** The kernel or the process has answered, but only after the probe: the link is slow. */
+  /** The kernel or the process answered only after the probe ended, so the link is slow. */
   LATE;
 
   private static final PortState[] VALUES = values();
 
-  /** Members may know further states. */
+  /** Returns {@link #UNKNOWN} for values that newer members may define. */
   static PortState ofWire(int number) {
     return number < VALUES.length ? VALUES[number] : UNKNOWN;
   }

@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The body of a push/pull: a header with two counts, then that many nodes, each a struct, then that
+ * The body of a push/pull: a header with two counts, followed by that many node structs and that
  * many bytes of user state.
  */
 final class PushPullCodec {
   private static final int MAX_NODES = 1 << 20;
 
-  /** The shortest node: an array whose fields are all zero. */
+  /** The size of the shortest node, which is a positional array of zero values. */
   private static final int MIN_NODE_BYTES = 8;
 
   private static final StructSchema HEADER = StructSchema.of("Nodes", "UserStateLen", "Join");

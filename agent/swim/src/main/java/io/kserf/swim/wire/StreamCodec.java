@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * encryption, compression. Use it only on the instance's thread.
  */
 public final class StreamCodec {
-  /** The most bytes that an encrypted message may have, and each part of a plain one. */
+  /** The size limit for an encrypted message, and for each part of a cleartext message. */
   static final int MAX_BYTES = 20 << 20;
 
-  /** The most bytes that a compressed message may have when it is inflated. */
+  /** The size limit for a decompressed message. */
   static final int MAX_INFLATED_BYTES = 40 << 20;
 
   static final int ENCRYPTED_HEADER_BYTES = 5;
@@ -40,16 +40,16 @@ public final class StreamCodec {
   private final IntegerEncoding integerEncoding;
 
   /**
-   * @param label empty for none
-   * @param compression whether to compress all messages, even those that get longer by it
-   * @param keyring read for every message, so that its changes take effect at once
-   * @param nonces cryptographically strong outside of simulations
+   * @param label the cluster's label, or empty for none
+   * @param compression whether to compress all messages, even if they become longer
+   * @param keyring read for every message, so that changes take effect immediately
+   * @param nonces a source that must be cryptographically strong except in simulations
    */
   public StreamCodec(String label, boolean compression, Keyring keyring, RandomGenerator nonces) {
     this(label, compression, keyring, nonces, IntegerEncoding.UNSIGNED);
   }
 
-  /** As the other constructor, with the integer encoding of another version of Serf. */
+  /** Creates a codec that uses the integer encoding of a specific Serf version. */
   public StreamCodec(
       String label,
       boolean compression,
@@ -62,11 +62,6 @@ public final class StreamCodec {
     this.encryption = new PacketEncryption(keyring, nonces);
     this.nonces = nonces;
     this.integerEncoding = integerEncoding;
-  }
-
-  /** A codec that only decodes. */
-  public static StreamCodec decodingOnly(String label, Keyring keyring) {
-    return new StreamCodec(label, false, keyring, PacketEncryption.NO_NONCES);
   }
 
   /** Encodes a message with all its layers. */
@@ -94,11 +89,11 @@ public final class StreamCodec {
   }
 
   /**
-   * Decodes all that the writer sent, as {@link StreamFrameDecoder} delimits it. Bytes after the
-   * end of the message are ignored.
+   * Decodes the bytes that {@link StreamFrameDecoder} has collected. Bytes after the end of the
+   * message are ignored.
    *
-   * @throws MalformedMessageException if this is not one message of this cluster; see {@link
-   *     MalformedMessageException#isReportedToPeer()} for what to do with the stream
+   * @throws MalformedMessageException if the bytes are not a message for this cluster. {@link
+   *     MalformedMessageException#isReportedToPeer()} says whether to send an error response
    */
   public Message decode(byte[] stream, StreamRole writer) {
     return dissect(stream, writer).message();
@@ -215,7 +210,7 @@ public final class StreamCodec {
     return new MalformedMessageException("Received invalid msgType (" + type + ")");
   }
 
-  /** Serf's log text for a message of this type that cannot be decoded. */
+  /** Returns Serf's log text for a message of this type that cannot be decoded. */
   static String failureOf(int type) {
     return switch (type) {
       case MessageType.PUSH_PULL -> "Failed to read remote state";

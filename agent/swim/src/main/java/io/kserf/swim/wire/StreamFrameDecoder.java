@@ -7,15 +7,18 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Collects the bytes of a stream until they are one complete message. Most messages have no length
- * prefix, so the end is found by scanning the message itself. Each byte is scanned once, in
- * whatever pieces the bytes arrive. Memory is allocated for bytes that have arrived, never for
- * claimed lengths. Claims beyond the limits are rejected as soon as they are read.
+ * Collects the bytes of a stream until they form one complete message. Most messages have no length
+ * prefix, so the decoder finds the end by scanning the message. Each byte is scanned once,
+ * regardless of how the input is split. Memory is allocated only for bytes that have arrived, never
+ * for claimed lengths, and lengths beyond the limits are rejected as soon as they are read.
  *
- * <p>One decoder is for one message of one side. Not thread-safe.
+ * <p>A decoder handles one message in one direction. This class is not thread-safe.
  */
 public final class StreamFrameDecoder {
-  /** The longest message in clear and the header of a label. An encrypted one has half of that. */
+  /**
+   * The longest cleartext message plus a label header. Encrypted messages are limited to half of
+   * this.
+   */
   private static final int MAX_BYTES = StreamCodec.MAX_INFLATED_BYTES + 257;
 
   private enum Stage {
@@ -30,10 +33,10 @@ public final class StreamFrameDecoder {
   private byte[] buffer = new byte[256];
   private int size;
   private Stage stage;
-  // Where the current stage begins or, while values are scanned, the next value; in the stage BODY
-  // the end of the message. May lie beyond what has arrived.
+  // The start of the current stage, or of the next value during a scan. In stage BODY, this is the
+  // end of the message. It can point beyond the bytes that have arrived.
   private int position;
-  // How many values are still to be scanned, and how many bytes follow them.
+  // The number of values that remain to be scanned, and the number of bytes that follow them.
   private long pending;
   private int tailLength;
   private int headerFrom;
@@ -48,9 +51,9 @@ public final class StreamFrameDecoder {
   /**
    * Adds all remaining bytes of {@code chunk}.
    *
-   * @return whether the message is complete; bytes after it are dropped
-   * @throws MalformedMessageException if no message of a valid size can begin like this; the
-   *     decoder cannot be used any more then
+   * @return whether the message is complete. Bytes after its end are dropped
+   * @throws MalformedMessageException if the bytes cannot be the start of a valid message. The
+   *     decoder is unusable afterwards
    */
   public boolean offer(ByteBuffer chunk) {
     if (isComplete()) {
@@ -67,9 +70,9 @@ public final class StreamFrameDecoder {
     }
   }
 
-  /** Serf's log text if the stream ends here, or continues with invalid bytes. */
+  /** Returns Serf's log text for a stream that ends here or continues with invalid bytes. */
   public String failure() {
-    // While a label is incomplete, its first byte is the type of what is being read.
+    // While the label is incomplete, its first byte is the type of the data being read.
     int from = headerFrom < size ? headerFrom : 0;
     return size == 0 ? "" : StreamCodec.failureOf(buffer[from] & 0xff);
   }
@@ -83,15 +86,15 @@ public final class StreamFrameDecoder {
     return stage == Stage.BODY && size >= position;
   }
 
-  /** The number of bytes that have arrived. */
+  /** Returns the number of bytes that have arrived. */
   public int size() {
     return size;
   }
 
   /**
-   * The complete message, from the start of the stream, for {@link StreamCodec#decode}.
+   * Returns the stream from its start to the end of the message, for {@link StreamCodec#decode}.
    *
-   * @throws IllegalStateException if it is not complete
+   * @throws IllegalStateException if the message is incomplete
    */
   public byte[] bytes() {
     if (!isComplete()) {
@@ -107,7 +110,7 @@ public final class StreamFrameDecoder {
     }
   }
 
-  /** Passes as many stages as the bytes allow. */
+  /** Advances through as many stages as the available bytes allow. */
   private boolean advance() {
     while (stage != Stage.BODY && passStage()) {
       requireWithinLimit(position);
@@ -198,7 +201,7 @@ public final class StreamFrameDecoder {
     return true;
   }
 
-  /** Skips values until none is pending, or bytes are missing. */
+  /** Skips pending values. Returns false if more bytes are needed. */
   private boolean scan() {
     while (pending > 0) {
       if (size <= position) {
@@ -206,7 +209,8 @@ public final class StreamFrameDecoder {
       }
       int type = buffer[position] & 0xff;
       if (type == MsgpackFormat.UNUSED) {
-        throw new MalformedMessageException("byte " + position + " of a stream begins no value");
+        throw new MalformedMessageException(
+            "byte " + position + " of a stream does not start a valid value");
       }
       int header = MsgpackFormat.headerLength(type);
       if (size - position < header) {

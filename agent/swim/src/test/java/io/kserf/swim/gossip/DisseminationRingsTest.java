@@ -43,7 +43,7 @@ class DisseminationRingsTest {
     tables.values().forEach(table -> table.update(dead));
   }
 
-  /** Follows the neighbours until a member comes a second time. */
+  /** Follows the neighbours until a member repeats. */
   private List<String> lap(String first) {
     var lap = new ArrayList<String>();
     String at = first;

@@ -55,7 +55,7 @@ class EagerGossipTest {
     assertThat(self.telemetry.count(InputErrors.INTERNAL_ERROR)).isZero();
   }
 
-  /** A cluster of seven others, with all their messages sent; the last tick was a moment ago. */
+  /** Adds seven members, sends all of their messages, and stops just after a tick. */
   private void settle() {
     self.addMembers(2, 3, 4, 5, 6, 7, 8);
     self.time.advance(Duration.ofSeconds(10));
@@ -149,7 +149,7 @@ class EagerGossipTest {
     assertThat(self.sent).hasSize(3 * 2);
   }
 
-  /** A new message each millisecond, until shortly before a tick. */
+  /** Queues a new message every millisecond until shortly before a tick. */
   private void burst() {
     for (int step = 1; step <= 8 * DELAY_MILLIS; step++) {
       self.receive(alive(2, 1 + step));

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Membership and the delegate's messages in the same packets. */
+/** Tests how membership messages and the delegate's messages share packets. */
 class FairQueueingTest {
   private static final Pacing FAIR = new Pacing(Duration.ZERO, 0, 1, 0, false, true, false, 0);
 

@@ -44,7 +44,7 @@ class FullTableTest {
 
     assertThat(delegate.events).containsExactly("join m1", "join m2");
     assertThat(table.get("m2").incarnation()).isEqualTo(7);
-    assertThat(log).containsExactly("memberlist: Ignoring m3: there are too many members already");
+    assertThat(log).containsExactly("memberlist: Ignoring m3: the member table is full");
   }
 
   @Test
@@ -73,28 +73,23 @@ class FullTableTest {
             errors,
             new ErrorBoundary("", lines, time::nowNanos, () -> {}),
             Identities.unshared(),
+            table,
+            new PeerSelector(table, new Random(1)),
             new Random(1));
     var keyring = Keyring.disabled();
     var queue = new BroadcastQueue<>(() -> 4, OutboundMessage::length);
     var packetSender =
-        new PacketSender(context, table, queue, new PacketCodec("", false, keyring, new Random(1)));
+        new PacketSender(context, queue, new PacketCodec("", false, keyring, new Random(1)));
     var streamTransport =
         new StreamTransport(context, new StreamCodec("", false, keyring, new Random(1)));
-    var gossip =
-        new Gossip(context, table, queue, packetSender, new PeerSelector(table, new Random(1)));
+    var gossip = new Gossip(context, queue, packetSender);
     return new MembershipState(
         context,
-        table,
         gossip,
         packetSender,
         new Refutation(
-            context,
-            table,
-            gossip,
-            packetSender,
-            new LocalHealth(8, telemetry),
-            new Incarnation(time)),
-        new AddressConflicts(context, table, packetSender, streamTransport),
-        new JoinBurstSync(context, table));
+            context, gossip, packetSender, new LocalHealth(8, telemetry), new Incarnation(time)),
+        new AddressConflicts(context, packetSender, streamTransport),
+        new JoinBurstSync(context));
   }
 }

@@ -104,7 +104,7 @@ class GossipTest {
     assertThat(self.delegate.broadcastsCalls).isEqualTo(before + 1);
   }
 
-  /** Waits until all messages were sent some time ago. */
+  /** Advances time until well after all messages have been sent. */
   private void sendAllMessages() {
     self.delegate.reportsEmptyQueue = true;
     self.addMembers(2, 3, 4);

@@ -33,7 +33,7 @@ class PacketSenderTest {
 
   private final Instance self = quiet(settings -> {}, Keyring.disabled());
 
-  /** Without probes and gossip, and with an empty queue. */
+  /** Starts an instance with an empty queue and without probes or gossip. */
   private static Instance quiet(Consumer<SwimSettings> change, Keyring keyring) {
     var instance =
         Instance.started(

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Log lines about bytes that an agent cannot use begin like those of HashiCorp's agent, because
- * scripts and alerts look for them. The reason that follows may be worded differently.
+ * Log lines about invalid input start like those of HashiCorp's agent, because scripts and alerts
+ * match them. The reason that follows may be worded differently.
  */
 class LogLinesTest {
   private static final JsonNode FILE = Vectors.file("log-lines");
@@ -43,7 +43,7 @@ class LogLinesTest {
             ? ofDatagram(agent, request)
             : ofStream(agent, request);
 
-    // Of several lines in one second only the first one is written.
+    // Only the first line in each second is logged.
     assertThat(vector.path("lines"))
         .anySatisfy(line -> assertThat(logged).startsWith(withoutReason(line.asText())));
   }
@@ -63,7 +63,7 @@ class LogLinesTest {
     return agent.log.getFirst();
   }
 
-  /** As the shell does, which passes on complete messages only. */
+  /** Passes on only complete messages, as the shell does. */
   private static String ofStream(Instance agent, byte[] stream) {
     var frame = new StreamFrameDecoder(StreamRole.CLIENT);
     try {
@@ -77,7 +77,7 @@ class LogLinesTest {
     return agent.log.getFirst();
   }
 
-  /** Without the reasons that come from Go's libraries. */
+  /** Removes the reasons that come from Go's libraries. */
   private static String withoutReason(String line) {
     return line.replaceFirst("^\\[(\\w+)]", "$1")
         .replaceFirst(

@@ -22,8 +22,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * An instance gets requests that were recorded with three real agents. It must give the answer of
- * one of them, byte for byte if nothing is encrypted, or none if one of them gave none.
+ * Replays requests that were recorded with three real agents. The instance must reply as one of
+ * those agents did, byte for byte if the reply is not encrypted. It may stay silent only if one of
+ * the agents did.
  */
 class RecordedReactionsTest {
   private static final JsonNode FILE = Vectors.file("agent-acceptance");
@@ -59,7 +60,7 @@ class RecordedReactionsTest {
     assertThat(agent.telemetry.count(InputErrors.INTERNAL_ERROR)).isZero();
   }
 
-  /** In the state of the recorded agents: alone, with nothing left to broadcast. */
+  /** Starts an instance in the state of the recorded agents: alone, and with an empty queue. */
   private static Instance agent(Keyring keyring) {
     var agent =
         new Instance(

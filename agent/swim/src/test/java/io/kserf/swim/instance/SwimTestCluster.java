@@ -148,7 +148,7 @@ final class SwimTestCluster {
     return outcome.all();
   }
 
-  /** Loses every packet and stream between two members. */
+  /** Drops every packet and stream between two members. */
   void cut(Node a, Node b) {
     cuts.add(a.name + "|" + b.name);
     cuts.add(b.name + "|" + a.name);
@@ -158,7 +158,7 @@ final class SwimTestCluster {
     cuts.clear();
   }
 
-  /** Internal errors of any member: there must be none. */
+  /** Returns the internal errors of all members, which must be empty. */
   List<String> errors() {
     return errors;
   }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Forty members. The table has a wrong address for m2, with incarnation 5. */
+/** The cluster has 40 members. The table holds a wrong address for m2, with incarnation 5. */
 class AddressConflictsTest {
   private static final Address WRONG = address(200);
 

@@ -165,7 +165,7 @@ class AnnouncementsTest {
     assertThat(self.stateOf("self")).isEqualTo("left@1");
   }
 
-  /** With another member, but without gossip and probes. */
+  /** Starts an instance that knows one other member, but does not gossip or probe. */
   private static Instance withoutGossip() {
     var instance = Instance.started(SwimSettings::quiet);
     instance.addMembers(2);

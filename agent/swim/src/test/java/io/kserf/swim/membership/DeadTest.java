@@ -42,7 +42,10 @@ class DeadTest {
     assertThat(self.stateOf("m2")).isEqualTo("dead@3");
   }
 
-  /** HashiCorp's members do not tell it, and are often the first to declare a member dead. */
+  /**
+   * HashiCorp's members do not report the port state, and are often the first to declare a member
+   * dead.
+   */
   @Test
   void whatThePortDidIsKnownFromTheSuspicion() {
     var member = Instance.started(settings -> settings.pacing = Pacing.EAGER);

@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whether a push/pull that another member starts replaces this member's own, which is due each
- * minute in a cluster of 40, and each 30 s in a small one.
+ * Tests whether an inbound push/pull replaces this member's own push/pull, which is due every
+ * minute in a cluster of 40 and every 30 s in a small cluster.
  */
 class InboundPushPullTest {
   private static Instance with(Pacing pacing, int others) {

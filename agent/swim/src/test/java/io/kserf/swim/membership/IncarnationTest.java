@@ -42,7 +42,9 @@ class IncarnationTest {
     assertThat(incarnation.next()).isEqualTo(limit + 1);
   }
 
-  /** A snapshot may contain any incarnation: there is always a next one. */
+  /**
+   * A snapshot can contain any incarnation, and a higher incarnation must always remain available.
+   */
   @Test
   void thereIsANextIncarnationEvenAfterTheHighestOne() {
     incarnation.resume(Member.MAX_INCARNATION);

@@ -12,7 +12,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The extra push/pull after many members have joined at once. Regular ones are an hour away. */
+/**
+ * Tests the extra push/pull after many members join at once. Regular push/pulls are an hour apart.
+ */
 class JoinBurstSyncTest {
   private Instance self = with(Pacing.EAGER);
 

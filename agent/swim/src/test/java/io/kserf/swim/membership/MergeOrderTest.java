@@ -58,7 +58,7 @@ class MergeOrderTest {
     assertThat(viewAfter(shuffled)).isEqualTo(viewAfter(known));
   }
 
-  /** At one incarnation not even repetition is needed: the worst state wins in any order. */
+  /** Within one incarnation, the worst state wins in any order, even without repetition. */
   @Property(tries = 100)
   void claimsAtOneIncarnationNeedNoRepetition(@ForAll long seed) {
     var claims = new ArrayList<Claim>();
@@ -74,8 +74,8 @@ class MergeOrderTest {
   }
 
   /**
-   * Adds the member's own announcement of each incarnation: without one, there are no other claims
-   * at it.
+   * Adds the member's own announcement for each incarnation, because other claims can only refer to
+   * an announced incarnation.
    */
   private static List<Claim> withAnnouncements(List<Claim> claims) {
     var all = new ArrayList<Claim>();
@@ -99,7 +99,9 @@ class MergeOrderTest {
     return view;
   }
 
-  /** Of a failure and a leave at one incarnation the first one wins, so both are shown as gone. */
+  /**
+   * If a failure and a leave have the same incarnation, the first wins, so both are shown as gone.
+   */
   private static String view(Instance self) {
     var view = new TreeMap<String, String>();
     for (Member member : self.swim.members()) {

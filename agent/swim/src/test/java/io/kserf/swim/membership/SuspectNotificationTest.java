@@ -33,7 +33,7 @@ class SuspectNotificationTest {
     return instance;
   }
 
-  /** With probes, which are never answered. */
+  /** Starts an instance whose probes are never answered. */
   private static Instance withASilentPeer() {
     Instance instance =
         Instance.started(
@@ -51,7 +51,10 @@ class SuspectNotificationTest {
     assertThat(self.telemetry.count(InputErrors.INTERNAL_ERROR)).isZero();
   }
 
-  /** Messages to a member that were alone in their packet. Pings of a suspect never are. */
+  /**
+   * Returns the messages that were sent to a member in a packet of their own. This excludes pings
+   * of a suspect, which always carry the suspicion.
+   */
   private List<Message> sentDirectly(int number) {
     return self.sent.stream()
         .filter(packet -> packet.to().equals(address(number)) && packet.messages().size() == 1)
@@ -149,7 +152,7 @@ class SuspectNotificationTest {
     assertThat(self.stateOf("m2")).isEqualTo("dead@1");
   }
 
-  /** With these confirmations a suspicion takes 4 s, which have passed already. */
+  /** These confirmations reduce the timeout to 4 s, which have already passed. */
   private void confirmedLate() {
     self.receive(suspect(2, 1, "m3"));
     self.time.advanceMillis(10_000);

@@ -33,7 +33,10 @@ class GoStringTest {
         .isEqualTo(java.util.Arrays.equals(first, second));
   }
 
-  /** Overlong forms, a surrogate, beyond Unicode, cut sequences, among good text. */
+  /**
+   * Mixes valid text with overlong forms, a surrogate, values beyond Unicode and truncated
+   * sequences.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -144,7 +144,7 @@ class MsgpackReaderTest {
 
   @Test
   void aStructIsAMapInAnyOrderWithoutItsUnknownKeys() {
-    // Age, a nested unknown value, a key that is no text, Name.
+    // The entries are Age, an unknown nested value, a key that is not text, and Name.
     String map = "84" + "a3416765" + "07" + "a17881a17992c0c4021122" + "0591c3" + "a44e616d65a162";
     assertThat(read(map, MsgpackReaderTest::people)).containsExactly("Age=7", "Name=b");
   }

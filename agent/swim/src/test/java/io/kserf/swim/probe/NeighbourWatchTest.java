@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
 class NeighbourWatchTest {
   private final Instance self = Instance.started(settings -> settings.pacing = Pacing.EAGER);
 
-  /** What happens to the others that are not well. */
+  /** The port states of the unhealthy members. */
   private final Map<Address, PortState> ports = new HashMap<>();
 
-  /** These answer pings, but refuse connections. */
+  /** These members answer pings but refuse connections. */
   private final Set<Address> firewalled = new HashSet<>();
 
   @BeforeEach
@@ -71,7 +71,7 @@ class NeighbourWatchTest {
     ports.put(Instance.address(member), port);
   }
 
-  /** What this member has told about the other one, in order. */
+  /** Returns the port states that this member has reported for the given member, in order. */
   private List<PortState> told(int member) {
     return self.sent(Message.Suspect.class).stream()
         .filter(message -> message.node().equals(Instance.name(member)))
@@ -100,7 +100,8 @@ class NeighbourWatchTest {
     run(Duration.ofMillis(3_100));
     assertThat(told(2)).doesNotContain(PortState.LATE);
 
-    // The pings of these three seconds, except for the last ones, whose probes still run.
+    // Select the pings of these three seconds, except the last pings, whose probes are still
+    // running.
     var pings =
         self.sent(Message.Ping.class).stream()
             .filter(ping -> ping.node().equals("m2"))

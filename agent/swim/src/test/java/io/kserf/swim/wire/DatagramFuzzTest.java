@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * change.
  */
 class DatagramFuzzTest {
-  /** The most bytes of a datagram, and of what it may inflate to. */
+  /** The maximum size of a datagram plus the limit for its decompressed parts. */
   private static final int MOST_BYTES = 65_536 + 4 * 65_536;
 
   private static final byte[] KEY = new byte[16];

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Encryption is turned on step by step: which members can communicate, by datagram and by stream.
+ * Tests which members can communicate by datagram and by stream while encryption is enabled step by
+ * step.
  */
 class EncryptionRolloutTest {
   /** Steps in their order. */
@@ -36,7 +37,7 @@ class EncryptionRolloutTest {
     }
   }
 
-  /** In clear its first byte is 0, which is also an encryption version. */
+  /** In cleartext, the first byte of a ping is 0, which is also an encryption version. */
   private static final Message PING = new Ping(1, "b", null, 0, "");
 
   @ParameterizedTest

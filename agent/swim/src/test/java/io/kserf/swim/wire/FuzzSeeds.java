@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Captured traffic in clear, as seeds for fuzzing: encrypted, every mutation would be rejected. */
+/** Captured cleartext traffic as seeds for fuzzing. Encryption would reject every mutation. */
 final class FuzzSeeds {
   private FuzzSeeds() {}
 

@@ -59,7 +59,7 @@ class GoldenDatagramTest {
         .isEqualTo(text(datagram));
   }
 
-  /** Takes one layer off, compares it with what it should be, and puts it on again. */
+  /** Removes one layer, compares it with the expected values, and adds the layer again. */
   private static byte[] rewrap(byte[] bytes, JsonNode expected) {
     int type = bytes[0] & 0xff;
     assertThat(type).isEqualTo(expected.path("type").intValue());
@@ -145,7 +145,7 @@ class GoldenDatagramTest {
     assertThat(layers.content().type()).isEqualTo(decoded.path("message").path("type").intValue());
   }
 
-  /** Those that Serf may send: its encryption is always of version 1. */
+  /** Returns the datagrams that Serf can send, which always use encryption version 1. */
   static Stream<Arguments> sealable() {
     return Golden.UDP_FILES.stream()
         .flatMap(file -> vectorsOf(file, Golden.file(file)))

@@ -35,7 +35,8 @@ class GoldenStreamTest {
     }
 
     IntegerEncoding integerEncoding() {
-      // Builds from 0.10.2 on, and the memberlist library of the labelled and version 0 captures.
+      // Serf 0.10.2 and later use signed integers, as does the memberlist library that made the
+      // labelled and version 0 captures.
       boolean newer = List.of("v2", "label", "v0").stream().anyMatch(name::startsWith);
       return newer ? IntegerEncoding.SIGNED : IntegerEncoding.UNSIGNED;
     }

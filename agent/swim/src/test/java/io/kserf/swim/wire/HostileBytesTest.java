@@ -19,9 +19,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /**
- * No bytes make a decoder throw anything but {@link MalformedMessageException}. Captured packets
- * with flipped bits and cut tails reach deeper than random bytes do; in clear, since encryption
- * would stop them.
+ * No input makes a decoder throw anything but {@link MalformedMessageException}. Captured packets
+ * with flipped bits and truncated ends reach more code than random bytes do. They are cleartext,
+ * because encryption would reject them.
  */
 class HostileBytesTest {
   private static final List<byte[]> SEEDS =
@@ -37,7 +37,7 @@ class HostileBytesTest {
   @Provide
   Arbitrary<byte[]> hostile() {
     Arbitrary<byte[]> random = Arbitraries.bytes().array(byte[].class).ofMaxSize(300);
-    // A legal type byte, and msgpack's interesting bytes more often than others.
+    // Generate a valid type byte, and favour bytes that have a special meaning in msgpack.
     Arbitrary<Byte> msgpack =
         Arbitraries.oneOf(
             Arbitraries.bytes(), Arbitraries.bytes().between((byte) -128, (byte) -33));

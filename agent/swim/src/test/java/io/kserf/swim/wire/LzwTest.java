@@ -44,7 +44,9 @@ class LzwTest {
     assertThat(Compression.unwrap(message, 0, message.length, LIMIT).plain()).isEqualTo(plain);
   }
 
-  /** Few distinct bytes make long strings, many make the table overflow. */
+  /**
+   * Input with few distinct bytes produces long strings, and input with many overflows the table.
+   */
   @Property(tries = 200)
   void compressedDataIsRestored(
       @ForAll long seed,

@@ -26,7 +26,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecordedRequestsTest {
   private static final JsonNode FILE = Golden.file("agent-acceptance");
 
-  /** Valid, but for another member: membership drops them, not the codec. */
+  /**
+   * These requests are valid but meant for another member, so the protocol drops them, not the
+   * codec.
+   */
   private static final Set<String> READ_BUT_NOT_ANSWERED =
       Set.of("ping-wrong-node", "tcp-ping-wrong-node");
 
@@ -106,7 +109,8 @@ class RecordedRequestsTest {
             .toList();
 
     if (replies.stream().anyMatch(Message.ErrorResponse.class::isInstance)) {
-      String text = ((Message.ErrorResponse) replies.getLast()).error(); // of the newest agent
+      String text =
+          ((Message.ErrorResponse) replies.getLast()).error(); // as the newest agent reports it
       assertThatThrownBy(() -> codec.decode(request, StreamRole.CLIENT))
           .isInstanceOfSatisfying(
               MalformedMessageException.class, e -> assertThat(e.isReportedToPeer()).isTrue())

@@ -61,7 +61,7 @@ class StreamFrameDecoderTest {
     byte[] stream = pushPull(60_000, 1 << 20);
     assertThat(stream).hasSizeGreaterThan(7 << 20);
     var frame = new StreamFrameDecoder(StreamRole.CLIENT);
-    // Anything that is not linear takes minutes here.
+    // An algorithm that is not linear would take minutes here.
     for (int from = 0; from < stream.length; from += 64) {
       frame.offer(ByteBuffer.wrap(stream, from, Math.min(64, stream.length - from)));
     }

@@ -13,14 +13,14 @@ import java.util.function.Consumer;
 
 /**
  * Measures how much heap an agent uses for the members that it knows. The agents receive the
- * members by push/pull, as real ones do. Then all garbage is collected, and the rest of the heap is
- * divided by the number of agents. So everything is included except sockets, which these agents do
- * not have.
+ * members by push/pull, as real agents do. After a full garbage collection, the live heap is
+ * divided by the number of agents. The result includes everything except sockets, which these
+ * agents do not have.
  */
 final class AgentFootprint {
   private static final int STEPS = 13;
 
-  /** Measurements in which much time passes use a cluster that is smaller by this factor. */
+  /** Measurements that cover a long virtual time use a cluster that is smaller by this factor. */
   private static final int FEWER = 5;
 
   private static final Duration TOMBSTONES = Duration.ofHours(25);
@@ -37,14 +37,14 @@ final class AgentFootprint {
   private final Identities shared = identity -> known.computeIfAbsent(identity, first -> first);
 
   /**
-   * Bytes of the heap.
+   * Heap sizes in bytes.
    *
-   * @param alone an agent that shares its identities with no other
+   * @param alone an agent that does not share its identities
    * @param idle an agent that knows no other member
-   * @param perMember what knowing one more member costs an agent, beyond the shared identity
-   * @param worstPerMember the same just after the tables have grown
-   * @param coordinate the additional bytes for a member that has answered a ping
-   * @param reaped an agent after all its members but one have left, and were reaped a day later
+   * @param perMember the cost of each additional member, excluding the shared identity
+   * @param worstPerMember the cost of each member just after the tables have grown
+   * @param coordinate the additional cost of a member that has answered a ping
+   * @param reaped an agent one day after all members but one have left and been reaped
    */
   record Bytes(
       double alone,
@@ -53,15 +53,15 @@ final class AgentFootprint {
       double worstPerMember,
       double coordinate,
       double reaped) {
-    /** An identity, which all agents share. */
+    /** Returns the size of one identity, which all agents share. */
     double identity(int members) {
       return (alone - idle) / members - perMember;
     }
   }
 
   /**
-   * @param agents that know all members, at least 1
-   * @param members that each of them knows at first; later it is an eighth more
+   * @param agents the number of agents that know all members, at least 1
+   * @param members the initial number of members, which later grows by one eighth
    */
   AgentFootprint(int agents, int members) {
     this.agents = agents;
@@ -70,7 +70,7 @@ final class AgentFootprint {
     this.most = members + STEPS * step;
     this.few = members / FEWER;
     this.allMembers = peers.pushPull(0, members);
-    // Loads all classes with their static data before the measurement, also those that probes need.
+    // Load all classes and their static data before measuring, including the classes for probes.
     var first = new MeasuredMember(0, Identities.unshared(), true);
     first.receive(peers.pushPull(0, step));
     first.passTime(Duration.ofSeconds(2L * step));
@@ -130,7 +130,7 @@ final class AgentFootprint {
     return after - before;
   }
 
-  /** Lets an agent probe all members once, and compares before with after. */
+  /** Compares an agent's heap before and after it has probed every member once. */
   private double measureCoordinates() {
     var agent = new MeasuredMember(1, Identities.unshared(), true);
     agent.receive(peers.pushPull(0, few));

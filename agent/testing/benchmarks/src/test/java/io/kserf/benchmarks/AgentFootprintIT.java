@@ -6,9 +6,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Limits the heap that an agent may use, so that a change that stores more for each member is
- * noticed. Runs in its own JVM, so that no other garbage is in the figures, which are the same to a
- * tenth of a byte in each run.
+ * Limits the heap that an agent may use, to catch changes that store more data per member. The test
+ * runs in its own JVM, so unrelated objects do not affect the results, which are repeatable to a
+ * tenth of a byte.
  */
 class AgentFootprintIT {
   private static final int MEMBERS = 10_000;
@@ -29,7 +29,7 @@ class AgentFootprintIT {
     assertThat(bytes.alone()).isBetween(1e6, 7e6);
   }
 
-  /** Except for addresses and names that are kept on purpose, a bounded number of each. */
+  /** The exception is a bounded number of addresses and names that are kept on purpose. */
   @Test
   void reapedMembersLeaveNothingBehind() {
     assertThat(bytes.reaped()).isLessThan(0.05 * bytes.alone());

@@ -27,8 +27,8 @@ public final class Benchmarks {
   private Benchmarks() {}
 
   /**
-   * @param args {@code sustained}, {@code memory} with a number of agents or without, or a name and
-   *     options of JMH; nothing for all but the memory
+   * @param args {@code sustained}; {@code memory} with an optional number of agents; or a benchmark
+   *     name and JMH options. Without arguments, all benchmarks except {@code memory} run
    */
   public static void main(String[] args) throws CommandLineOptionException, RunnerException {
     System.out.println(machine());

@@ -9,7 +9,7 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** Checks only that the benchmarks run and print figures; use kserf-bench to measure. */
+/** Checks only that the benchmarks run and print results. Use kserf-bench for measurements. */
 class BenchmarksIT {
   private static final String FIGURE = " +[0-9][0-9,.]*";
 

@@ -53,7 +53,7 @@ final class Capture {
     }
   }
 
-  /** The first message of a kind that fits. */
+  /** Returns the first message of this kind that matches the predicate. */
   <T extends Message> T first(Class<T> kind, Predicate<T> fits) {
     return messages.stream()
         .filter(kind::isInstance)

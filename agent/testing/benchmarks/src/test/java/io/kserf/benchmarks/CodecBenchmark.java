@@ -47,7 +47,7 @@ public class CodecBenchmark {
     codec.decode(datagram, new Consumer(messages));
   }
 
-  /** Adds all layers, each time to another compound: encoding the same one again costs less. */
+  /** Adds all layers. Each call uses a different compound, because repeated packets are cached. */
   @Benchmark
   public byte[] sealAsGossip() {
     next = (next + 1) % compounds.size();

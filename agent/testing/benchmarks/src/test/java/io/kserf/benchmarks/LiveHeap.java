@@ -6,7 +6,7 @@ import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.Objects;
 
-/** The part of this JVM's heap that is in use after all garbage was collected. */
+/** Measures the heap that this JVM uses after a full garbage collection. */
 final class LiveHeap {
   private static final int AGREEING = 3;
   private static final int TRIES = 50;
@@ -15,8 +15,8 @@ final class LiveHeap {
   private LiveHeap() {}
 
   /**
-   * Collects until the result is stable: objects that were held by references are freed only by the
-   * next collection.
+   * Collects garbage until the result is stable, because objects held by reference objects are
+   * freed only by a later collection.
    */
   static long usedBytes() {
     long used = Long.MAX_VALUE;
@@ -30,7 +30,10 @@ final class LiveHeap {
     return used;
   }
 
-  /** Not the current usage: any thread that has begun to allocate since may add a megabyte. */
+  /**
+   * Avoids the current usage, which grows by up to a megabyte for each thread that has allocated
+   * since the collection.
+   */
   private static long leftByLastCollection() {
     return ManagementFactory.getMemoryPoolMXBeans().stream()
         .filter(pool -> pool.getType() == MemoryType.HEAP)

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * The nodes of a large cluster, as a peer that knows them all sends them: with names as in a cloud,
- * and five tags each.
+ * The members of a large cluster, as a peer sends them in a push/pull. Each member has a typical
+ * cloud host name and five tags.
  */
 final class ManyPeers {
   private static final int EVENT_SLOTS = 512;
@@ -49,7 +49,7 @@ final class ManyPeers {
     return pushPull(from, to, MemberState.ALIVE);
   }
 
-  /** The same a while later: all of them have left. */
+  /** Returns a later push/pull in which all of these members have left. */
   byte[] pushPullOfLeft(int from, int to) {
     return pushPull(from, to, MemberState.LEFT);
   }

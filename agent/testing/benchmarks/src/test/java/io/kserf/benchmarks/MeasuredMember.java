@@ -8,8 +8,8 @@ import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.Log;
 import io.kserf.swim.MalformedMessageException;
-import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimConfig.Profile;
+import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Telemetry;
 import io.kserf.swim.Timing;
 import io.kserf.swim.runtime.CompletionHandler;
@@ -74,7 +74,7 @@ final class MeasuredMember implements Network, Timers {
   }
 
   /**
-   * Broadcasts are sent less often, as no member receives them: only the memory that is used
+   * Reduces retransmissions, because no member receives the broadcasts and only the memory use
    * afterwards is measured.
    */
   private static Timing timing(Timing lan, boolean probes) {
@@ -110,12 +110,12 @@ final class MeasuredMember implements Network, Timers {
     time.run(duration);
   }
 
-  /** Members that it believes to be alive, itself included. */
+  /** Returns the number of members that are considered alive, including this member. */
   int aliveMembers() {
     return (int) serf.members().stream().filter(member -> member.isAlive()).count();
   }
 
-  /** All that it knows, in whatever state, itself included. */
+  /** Returns the number of known members in any state, including this member. */
   int members() {
     return serf.members().size();
   }

@@ -29,7 +29,7 @@ public enum PacketLayers {
     return new Keyring(encrypted ? List.of(new byte[32]) : List.of());
   }
 
-  /** With random nonces, as in an agent. */
+  /** Creates a codec with random nonces, as an agent does. */
   PacketCodec codec() {
     return new PacketCodec("", compressed, keyring(), new SecureRandom());
   }

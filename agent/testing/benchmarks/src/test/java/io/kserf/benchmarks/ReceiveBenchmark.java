@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A member receives a {@link TypicalPacket}: it decodes and merges it. */
+/** Measures how long a member takes to decode and merge a {@link TypicalPacket}. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -48,28 +48,31 @@ public class ReceiveBenchmark {
   }
 
   /**
-   * Messages that the member knows already: by far the largest part of gossip, as each message is
-   * sent many times.
+   * Receives messages that the member already knows. Most gossip is of this kind, because each
+   * message is sent many times.
    */
   @Benchmark
   public long oldNews() {
     return receiver.receive(gossip);
   }
 
-  /** The same after a ping, which is answered. */
+  /** Receives the known messages piggybacked on a ping, and answers the ping. */
   @Benchmark
   public long oldNewsAndAnswer() {
     return receiver.receive(ping);
   }
 
-  /** Each message is new: it changes something, is reported to the application and gossiped on. */
+  /**
+   * Receives only new messages, which change the state, are reported to the application, and are
+   * gossiped on.
+   */
   @Benchmark
   public long news(Newcomer newcomer) {
     newcomer.receiver.passTime(BETWEEN_PACKETS);
     return newcomer.receiver.receive(newcomer.packet);
   }
 
-  /** A member with the next packet whose messages are new to it. */
+  /** Holds a member and the next packet whose messages are new to it. */
   @State(Scope.Thread)
   public static class Newcomer {
     private Iterator<byte[]> unread = Collections.emptyIterator();

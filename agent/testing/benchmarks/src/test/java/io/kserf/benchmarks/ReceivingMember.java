@@ -7,8 +7,8 @@ import io.kserf.simulation.VirtualTime;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.Log;
-import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimConfig.Profile;
+import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Telemetry;
 import io.kserf.swim.runtime.CompletionHandler;
 import io.kserf.swim.runtime.Network;
@@ -51,9 +51,9 @@ final class ReceivingMember {
   }
 
   /**
-   * Receives a copy of the datagram, as each real one has its own array.
+   * Receives a copy of the packet, because each real packet has its own array.
    *
-   * @return how many datagrams were sent so far
+   * @return the number of packets that the member has sent so far
    */
   long receive(byte[] datagram) {
     serf.onDatagram(TypicalPacket.SENDER_ADDRESS, datagram.clone());

@@ -8,8 +8,8 @@ import java.lang.management.ManagementFactory;
 /**
  * The resources that this process has used so far.
  *
- * @param cpuNanos of all threads, including garbage collection and compilation
- * @param allocatedBytes by the calling thread
+ * @param cpuNanos the CPU time of all threads, including garbage collection and compilation
+ * @param allocatedBytes the bytes that the calling thread has allocated
  */
 record ResourceUsage(
     long wallNanos, long cpuNanos, long allocatedBytes, long collections, long collectionMillis) {

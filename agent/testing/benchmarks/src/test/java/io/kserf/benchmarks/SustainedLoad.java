@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures the processor time and the garbage of a member at a steady rate of typical packets. One
- * packet in a hundred has only new messages.
+ * Measures the CPU time and allocations of a member at a steady rate of typical packets. One packet
+ * in 100 contains only new messages.
  */
 final class SustainedLoad {
   static final String HEADER =
@@ -43,7 +43,7 @@ final class SustainedLoad {
     this.receiver = new ReceivingMember(layers.keyring());
   }
 
-  /** Warms up for as long as it then measures; returns a line of figures. */
+  /** Warms up, measures for the same duration, and returns one line of results. */
   String run() {
     var unread = newPackets.iterator();
     feed(unread);

@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The usual content of a datagram while members come and go: ten alive messages, two suspicions and
- * a user event, after a ping if they are piggybacked. HashiCorp's agents sent each of these
- * messages, but not in one packet, as the recorded clusters are small.
+ * A typical packet while members are joining and leaving: ten alive messages, two suspicions and a
+ * user event, optionally piggybacked on a ping. HashiCorp's agents sent each of these messages, but
+ * not in one packet, because the recorded clusters are small.
  */
 final class TypicalPacket {
   /** The member that the ping is for. */
@@ -22,7 +22,7 @@ final class TypicalPacket {
 
   static final Address RECEIVER_ADDRESS = Address.ipv4(127, 0, 1, 2, 7946);
 
-  /** Where the packet comes from: alpha's address. */
+  /** The source of the packet, which is the address of the member alpha. */
   static final Address SENDER_ADDRESS = Address.ipv4(127, 0, 1, 1, 7946);
 
   private static final List<String> ALIVE =
@@ -54,12 +54,12 @@ final class TypicalPacket {
         && event.name().equals(EVENT);
   }
 
-  /** A packet of gossip. */
+  /** Returns a gossip packet. */
   byte[] gossip(PacketLayers layers) {
     return layers.codec().encode(compoundOf(rumours.stream()), true);
   }
 
-  /** The same after a ping. */
+  /** Returns the same gossip, piggybacked on a ping. */
   byte[] ping(PacketLayers layers) {
     return layers
         .codec()
@@ -67,8 +67,8 @@ final class TypicalPacket {
   }
 
   /**
-   * Packets of gossip, each with only new messages for a member that has received the packets
-   * before it.
+   * Returns a sequence of gossip packets. Each contains only messages that are new to a member that
+   * has received the earlier packets.
    */
   List<byte[]> newGossip(PacketLayers layers, int count) {
     var codec = layers.codec();
@@ -76,8 +76,8 @@ final class TypicalPacket {
   }
 
   /**
-   * The gossip in {@code count} compounds without any layer around them, each one incarnation and
-   * one Lamport time later than the one before.
+   * Returns the gossip as {@code count} compounds without outer layers. The incarnations and
+   * Lamport times increase by 1 with each compound.
    */
   List<byte[]> compounds(int count) {
     return IntStream.rangeClosed(1, count)
