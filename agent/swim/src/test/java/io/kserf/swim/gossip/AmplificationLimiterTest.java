@@ -112,7 +112,7 @@ class AmplificationLimiterTest {
 
     assertThat(self.telemetry.count("memberlist.dropped.rate_limited"))
         .isEqualTo(1000 - self.sent.size());
-    assertThat(self.logged("Too many pings in the name of 203.0.113.7:53, which is no member"))
+    assertThat(self.logged("Too many pings in the name of 203.0.113.7:53, which is not a member"))
         .hasSize(1);
   }
 

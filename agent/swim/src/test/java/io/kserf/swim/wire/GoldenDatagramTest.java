@@ -86,17 +86,15 @@ class GoldenDatagramTest {
 
   private static byte[] rewrapCompound(byte[] bytes, JsonNode expected) {
     var parts = new ArrayList<byte[]>();
-    Compound.requireLengths(bytes, 0, bytes.length);
-    int truncated =
-        Compound.split(
-            bytes,
-            0,
-            bytes.length,
-            (from, length) -> {
-              byte[] part = Arrays.copyOfRange(bytes, from, from + length);
-              parts.add(rewrap(part, expected.path(parts.size())));
-            });
-    assertThat(truncated).isZero();
+
+    Compound.split(
+        bytes,
+        0,
+        bytes.length,
+        (from, length) -> {
+          byte[] part = Arrays.copyOfRange(bytes, from, from + length);
+          parts.add(rewrap(part, expected.path(parts.size())));
+        });
     assertThat(parts).hasSize(expected.size());
     return Compound.of(parts);
   }

@@ -95,7 +95,7 @@ class StreamFrameDecoderTest {
   void anInvalidBeginningIsRefusedAtOnce() {
     assertRefused("Received invalid msgType (99)", 99);
     assertRefused("Received invalid msgType (71)", 'G', 'E', 'T', ' ');
-    assertRefused("begins no value", 2, 0xc1);
+    assertRefused("does not start a valid value", 2, 0xc1);
   }
 
   @Test
