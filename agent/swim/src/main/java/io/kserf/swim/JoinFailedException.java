@@ -21,10 +21,7 @@ public final class JoinFailedException extends SwimException {
   }
 
   private static String combined(List<String> reasons) {
-    var text = new StringBuilder();
-    text.append(reasons.size() == 1 ? "1 error" : reasons.size() + " errors");
-    text.append(" occurred:\n");
-    reasons.forEach(reason -> text.append("\t* ").append(reason).append('\n'));
-    return text.append('\n').toString();
+    String count = reasons.size() == 1 ? "1 error" : reasons.size() + " errors";
+    return count + " occurred:\n\t* " + String.join("\n\t* ", reasons) + "\n\n";
   }
 }

@@ -1,5 +1,6 @@
 package io.kserf.swim.dissector;
 
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.wire.Compound;
 import io.kserf.swim.wire.Compression;
@@ -10,6 +11,7 @@ import io.kserf.swim.wire.MessageType;
 import io.kserf.swim.wire.PacketCodec;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** Decodes the inner layers of one datagram, within the limits of {@link PacketCodec}. */
 final class PacketDissector {
@@ -35,15 +37,15 @@ final class PacketDissector {
     var lengths = new ArrayList<Integer>();
     var parts = new ArrayList<PacketLayer>();
 
-    Compound.split(
-        bytes,
-        0,
-        bytes.length,
+    Compound.Parts collect =
         (from, length) -> {
           lengths.add(length);
           parts.add(open(Arrays.copyOfRange(bytes, from, from + length), depth + 1));
-        });
-
+        };
+    Optional<MalformedMessageException> error = Compound.split(bytes, 0, bytes.length, collect);
+    if (error.isPresent()) {
+      throw error.get();
+    }
     return new PacketLayer.Parts(lengths, parts);
   }
 

@@ -76,11 +76,11 @@ public final class BroadcastQueue<T> {
     }
     var broadcast = broadcast(name, message, urgent, finished);
     Broadcast<T> replaced = named.put(name, broadcast);
-    if (replaced != null) {
-      remove(replaced);
-    }
     waiting.add(broadcast);
     if (replaced != null) {
+      if (!waiting.remove(replaced)) {
+        sentInRound.remove(replaced);
+      }
       replaced.finished.run();
     }
   }
@@ -150,12 +150,6 @@ public final class BroadcastQueue<T> {
       next = waiting.lower(next);
     }
     return taken;
-  }
-
-  private void remove(Broadcast<T> replaced) {
-    if (!waiting.remove(replaced)) {
-      sentInRound.remove(replaced);
-    }
   }
 
   private void endRound() {

@@ -24,13 +24,8 @@ final class SourceFilter {
 
   /** Returns whether input from this address is allowed. Rejected input is counted and logged. */
   boolean admit(Address from, String carrier) {
-    if (allowedSources.allows(from)) {
-      return true;
-    }
-    context
-        .errors()
-        .sourceRejected(carrier + " from " + from, "the address is not in an allowed network");
-    return false;
+    return allowedSources.allows(from)
+        || refuse(carrier + " from " + from, "the address is not in an allowed network");
   }
 
   /**

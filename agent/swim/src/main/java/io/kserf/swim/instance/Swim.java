@@ -40,7 +40,6 @@ import io.kserf.swim.runtime.Timers;
 import io.kserf.swim.runtime.TransportFailures;
 import io.kserf.swim.table.Identities;
 import io.kserf.swim.table.Member;
-import io.kserf.swim.table.MemberState;
 import io.kserf.swim.table.MemberTable;
 import io.kserf.swim.table.PeerSelector;
 import io.kserf.swim.wire.PacketCodec;

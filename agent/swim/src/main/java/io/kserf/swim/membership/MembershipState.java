@@ -71,7 +71,7 @@ public final class MembershipState {
 
   public void onAlive(Alive alive) {
     boolean isSelf = context.isSelf(alive.node());
-    if (isSelf ? refutation.isStopped() : isStale(alive)) {
+    if (isSelf ? refutation.isStopped() : table.isStale(alive)) {
       return;
     }
     Address address = addressIn(alive);
@@ -107,10 +107,6 @@ public final class MembershipState {
     } else if (alive.incarnation() > known.incarnation()) {
       accept(alive, address, known, Gossip.NOT_AWAITED);
     }
-  }
-
-  private boolean isStale(Alive alive) {
-    return table.isStale(alive.node(), alive.incarnation(), alive.addr(), alive.port());
   }
 
   /**

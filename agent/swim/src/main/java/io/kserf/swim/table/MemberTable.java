@@ -1,6 +1,7 @@
 package io.kserf.swim.table;
 
 import io.kserf.swim.Address;
+import io.kserf.swim.wire.Message.Alive;
 import io.kserf.swim.wire.Message.NodeState;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -104,12 +105,12 @@ public final class MemberTable {
    * Returns whether the member is already known at this address with the same or a later
    * incarnation.
    */
-  public boolean isStale(String name, long incarnation, byte @Nullable [] ip, int port) {
-    Member known = members.get(name);
+  public boolean isStale(Alive alive) {
+    Member known = members.get(alive.node());
     return known != null
-        && incarnation <= known.incarnation()
-        && port == known.address().port()
-        && Arrays.equals(ip, known.address().ip());
+        && alive.incarnation() <= known.incarnation()
+        && alive.port() == known.address().port()
+        && Arrays.equals(alive.addr(), known.address().ip());
   }
 
   /**

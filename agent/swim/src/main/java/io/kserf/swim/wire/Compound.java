@@ -1,7 +1,9 @@
 package io.kserf.swim.wire;
 
 import io.kserf.swim.MalformedMessageException;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /** A compound message, which packs several messages of at most 65,535 bytes into one datagram. */
 public final class Compound {
@@ -36,22 +38,16 @@ public final class Compound {
     for (byte[] message : messages) {
       length += PART_OVERHEAD_BYTES + message.length;
     }
-    byte[] bytes = new byte[length];
-    bytes[0] = MessageType.COMPOUND;
-    bytes[1] = (byte) count;
-    int table = OVERHEAD_BYTES;
-    int body = OVERHEAD_BYTES + PART_OVERHEAD_BYTES * count;
+    var bytes = ByteBuffer.allocate(length).put((byte) MessageType.COMPOUND).put((byte) count);
     for (byte[] message : messages) {
       if (message.length >= 1 << 16) {
         throw new IllegalArgumentException(
             "a compound cannot hold a message of " + message.length + " bytes");
       }
-      bytes[table++] = (byte) (message.length >>> 8);
-      bytes[table++] = (byte) message.length;
-      System.arraycopy(message, 0, bytes, body, message.length);
-      body += message.length;
+      bytes.putShort((short) message.length);
     }
-    return bytes;
+    messages.forEach(bytes::put);
+    return bytes.array();
   }
 
   /** Returns a single message unchanged, or a compound of several messages. */
@@ -67,28 +63,28 @@ public final class Compound {
   /**
    * Passes the parts of a compound to {@code parts} in order.
    *
-   * @throws MalformedMessageException if the compound is truncated. All complete parts are passed
-   *     on first
+   * @return the error if the compound is truncated. All complete parts are still passed on
    */
-  public static void split(byte[] bytes, int from, int length, Parts parts) {
-    if (length < OVERHEAD_BYTES) {
-      throw new MalformedMessageException("missing compound length byte").causing(DECODE_FAILED);
+  public static Optional<MalformedMessageException> split(
+      byte[] bytes, int from, int length, Parts parts) {
+    int count = length < OVERHEAD_BYTES ? 0 : bytes[from + 1] & 0xff;
+    if (length < OVERHEAD_BYTES + PART_OVERHEAD_BYTES * count) {
+      String why = length < OVERHEAD_BYTES ? "missing compound length byte" : "truncated len slice";
+      return Optional.of(new MalformedMessageException(why).causing(DECODE_FAILED));
     }
-    if (length < OVERHEAD_BYTES + PART_OVERHEAD_BYTES * (bytes[from + 1] & 0xff)) {
-      throw new MalformedMessageException("truncated len slice").causing(DECODE_FAILED);
-    }
-    int count = bytes[from + 1] & 0xff;
+
     int table = from + OVERHEAD_BYTES;
     int body = table + PART_OVERHEAD_BYTES * count;
     int end = from + length;
     for (int i = 0; i < count; i++, table += PART_OVERHEAD_BYTES) {
       int partLength = (bytes[table] & 0xff) << 8 | bytes[table + 1] & 0xff;
       if (partLength > end - body) {
-        throw new MalformedMessageException(
-            "Compound request had " + (count - i) + " truncated messages");
+        String why = "Compound request had " + (count - i) + " truncated messages";
+        return Optional.of(new MalformedMessageException(why));
       }
       parts.onPart(body, partLength);
       body += partLength;
     }
+    return Optional.empty();
   }
 }

@@ -45,10 +45,7 @@ public final class PacketCodec {
     this.compressionCache = new CompressionCache(nonces.nextInt());
   }
 
-  /**
-   * Receives the messages of a datagram. A {@link MalformedMessageException} from {@link
-   * #onMessage} is passed to {@link #onMalformed}. Any other exception stops the decoding.
-   */
+  /** Receives the messages of a datagram. If it throws, the rest of the datagram is not decoded. */
   public interface Sink {
     /** Receives a complete message. Its byte arrays are not shared. */
     void onMessage(Message message);
@@ -97,7 +94,6 @@ public final class PacketCodec {
   public void decode(byte[] datagram, Sink sink) {
     byte[] bytes = datagram;
     int from;
-    int length;
     try {
       from = label.strip(bytes);
       if (keyring.isEnabled()) {
@@ -105,17 +101,15 @@ public final class PacketCodec {
         from = opened == bytes ? from : 0;
         bytes = opened;
       }
-      length = bytes.length - from;
-      if (Crc.isPresent(bytes, from, length)) {
-        Crc.verify(bytes, from, length);
+      if (Crc.isPresent(bytes, from, bytes.length - from)) {
+        Crc.verify(bytes, from, bytes.length - from);
         from += Crc.HEADER_BYTES;
-        length -= Crc.HEADER_BYTES;
       }
     } catch (MalformedMessageException e) {
       sink.onMalformed(e);
       return;
     }
-    new Unpacking(sink, lzw).open(bytes, from, length, 0);
+    new Unpacking(sink, lzw).open(bytes, from, bytes.length - from, 0);
   }
 
   /**
@@ -148,29 +142,35 @@ public final class PacketCodec {
 
     /** Decodes one part. An error in it does not affect the other parts. */
     void open(byte[] bytes, int from, int length, int depth) {
+      if (++parts > MAX_PARTS + 1) {
+        return;
+      }
+      Message message = null;
+      byte[] plain = null;
       try {
-        if (++parts <= MAX_PARTS) {
-          openPart(bytes, from, length, depth);
-        } else if (parts == MAX_PARTS + 1) {
+        if (parts > MAX_PARTS) {
           throw new MalformedMessageException(
               DropReason.TOO_LARGE, "a datagram has more than " + MAX_PARTS + " parts");
         }
+        switch (typeAt(bytes, from, length, depth)) {
+          case MessageType.COMPOUND -> {}
+          case MessageType.COMPRESS -> plain = decompress(bytes, from, length);
+          case MessageType.ERROR -> throw MessageCodec.unsupported(MessageType.ERROR);
+          default -> message = MessageCodec.decode(bytes, from, length);
+        }
       } catch (MalformedMessageException e) {
         sink.onMalformed(e);
+        return;
       }
-    }
-
-    private void openPart(byte[] bytes, int from, int length, int depth) {
-      switch (typeAt(bytes, from, length, depth)) {
-        case MessageType.COMPRESS -> {
-          byte[] plain = decompress(bytes, from, length);
-          inflatedBytesLeft -= plain.length;
-          open(plain, 0, plain.length, depth + 1);
-        }
-        case MessageType.COMPOUND ->
-            Compound.split(bytes, from, length, (at, size) -> open(bytes, at, size, depth + 1));
-        case MessageType.ERROR -> throw MessageCodec.unsupported(MessageType.ERROR);
-        default -> sink.onMessage(MessageCodec.decode(bytes, from, length));
+      // The sink is called outside the try block, because its exceptions are not decoding errors.
+      if (message != null) {
+        sink.onMessage(message);
+      } else if (plain != null) {
+        inflatedBytesLeft -= plain.length;
+        open(plain, 0, plain.length, depth + 1);
+      } else {
+        Compound.split(bytes, from, length, (at, size) -> open(bytes, at, size, depth + 1))
+            .ifPresent(sink::onMalformed);
       }
     }
 

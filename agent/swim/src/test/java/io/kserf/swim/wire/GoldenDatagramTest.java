@@ -87,14 +87,16 @@ class GoldenDatagramTest {
   private static byte[] rewrapCompound(byte[] bytes, JsonNode expected) {
     var parts = new ArrayList<byte[]>();
 
-    Compound.split(
-        bytes,
-        0,
-        bytes.length,
-        (from, length) -> {
-          byte[] part = Arrays.copyOfRange(bytes, from, from + length);
-          parts.add(rewrap(part, expected.path(parts.size())));
-        });
+    var error =
+        Compound.split(
+            bytes,
+            0,
+            bytes.length,
+            (from, length) -> {
+              byte[] part = Arrays.copyOfRange(bytes, from, from + length);
+              assertThat(error).isEmpty();
+              parts.add(rewrap(part, expected.path(parts.size())));
+            });
     assertThat(parts).hasSize(expected.size());
     return Compound.of(parts);
   }
