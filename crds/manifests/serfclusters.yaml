@@ -626,6 +626,15 @@ spec:
                     type: "array"
                     x-kubernetes-list-type: "atomic"
                 type: "object"
+              packetSize:
+                description: "The maximum UDP payload of gossip packets, in bytes.\
+                  \ Set it if the path between nodes drops large packets: use the\
+                  \ path MTU minus 28 for IPv4, or minus 48 for IPv6. A change restarts\
+                  \ the agents. Default: about 1400, as in Serf."
+                format: "int32"
+                maximum: 1400
+                minimum: 1100
+                type: "integer"
               ports:
                 default:
                   gossip: 7946
@@ -738,10 +747,10 @@ spec:
                 \ SerfCluster, and delete this one"
               rule: "has(self.external) == has(oldSelf.external)"
             - message: "a SerfCluster with spec.external has no agents: leave out\
-                \ spec.agent, failureTimeout, tags and nodeLabelsAsTags"
+                \ spec.agent, failureTimeout, packetSize, tags and nodeLabelsAsTags"
               rule: "!has(self.external) || !has(self.failureTimeout) && !has(self.tags)\
-                \ && !has(self.nodeLabelsAsTags) && !has(self.agent.image) && !has(self.agent.handlers)\
-                \ && !has(self.agent.tls)"
+                \ && !has(self.nodeLabelsAsTags) && !has(self.packetSize) && !has(self.agent.image)\
+                \ && !has(self.agent.handlers) && !has(self.agent.tls)"
             - message: "the members of a cluster with spec.external stand in external.seeds:\
                 \ leave out spec.seeds"
               rule: "!has(self.external) || !has(self.seeds.external)"

@@ -111,10 +111,10 @@ spec:
                 description: "The evidence that a node is down. All of it must agree."
                 properties:
                   addressTags:
-                    description: "Tags of the member with further IP addresses of\
-                      \ its node, such as of a storage network. The node is down only\
-                      \ if probePort is silent there as well, and has answered there\
-                      \ before: no Lease can replace that."
+                    description: "Tags of the member with additional IP addresses\
+                      \ of its node, such as of a storage network. The node is down\
+                      \ only if probePort is silent there as well, and has answered\
+                      \ there before: no Lease can replace that."
                     items:
                       maxLength: 317
                       minLength: 1
@@ -185,14 +185,14 @@ spec:
                   maxUnhealthy: "20%"
                   maxStartsPerMinute: 60
                   cooldown: "5m"
-                description: "How much may be healed at once. Beyond these limits\
+                description: "How many nodes may be healed at once. Beyond these limits\
                   \ the operator only reports the failed nodes, in conditions and\
                   \ Events."
                 properties:
                   cooldown:
                     default: "5m"
-                    description: "How long after a healing the same node is not healed\
-                      \ again. Default: 5m."
+                    description: "The minimum time between the end of a healing and\
+                      \ the next healing of the same node. Default: 5m."
                     maxLength: 18
                     type: "string"
                     x-kubernetes-validations:
@@ -202,7 +202,7 @@ spec:
                         \ && duration(self) <= duration('24h')"
                   maxStartsPerMinute:
                     default: 60
-                    description: "How many healings may begin within a minute. Default:\
+                    description: "How many healings may start within one minute. Default:\
                       \ 60."
                     format: "int32"
                     maximum: 5000
@@ -222,8 +222,8 @@ spec:
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: "limits.maxUnhealthy takes a number from 1, or a percentage\
-                        \ such as 20%: with 0 nothing would ever be healed. To only\
-                        \ watch, set mode: Observe"
+                        \ such as 20%: with 0 nothing would ever be healed. To record\
+                        \ healings without executing them, set mode: Observe"
                       rule: "type(self) == string ? self.matches('^([1-9][0-9]?|100)%$')\
                         \ : self >= 1 && self <= 5000"
                   maxUnhealthyPerZone:
@@ -238,7 +238,7 @@ spec:
                 default: "Observe"
                 description: "Observe: only record what would be done, which needs\
                   \ no permissions to change nodes or pods; steps that were done before\
-                  \ are still undone. Enforce: do the steps. Default: Observe."
+                  \ are still undone. Enforce: execute the steps. Default: Observe."
                 enum:
                 - "Enforce"
                 - "Observe"
@@ -443,7 +443,7 @@ spec:
                                         x-kubernetes-validations:
                                         - message: "a Job's pod needs restartPolicy:\
                                             \ set it to Never, or to OnFailure to\
-                                            \ have containers that fail started again"
+                                            \ restart failed containers"
                                           rule: "has(self.restartPolicy) && self.restartPolicy\
                                             \ in ['Never', 'OnFailure']"
                                     required:
@@ -484,8 +484,8 @@ spec:
                                     x-kubernetes-validations:
                                     - message: "webhook.url takes https://HOST/PATH:\
                                         \ without TLS anybody on the path could change\
-                                        \ what is asked for. http is for the operator's\
-                                        \ own host only, such as http://127.0.0.1:8080"
+                                        \ the request. http is allowed only for the\
+                                        \ operator's own host, such as http://127.0.0.1:8080"
                                       rule: "isURL(self) && size(url(self).getHostname())\
                                         \ > 0 && (url(self).getScheme() == 'https'\
                                         \ || (url(self).getScheme() == 'http' && url(self).getHostname()\
@@ -550,8 +550,7 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                               x-kubernetes-validations:
                               - message: "a Job's pod needs restartPolicy: set it\
-                                  \ to Never, or to OnFailure to have containers that\
-                                  \ fail started again"
+                                  \ to Never, or to OnFailure to restart failed containers"
                                 rule: "has(self.restartPolicy) && self.restartPolicy\
                                   \ in ['Never', 'OnFailure']"
                           required:
@@ -563,7 +562,7 @@ spec:
                       type: "object"
                     machine:
                       description: "Deletes the node's Machine of Cluster API, if\
-                        \ a MachineSet makes a new one. Skipped if a fence before\
+                        \ a MachineSet will replace it. Skipped if a fence before\
                         \ it has failed. Without a fence, it waits until the node's\
                         \ Lease is overdue."
                       type: "object"
@@ -654,9 +653,9 @@ spec:
                           type: "string"
                           x-kubernetes-validations:
                           - message: "webhook.url takes https://HOST/PATH: without\
-                              \ TLS anybody on the path could change what is asked\
-                              \ for. http is for the operator's own host only, such\
-                              \ as http://127.0.0.1:8080"
+                              \ TLS anybody on the path could change the request.\
+                              \ http is allowed only for the operator's own host,\
+                              \ such as http://127.0.0.1:8080"
                             rule: "isURL(self) && size(url(self).getHostname()) >\
                               \ 0 && (url(self).getScheme() == 'https' || (url(self).getScheme()\
                               \ == 'http' && url(self).getHostname() in ['127.0.0.1',\
@@ -668,7 +667,7 @@ spec:
                   type: "object"
                   x-kubernetes-validations:
                   - message: "a step does exactly one thing, such as cordon or taint:\
-                      \ make a step of each thing to be done"
+                      \ use a separate step for each action"
                     rule: "[has(self.taint), has(self.cordon), has(self.event), has(self.outOfService),\
                       \ has(self.evict), has(self.job), has(self.webhook), has(self.fence),\
                       \ has(self.machine)].filter(given, given).size() == 1"
@@ -734,7 +733,7 @@ spec:
                 \ < self.steps.map(step, has(step.outOfService) && !(has(step.outOfService.acceptDataLoss)\
                 \ && step.outOfService.acceptDataLoss)).indexOf(true))"
             - message: "a step evict needs a step cordon before it, or a taint NoSchedule\
-                \ or NoExecute: else the node gets its pods back"
+                \ or NoExecute: otherwise the pods may be scheduled to the node again"
               rule: "!self.steps.exists(step, has(step.evict)) || (self.steps.exists(step,\
                 \ has(step.cordon) || (has(step.taint) && step.taint.effect != 'PreferNoSchedule'))\
                 \ && self.steps.map(step, has(step.cordon) || (has(step.taint) &&\
@@ -875,8 +874,8 @@ spec:
                       description: "Name of the node."
                       type: "string"
                     reason:
-                      description: "The evidence or the numbers for this, as they\
-                        \ were at lastTransitionTime."
+                      description: "The evidence for the diagnosis, or the limit that\
+                        \ was reached, as of lastTransitionTime."
                       type: "string"
                   type: "object"
                 maxItems: 20

@@ -81,7 +81,7 @@ spec:
                 description: "Whether the node is part of the control plane."
                 type: "boolean"
               drain:
-                description: "As in the policy."
+                description: "A copy of the policy's spec.drain."
                 properties:
                   delay:
                     default: "1s"
@@ -144,7 +144,7 @@ spec:
                 maxLength: 64
                 type: "string"
               steps:
-                description: "The steps, as in the policy."
+                description: "A copy of the policy's steps."
                 items:
                   properties:
                     after:
@@ -339,7 +339,7 @@ spec:
                       type: "object"
                     machine:
                       description: "Deletes the node's Machine of Cluster API, if\
-                        \ a MachineSet makes a new one. Skipped if a fence before\
+                        \ a MachineSet will replace it. Skipped if a fence before\
                         \ it has failed. Without a fence, it waits until the node's\
                         \ Lease is overdue."
                       type: "object"

@@ -66,6 +66,7 @@ public final class SerfConfig implements Cloneable {
   private int protocol = MAX_PROTOCOL;
   private String label = "";
   private boolean compression = true;
+  private @Nullable Integer packetSize;
   private AllowedSources allowedSources = AllowedSources.OPEN;
   private Pacing pacing = Pacing.EAGER;
   private boolean extendedDetection = true;
@@ -280,6 +281,22 @@ public final class SerfConfig implements Cloneable {
   /** Whether to compress messages if that makes them smaller. On by default. */
   public SerfConfig compression(boolean on) {
     return with(c -> c.compression = on);
+  }
+
+  /**
+   * Limits the UDP payload of gossip packets, for paths that drop Serf's packets of about 1,400
+   * bytes. Set the same size on all members. Events and queries that do not fit are refused with a
+   * {@link SerfException}.
+   *
+   * @param bytes 1,100 to 1,400: the path MTU minus 28 for IPv4, or minus 48 for IPv6
+   */
+  public SerfConfig packetSize(int bytes) {
+    try {
+      WireOptions.SERF.withPacketSize(bytes);
+    } catch (IllegalArgumentException e) {
+      throw new SerfException(String.valueOf(e.getMessage()), e);
+    }
+    return with(c -> c.packetSize = bytes);
   }
 
   /**
@@ -513,10 +530,26 @@ public final class SerfConfig implements Cloneable {
     var preset = SwimConfig.of(profile, memberName, advertised);
     return (failureTimeout == null ? preset : preset.withFailureTimeout(failureTimeout))
         .withProtocol(protocol)
-        .withWireOptions(WireOptions.SERF.withLabel(label).withCompression(compression))
+        .withWireOptions(wireOptions())
         .withAllowedSources(allowedSources)
         .withPacing(pacing)
         .withExtendedDetection(extendedDetection);
+  }
+
+  private WireOptions wireOptions() {
+    var options = new WireOptions(label, compression, WireOptions.SERF.udpBufferSize());
+    if (packetSize == null) {
+      return options;
+    }
+    options = options.withPacketSize(packetSize);
+    // Responses are sent directly instead of being queued, so nothing else checks that they fit.
+    if (settings.queryResponseSizeLimit() > options.maxUserMessageBytes()) {
+      throw new SerfException(
+          "the query response size limit of %d bytes is too large for a packet size of %d bytes: lower it to %d"
+              .formatted(
+                  settings.queryResponseSizeLimit(), packetSize, options.maxUserMessageBytes()));
+    }
+    return options;
   }
 
   SerfEngineConfig settings() {

@@ -7,6 +7,7 @@ import io.kserf.serf.SerfException;
 import io.kserf.swim.Address;
 import io.kserf.swim.Pacing;
 import io.kserf.swim.SwimConfig;
+import io.kserf.swim.WireOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -101,6 +102,21 @@ class SerfConfigTest {
         .containsExactly("10.0.0.0/8", "fd00::/8");
     assertThat(membership.pacing()).isEqualTo(Pacing.SERF);
     assertThat(membership.timing().probeInterval()).isEqualTo(Duration.ofMillis(200));
+  }
+
+  @Test
+  void aPacketSizeMustBeInRangeAndHoldAQueryResponse() {
+    var address = Address.ipv4(10, 0, 0, 1, 7946);
+    var smallest = SerfConfig.lan().packetSize(1100);
+
+    assertThat(smallest.swimConfig("a", address).wireOptions())
+        .isEqualTo(WireOptions.SERF.withPacketSize(1100));
+    assertThatThrownBy(() -> smallest.packetSize(1099))
+        .isInstanceOf(SerfException.class)
+        .hasMessage("packet size 1099 must be between 1100 and 1400 bytes");
+    assertThatThrownBy(() -> smallest.queryResponseSizeLimit(2048).swimConfig("a", address))
+        .isInstanceOf(SerfException.class)
+        .hasMessageEndingWith("too large for a packet size of 1100 bytes: lower it to 1061");
   }
 
   @Test

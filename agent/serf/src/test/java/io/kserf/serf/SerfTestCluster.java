@@ -34,6 +34,9 @@ public final class SerfTestCluster {
   private final Map<Address, Peer> reachable = new LinkedHashMap<>();
   private int started;
 
+  /** The network drops larger packets, like a path with a small MTU. */
+  int maxPacketBytes = Integer.MAX_VALUE;
+
   /** A receiver of packets. */
   public interface Peer {
     void onDatagram(Address from, byte[] datagram);
@@ -75,7 +78,10 @@ public final class SerfTestCluster {
       after(
           () -> {
             Peer receiver = reachable.get(to);
-            if (receiver != null && reachable.containsValue(this) && !lost.contains(to)) {
+            if (receiver != null
+                && reachable.containsValue(this)
+                && !lost.contains(to)
+                && datagram.length <= maxPacketBytes) {
               receiver.onDatagram(address, datagram);
             }
           });

@@ -7,6 +7,7 @@ import io.kserf.swim.Keyring;
 import io.kserf.swim.Pacing;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Timing;
+import io.kserf.swim.WireOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ public final class TestSettings {
   private List<byte[]> keys = List.of();
   private int protocol = 5;
   private boolean silent;
+  private WireOptions wireOptions = WireOptions.SERF;
   private Pacing pacing = Pacing.EAGER;
   private Snapshot snapshot = Snapshot.none();
 
@@ -80,6 +82,11 @@ public final class TestSettings {
     return this;
   }
 
+  public TestSettings packetSize(int bytes) {
+    wireOptions = WireOptions.SERF.withPacketSize(bytes);
+    return this;
+  }
+
   public TestSettings pacing(Pacing value) {
     pacing = value;
     return this;
@@ -95,6 +102,7 @@ public final class TestSettings {
     SwimConfig lan =
         SwimConfig.of(SwimConfig.Profile.LAN, name, address)
             .withProtocol(protocol)
+            .withWireOptions(wireOptions)
             .withExtendedDetection(!silent && !pacing.equals(Pacing.SERF));
     return silent
         ? new SwimConfig(

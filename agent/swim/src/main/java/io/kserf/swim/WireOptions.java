@@ -28,10 +28,6 @@ public record WireOptions(String label, boolean compression, int udpBufferSize) 
   /** The label header, the encryption overhead, and the type byte of a user message. */
   private static final int ENVELOPE_BYTES = 2 + 29 + 1;
 
-  public WireOptions withLabel(String other) {
-    return new WireOptions(other, compression, udpBufferSize);
-  }
-
   public WireOptions withCompression(boolean on) {
     return new WireOptions(label, on, udpBufferSize);
   }

@@ -73,6 +73,9 @@ final class MemberSetup {
       if (!config.get(Setting.ADVERTISE).isEmpty()) {
         member = member.advertise(config.get(Setting.ADVERTISE));
       }
+      if (config.get(Setting.PACKET_SIZE) != 0) {
+        member = member.packetSize(config.get(Setting.PACKET_SIZE));
+      }
       if (!config.get(Setting.FAILURE_TIMEOUT).isZero()) {
         member = member.failureTimeout(config.get(Setting.FAILURE_TIMEOUT));
       }

@@ -48,6 +48,7 @@ public final class AgentHelp {
           -mdns-disable-ipv6        Do not ask by IPv6 for -discover
           -mdns-iface=NAME          Network interface for -discover
           -node=NAME                Name in the cluster, by default the host's
+          -packet-size=BYTES        Largest gossip packet, 1100 to 1400, for paths with a small MTU
           -profile=lan              Timing: lan, wan, local or fast
           -protocol=5               Serf's protocol version, 2 to 5
           -rejoin                   Find the cluster again by the snapshot after a leave, too

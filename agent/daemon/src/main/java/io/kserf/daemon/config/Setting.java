@@ -134,6 +134,9 @@ public final class Setting<T> {
   public static final Setting<Integer> GOSSIP_EXTRA_BYTES =
       number("gossip_extra_bytes", "gossip-extra-bytes", Pacing.EXTRA_BYTES_PER_SECOND);
 
+  /** Kserf only: the maximum UDP payload of gossip packets, or 0 for the size that Serf uses. */
+  public static final Setting<Integer> PACKET_SIZE = number("packet_size", "packet-size", 0);
+
   /** Kserf's own: event handlers of any kind, see {@link HandlerDecoder}. */
   public static final Setting<List<Map<?, ?>>> HANDLERS =
       new Setting<>("handlers", "handler", SettingType.OBJECTS, List.of());
@@ -230,6 +233,7 @@ public final class Setting<T> {
           STRICT_SOURCES,
           SERF_PACING,
           GOSSIP_EXTRA_BYTES,
+          PACKET_SIZE,
           HANDLERS,
           HANDLER_TIMEOUT,
           ENABLE_SCRIPTS,

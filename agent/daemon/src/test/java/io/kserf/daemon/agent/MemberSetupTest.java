@@ -55,6 +55,15 @@ class MemberSetupTest {
   }
 
   @Test
+  void aPacketSizeThatIsTooSmallIsRefused() {
+    var config = AgentConfig.read(List.of("-node=a", "-packet-size=500"), Map.of());
+
+    assertThatThrownBy(() -> new MemberSetup(config, (_, _) -> {}).memberConfig(Telemetry.none()))
+        .isInstanceOf(AgentException.class)
+        .hasMessageContaining("packet size 500 must be between 1100 and 1400 bytes");
+  }
+
+  @Test
   void aNegativeFailureTimeoutIsRefused() {
     var config = AgentConfig.read(List.of("-node=a", "-failure-timeout=-1s"), Map.of());
 

@@ -94,9 +94,10 @@ class GoldenDatagramTest {
             bytes.length,
             (from, length) -> {
               byte[] part = Arrays.copyOfRange(bytes, from, from + length);
-              assertThat(error).isEmpty();
+
               parts.add(rewrap(part, expected.path(parts.size())));
             });
+    assertThat(error).isEmpty();
     assertThat(parts).hasSize(expected.size());
     return Compound.of(parts);
   }

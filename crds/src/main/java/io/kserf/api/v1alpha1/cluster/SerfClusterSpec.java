@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.kserf.api.v1alpha1.common.CelRules;
@@ -25,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value =
         "!has(self.external) || !has(self.failureTimeout) && !has(self.tags) && !has(self.nodeLabelsAsTags)"
-            + " && !has(self.agent.image) && !has(self.agent.handlers) && !has(self.agent.tls)",
+            + " && !has(self.packetSize) && !has(self.agent.image) && !has(self.agent.handlers) && !has(self.agent.tls)",
     message =
-        "a SerfCluster with spec.external has no agents: leave out spec.agent, failureTimeout, tags and"
+        "a SerfCluster with spec.external has no agents: leave out spec.agent, failureTimeout, packetSize, tags and"
             + " nodeLabelsAsTags")
 @ValidationRule(
     value = "!has(self.external) || !has(self.seeds.external)",
@@ -61,6 +63,11 @@ public record SerfClusterSpec(
             message =
                 "failureTimeout takes a duration such as 5s, 90s or 2m, more than 0s, at most 1h")
         @Nullable String failureTimeout,
+    @JsonPropertyDescription(
+            "The maximum UDP payload of gossip packets, in bytes. Set it if the path between nodes drops large packets: use the path MTU minus 28 for IPv4, or minus 48 for IPv6. A change restarts the agents. Default: about 1400, as in Serf.")
+        @Min(1100)
+        @Max(1400)
+        @Nullable Integer packetSize,
     @JsonPropertyDescription(
             "The ports that each agent opens on its node. Two SerfClusters that share a node need"
                 + " different ports.")
@@ -122,6 +129,7 @@ public record SerfClusterSpec(
   public static SerfClusterSpec defaults() {
     return new SerfClusterSpec(
         Profile.LAN,
+        null,
         null,
         Ports.DEFAULT,
         NodePlacement.DEFAULT,

@@ -56,7 +56,7 @@ final class Manifests {
       SerfCluster {external: {}}                                 | spec.external.seeds
       SerfCluster {external: {seeds: ['http://consul:8301']}}    | external.seeds takes HOST or HOST:PORT
       SerfCluster {failureTimeout: 0s}                           | failureTimeout takes a duration
-      SerfCluster {external: {seeds: [consul]}, tags: {role: a}} | has no agents: leave out spec.agent, failureTimeout, tags and nodeLabelsAsTags
+      SerfCluster {external: {seeds: [consul]}, tags: {role: a}} | has no agents: leave out spec.agent, failureTimeout, packetSize, tags and nodeLabelsAsTags
       SerfCluster {external: {seeds: [consul]}, seeds: {external: [vm]}} | stand in external.seeds
       SerfCluster {external: {seeds: [consul]}, encryption: {mode: Secret, secretRef: {name: k}}} | come from external.secretRef
       SerfCluster/inside {} => {external: {seeds: [consul]}}     | create another SerfCluster

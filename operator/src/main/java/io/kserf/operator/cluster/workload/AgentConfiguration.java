@@ -133,6 +133,9 @@ final class AgentConfiguration {
     if (spec.failureTimeout() != null) {
       settings.put("failure_timeout", spec.failureTimeout());
     }
+    if (spec.packetSize() != null) {
+      settings.put("packet_size", spec.packetSize());
+    }
     settings.put("log_level", spec.agent().logLevel().name());
     settings.put("leave_on_terminate", true);
     settings.put("keyring_file_read_only", true);

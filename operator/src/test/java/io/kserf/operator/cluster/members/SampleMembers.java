@@ -57,6 +57,7 @@ public final class SampleMembers {
     return new SerfClusterSpec(
         defaults.profile(),
         defaults.failureTimeout(),
+        defaults.packetSize(),
         defaults.ports(),
         defaults.nodes(),
         tags,

@@ -177,9 +177,12 @@ class AgentDaemonSetTest {
   }
 
   @Test
-  void theFailureTimeoutIsPassedOnToTheAgents() {
+  void theFailureTimeoutAndThePacketSizeArePassedOnToTheAgents() {
     var spec =
-        SerfClusterSpecBuilder.builder(SerfClusterSpec.defaults()).failureTimeout("30s").build();
+        SerfClusterSpecBuilder.builder(SerfClusterSpec.defaults())
+            .failureTimeout("30s")
+            .packetSize(1232)
+            .build();
     var desired =
         new DesiredState(
             SampleMembers.cluster(spec),
@@ -189,7 +192,7 @@ class AgentDaemonSetTest {
             List.of());
 
     assertThat(AgentConfiguration.configMap(desired).getData().get("agent.json"))
-        .contains("\"failure_timeout\" : \"30s\"");
+        .contains("\"failure_timeout\" : \"30s\"", "\"packet_size\" : 1232");
   }
 
   private static String mark(Optional<GossipKeyring> keyring) {
