@@ -16,15 +16,18 @@ public final class Address implements Comparable<Address> {
     0, 0, 0, 0, 0, 0, 0, 0, 0, 0, (byte) 0xff, (byte) 0xff
   };
 
-  /**
-   * Stricter than the JDK, which also accepts shortened IPv4 addresses, leading zeros (octal in
-   * other parsers) and interface names.
-   */
-  private static final Pattern IP =
-      Pattern.compile(
-          "((0|[1-9]\\d*)\\.){3}(0|[1-9]\\d*)|(\\p{XDigit}{0,4}:){2,8}\\p{XDigit}{0,4}");
+  /** A separate class, so that short commands that only print addresses do not compile patterns. */
+  private static final class Syntax {
+    /**
+     * Stricter than the JDK, which also accepts shortened IPv4 addresses, leading zeros (octal in
+     * other parsers) and interface names.
+     */
+    static final Pattern IP =
+        Pattern.compile(
+            "((0|[1-9]\\d*)\\.){3}(0|[1-9]\\d*)|(\\p{XDigit}{0,4}:){2,8}\\p{XDigit}{0,4}");
 
-  private static final Pattern PORT = Pattern.compile("0|[1-9]\\d{0,4}");
+    static final Pattern PORT = Pattern.compile("0|[1-9]\\d{0,4}");
+  }
 
   private final byte[] ip;
   private final int port;
@@ -64,7 +67,8 @@ public final class Address implements Comparable<Address> {
     String port = text.substring(colon + 1);
     boolean isIpv6 = host.contains(":");
     try {
-      if (!PORT.matcher(port).matches() || isIpv6 != (host.startsWith("[") && host.endsWith("]"))) {
+      if (!Syntax.PORT.matcher(port).matches()
+          || isIpv6 != (host.startsWith("[") && host.endsWith("]"))) {
         throw new IllegalArgumentException("the port or the brackets are malformed");
       }
       return of(
@@ -78,7 +82,7 @@ public final class Address implements Comparable<Address> {
 
   /** Parses an IP address without brackets or port. Performs no name lookup. */
   static byte[] parseIp(String text) {
-    if (!IP.matcher(text).matches()) {
+    if (!Syntax.IP.matcher(text).matches()) {
       throw new IllegalArgumentException("'" + text + "' is not an IP address");
     }
     return InetAddress.ofLiteral(text).getAddress();
