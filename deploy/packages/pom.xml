@@ -18,9 +18,9 @@
     <!-- The oldest glibc on which the program starts. -->
     <packages.glibc>2.17</packages.glibc>
     <packages.root>${project.build.directory}/root</packages.root>
-    <!-- The time of all files, in seconds: the AOT cache identifies jars by the time that build-rootfs gave them. -->
+    <!-- The timestamp of all files, in seconds. The AOT cache identifies jars by the timestamp that build-rootfs gave them. -->
     <packages.time>1</packages.time>
-    <!-- Files that can be executed. -->
+    <!-- The executable files. -->
     <packages.programs>opt/kserf/bin/*,opt/kserf/lib/runtime/lib/jspawnhelper,usr/bin/*</packages.programs>
     <deb.architecture>amd64</deb.architecture>
     <rpm.architecture>x86_64</rpm.architecture>
@@ -29,7 +29,7 @@
   </properties>
 
   <dependencies>
-    <!-- The packages take the application from where Quarkus built it; this says that it comes first. -->
+    <!-- The application must be built first, because the packages copy its build output. -->
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-app</artifactId>

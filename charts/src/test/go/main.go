@@ -1,4 +1,4 @@
-// Reads the files that are its arguments as Grafana's dashboards, and prints what is wrong with them.
+// Validates the given files as Grafana dashboards, and prints the errors.
 package main
 
 import (
@@ -14,7 +14,7 @@ import (
 )
 
 func main() {
-	// The kinds of panels and queries that the dashboards use; all of them would take a minute to build.
+	// Only the panel and query types that the dashboards use, because building all types would take a minute.
 	runtime := cog.NewRuntime()
 	runtime.RegisterPanelcfgVariant(stat.VariantConfig())
 	runtime.RegisterPanelcfgVariant(timeseries.VariantConfig())

@@ -1,4 +1,4 @@
-// Prints what the operator framework's validators find wrong with the bundle in the folder that the argument names, a line each.
+// Runs the operator framework's validators on the bundle in the given directory, and prints one line per finding.
 package main
 
 import (

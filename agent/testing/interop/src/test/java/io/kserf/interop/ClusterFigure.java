@@ -9,7 +9,7 @@ enum ClusterFigure {
   LOST("events of both floods that did not come within 2 minutes", "", 1),
   CRASH("crash, until all have seen it", "s", 0.8),
   JOIN("join of all, until there is one view", "s", 0.5),
-  RPC("RPC members a second", "", 1.5),
+  RPC("RPC members per second", "", 1.5),
   IDLE("idle, of a core", "%", 1);
 
   private final String text;

@@ -26,9 +26,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What {@code members -compare} costs in a large cluster. Its members are loopback addresses, at
- * which this process answers as members do. Run it by the profile {@code cluster-benchmark} with
- * {@code -Dit.test=ComparisonBenchmark}.
+ * Measures the cost of {@code members -compare} in a large cluster. The members are loopback
+ * addresses on which this process answers like a member. Run it with {@code kserf-bench serf}.
  */
 class ComparisonBenchmark {
   private static final int MEMBERS = Integer.getInteger("compare.members", 1000);

@@ -21,9 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * How often an agent answers {@code members} in a second, HashiCorp's beside ours in one cluster.
- * Nothing is asserted: run it on a quiet machine by the profile {@code agent-benchmark}, see
- * docs/performance.md.
+ * Measures how many {@code members} requests per second HashiCorp's agent and Kserf's answer in the
+ * same cluster. Nothing is asserted. Run it on a quiet machine with {@code kserf-bench agent}.
  */
 @Isolated
 class RpcBenchmark {
@@ -89,8 +88,8 @@ class RpcBenchmark {
       System.out.println(
           String.format(
               Locale.ROOT,
-              "rpc members of %d, connections %d, requests under way %d: serf %.0f a second, %.1f us of the"
-                  + " agent's processor time each; Kserf %.0f, %.1f us; %.2f times as many",
+              "rpc members of %d, connections %d, requests in flight %d: serf %.0f per second, %.1f us of the"
+                  + " agent's CPU time each; Kserf %.0f, %.1f us; %.2f times as many",
               SIZE,
               connections,
               underWay,

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * One table of HashiCorp's agents beside ours: clusters of each kind, and a cluster of both, in
- * which only HashiCorp's members are measured. Nothing is asserted: run it on a quiet machine by
- * {@code agent/bin/kserf-bench serf}, see docs/performance.md.
+ * Compares clusters of HashiCorp's agents, clusters of Kserf's, and a mixed cluster in which only
+ * HashiCorp's members are measured. Nothing is asserted. Run it on a quiet machine with {@code
+ * kserf-bench serf}.
  */
 @Isolated
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -28,10 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A spectator beside the churn of a cluster of HashiCorp's agents reports each change once and in
- * order, and the members notice nothing. Run it with {@code kserf-bench soak} with {@code
- * -Dit.test=SpectatorSoak}, for a large cluster also {@code -Dsoak.members=200}; {@code
- * -Dsoak.variants=PLAIN} runs only one.
+ * Checks that a spectator reports each change in a churning cluster of HashiCorp's agents once and
+ * in order, and that the members do not notice it. Run it with {@code kserf-bench soak
+ * -Dit.test=SpectatorSoak}. Add {@code -Dsoak.members=200} for a large cluster, or {@code
+ * -Dsoak.variants=PLAIN} to run only one variant.
  */
 class SpectatorSoak {
   private static final Duration TIME = Duration.ofMinutes(Integer.getInteger("soak.minutes", 60));

@@ -14,9 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * How long agents and commands take to start, and what memory an agent takes, HashiCorp's beside
- * ours. Nothing is asserted: run it on a quiet machine by the profile {@code agent-benchmark}, see
- * docs/performance.md.
+ * Compares the start time of agents and commands, and the memory of an agent, between HashiCorp's
+ * serf and Kserf. Nothing is asserted. Run it on a quiet machine with {@code kserf-bench agent}.
  */
 @Isolated
 class StartBenchmark {
@@ -57,7 +56,7 @@ class StartBenchmark {
     System.out.println(
         String.format(
             Locale.ROOT,
-            "start of %s, %s: first answer of RPC after %s ms, processor time %.0f ms, %.0f MiB"
+            "start of %s, %s: first answer of RPC after %s ms, CPU time %.0f ms, %.0f MiB"
                 + " resident; after %d s %.0f MiB resident, %.0f MiB PSS",
             what,
             kind,

@@ -3,14 +3,14 @@ package io.kserf.simulation;
 import java.time.Duration;
 
 /**
- * Latency and faults of the network. Latency is drawn for each datagram, so datagrams may be
+ * The network's latency and faults. Each packet gets its own random latency, so packets may be
  * reordered.
  *
- * @param minLatency one way; latencies are uniformly distributed up to {@code maxLatency}
- * @param loss the share of datagrams that are lost, 0 to 1; on streams the share of segments, which
- *     are sent again after a while
- * @param duplication the share of datagrams that arrive twice
- * @param delayed the share of datagrams that take ten times the longest latency
+ * @param minLatency the lowest one-way latency; latencies are uniformly distributed up to {@code
+ *     maxLatency}
+ * @param loss the share of packets that are lost, from 0 to 1; lost TCP segments are retransmitted
+ * @param duplication the share of packets that arrive twice
+ * @param delayed the share of packets that take ten times the maximum latency
  */
 public record NetworkConditions(
     Duration minLatency, Duration maxLatency, double loss, double duplication, double delayed) {

@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every fault in clusters of 10 and 20 members, with one fixed seed in each build. The profile
- * {@code matrix} takes three random seeds, which the tests' names contain, and clusters of 10, 100
- * and 1,000 members.
+ * Runs every fault in clusters of 10 and 20 members, with one fixed seed in each build. {@code
+ * kserf-bench matrix} uses three random seeds, which appear in the test names, and clusters of 10,
+ * 100 and 1,000 members.
  */
 class MatrixTest {
   private static final long FIRST = firstSeed(System.getProperty("kserf.matrix.seeds", "1-1"));
