@@ -17,13 +17,10 @@
       <groupId>io.kserf</groupId>
       <artifactId>kserf-serf</artifactId>
     </dependency>
+    <!-- Do not add netty-codec: UnsafeWarning takes it as a sign that the application uses Netty. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -124,7 +124,7 @@ final class Daemon {
     consoleLog.heading("Starting Serf agent...");
     try (Agent agent = Agent.start(config, log, telemetry);
         Discovery _ = startDiscovery(agent)) {
-      agent.serf().stopped().thenAccept(reason -> signals.add(new LifecycleSignal.Stopped(reason)));
+      agent.serf().stopped().whenComplete((_, _) -> signals.add(new LifecycleSignal.Stopped()));
       consoleLog.heading("Starting Serf agent RPC...");
       try (RpcServer rpc =
           RpcServer.start(

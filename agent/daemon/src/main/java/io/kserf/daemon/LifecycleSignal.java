@@ -22,7 +22,7 @@ sealed interface LifecycleSignal {
    *
    * @param reason may be empty
    */
-  record Stopped(String reason) implements LifecycleSignal {}
+  record Stopped() implements LifecycleSignal {}
 
   /** No seed has answered, and no retry is left. */
   record RetriesExhausted() implements LifecycleSignal {}

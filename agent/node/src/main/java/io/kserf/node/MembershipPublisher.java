@@ -1,156 +1,71 @@
 package io.kserf.node;
 
+import io.kserf.node.publishing.ChangeNotifier;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
-import io.kserf.swim.Log;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
-import java.util.concurrent.SubmissionPublisher;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the members of the cluster: the current ones at once, and a new view after every
- * change, until this member has stopped. No change between two views is missed, so subscribers need
- * not maintain a list of their own.
+ * Publishes the members of the cluster: first the current members, and then a new view after every
+ * change, until this member stops. Each view is complete, so subscribers do not need to maintain
+ * their own list.
  *
- * <p>Each subscriber is called on a virtual thread, one view at a time, and may block: the member
- * never waits for it. While it is busy, or has not requested more, changes are combined into one
- * view, the newest. So a slow subscriber gets fewer views but never an outdated one, and no backlog
- * grows. Changes are published as they happen, whether or not events are coalesced.
+ * <p>Each subscriber is called on a virtual thread, one view at a time. It may block, because the
+ * member never waits for it. While a subscriber is busy or has no outstanding requests, changes are
+ * combined into one view. A slow subscriber therefore receives fewer views, but never an outdated
+ * one, and builds up no backlog. Event coalescing does not delay these views.
  */
 public final class MembershipPublisher implements Flow.Publisher<MembershipView> {
-  private final String memberName;
+  private final ChangeNotifier changes;
   private final Supplier<List<SerfMember>> members;
-  private final Log log;
-
-  // Both guarded by this; nothing blocks while it is held.
-  private final List<SubmissionPublisher<Signal>> subscribers = new ArrayList<>();
-  private boolean closed;
 
   /**
-   * Something has changed since the last view. At most one signal is queued for each subscriber.
+   * Internal to Kserf. Applications call {@link Serf#watchMembers()}.
+   *
+   * @param members returns the current members, and may block
    */
-  private enum Signal {
-    CHANGED
-  }
-
-  /**
-   * @param members returns the cluster's members as they are now; may block
-   */
-  public MembershipPublisher(String memberName, Supplier<List<SerfMember>> members, Log log) {
-    this.memberName = memberName;
+  public MembershipPublisher(ChangeNotifier changes, Supplier<List<SerfMember>> members) {
+    this.changes = changes;
     this.members = members;
-    this.log = log;
   }
 
   @Override
   public void subscribe(Flow.Subscriber<? super MembershipView> subscriber) {
-    SubmissionPublisher<Signal> signals = SubscriberQueues.create(1);
-    signals.subscribe(new SignalSubscriber(subscriber, new Views()));
-    add(signals);
+    changes.subscribe(subscriber, new Views()::next);
   }
 
   /**
-   * Hands every view to {@code handler}. The future completes when the member has stopped, fails
-   * when the handler throws, which is logged as well, and ends the subscription when it is
-   * cancelled.
+   * Passes every view to {@code handler}.
+   *
+   * @return a future that completes when the member stops. If the handler throws an exception, the
+   *     future fails and the exception is logged. Cancel the future to unsubscribe
    */
   public CompletableFuture<Void> subscribe(Consumer<? super MembershipView> handler) {
     var views = new Views();
-    SubmissionPublisher<Signal> signals = SubscriberQueues.create(1);
-    CompletableFuture<Void> end = signals.consume(signal -> views.next().ifPresent(handler));
-    SubscriberQueues.logFailure(end, signals, "the members of " + memberName, this::isClosed, log);
-    add(signals);
-    return end;
+    return changes.subscribe(() -> views.next().ifPresent(handler));
   }
 
-  private synchronized void add(SubmissionPublisher<Signal> signals) {
-    if (closed) {
-      signals.close();
-    } else {
-      signals.offer(Signal.CHANGED, null);
-      subscribers.add(signals);
-    }
-  }
-
-  /** Never blocks. */
-  public synchronized void signalChange() {
-    subscribers.removeIf(signals -> !signals.hasSubscribers());
-    // If a signal is queued already, this one is dropped: the next view contains the change anyway.
-    subscribers.forEach(signals -> signals.offer(Signal.CHANGED, null));
-  }
-
-  public synchronized void close() {
-    closed = true;
-    subscribers.forEach(SubmissionPublisher::close);
-    subscribers.clear();
-  }
-
-  private synchronized boolean isClosed() {
-    return closed;
-  }
-
-  /** The views of one subscriber, each with the changes since the one before. */
+  /** Creates the views for one subscriber, each with the changes since the previous view. */
   private final class Views {
-    private @Nullable MembershipView lastView;
+    private @Nullable MembershipView last;
 
-    /** The cluster as it is now; empty if nothing has changed. */
+    /** Returns the current view, or an empty result if nothing has changed. */
     Optional<MembershipView> next() {
-      List<SerfMember> currentMembers;
       try {
-        currentMembers = members.get();
+        MembershipView previous = last;
+        last =
+            previous == null ? MembershipView.first(members.get()) : previous.next(members.get());
+        return previous == null || !last.changes().isEmpty() ? Optional.of(last) : Optional.empty();
       } catch (SerfException e) {
-        // The member is stopping, so the subscription ends soon.
+        // The member is stopping, so the subscription is about to complete.
         return Optional.empty();
       }
-      MembershipView view =
-          lastView == null ? MembershipView.first(currentMembers) : lastView.next(currentMembers);
-      boolean hasChanged = lastView == null || !view.changes().isEmpty();
-      lastView = view;
-      return hasChanged ? Optional.of(view) : Optional.empty();
-    }
-  }
-
-  /** Turns each signal into a view. */
-  private static final class SignalSubscriber implements Flow.Subscriber<Signal> {
-    private final Flow.Subscriber<? super MembershipView> subscriber;
-    private final Views views;
-    private Flow.@Nullable Subscription subscription;
-
-    SignalSubscriber(Flow.Subscriber<? super MembershipView> subscriber, Views views) {
-      this.subscriber = subscriber;
-      this.views = views;
-    }
-
-    @Override
-    public void onSubscribe(Flow.Subscription subscription) {
-      this.subscription = subscription;
-      subscriber.onSubscribe(subscription);
-    }
-
-    @Override
-    public void onNext(Signal signal) {
-      // A signal without a change must not use up one of the subscriber's requests.
-      views
-          .next()
-          .ifPresentOrElse(
-              subscriber::onNext, () -> Objects.requireNonNull(subscription).request(1));
-    }
-
-    @Override
-    public void onError(Throwable cause) {
-      subscriber.onError(cause);
-    }
-
-    @Override
-    public void onComplete() {
-      subscriber.onComplete();
     }
   }
 }

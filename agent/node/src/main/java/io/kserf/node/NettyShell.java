@@ -5,6 +5,8 @@ import io.kserf.node.address.DnsSeedResolver;
 import io.kserf.node.address.HostName;
 import io.kserf.node.loop.EngineEventLoop;
 import io.kserf.node.loop.LoopTimers;
+import io.kserf.node.publishing.ChangeNotifier;
+import io.kserf.node.publishing.EventDispatcher;
 import io.kserf.node.storage.KeyringFile;
 import io.kserf.node.storage.SnapshotFile;
 import io.kserf.node.transport.BoundSockets;
@@ -18,203 +20,173 @@ import io.kserf.serf.runtime.SerfListener;
 import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.runtime.CompletionHandler;
 import io.kserf.swim.runtime.ErrorBoundary;
-import java.nio.file.Path;
+import java.lang.ref.SoftReference;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one {@link SerfInstance} on Netty: provides its sockets, timers and thread, catches its
- * exceptions, and passes on its events. The instance is used only on the event loop.
+ * Runs one {@link SerfInstance} on Netty. The shell provides the instance with sockets, timers,
+ * files and a thread, catches its exceptions, and publishes its events. The instance may only be
+ * used on the event loop.
  */
 final class NettyShell implements InboundHandler, SerfListener {
   private static final double NANOS_PER_MILLI = 1_000_000;
 
-  final String name;
-  final Log log;
-  final SerfEvents events;
-  final SerfEvents rawEvents;
-  final MembershipPublisher membershipPublisher;
+  final SerfConfig config;
+  final EngineEventLoop loop;
+  final SerfInstance instance;
+  final Keyring keyring;
+  final EventDispatcher events;
+  final EventDispatcher rawEvents;
+  final ChangeNotifier memberChanges;
 
-  /** The bound port, which is also the default port of other members. */
+  /** The bound port, which is also the default port for other members. */
   final int port;
 
-  private final EngineEventLoop loop;
+  private final String name;
   private final ErrorBoundary errorBoundary;
   private final LoopTimers timers;
   private final NettyTransport network;
-  private final String label;
-  private final Keyring keyring;
   private final @Nullable KeyringFile keyringFile;
   private final @Nullable SnapshotFile snapshotFile;
-  private final SerfInstance instance;
-  private final MemberListCache memberListCache;
   private final Set<String> seeds = new LinkedHashSet<>();
   private final AtomicBoolean stopping = new AtomicBoolean();
-  private final CompletableFuture<String> stopped = new CompletableFuture<>();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private volatile @Nullable SerfException failure;
 
-  /** Binds and starts a member. Blocks until it runs, alone in its cluster. */
+  /**
+   * The member list is read far more often than it changes, so callers rarely need to wait for the
+   * loop. The reference is soft because a process may run a thousand members that each know
+   * thousands of others. The loop clears it as part of each change, so a caller that has waited for
+   * a change always sees it.
+   */
+  private volatile @Nullable SoftReference<List<SerfMember>> cachedMembers;
+
+  /** Binds the sockets and starts a member. Blocks until the member is running. */
   static NettyShell start(SerfConfig config) {
     config.validate();
     KeyringFile keyringFile =
-        config.keyringFile() == null ? null : new KeyringFile(config.keyringFile());
+        config.keyringFile == null ? null : new KeyringFile(config.keyringFile);
     Keyring keyring = keyring(config, keyringFile);
-    String name = config.name().isEmpty() ? hostName() : config.name();
-    BoundSockets boundSockets = BoundSockets.bind(config.bind());
-    EngineEventLoop loop = null;
-    SnapshotFile snapshot = null;
+    String name = config.name.isEmpty() ? hostName() : config.name;
+    BoundSockets sockets = BoundSockets.bind(config.bind);
+    var cleanUp = new ArrayDeque<Runnable>(List.of(sockets::close));
     try {
-      Address advertised =
-          AdvertisedAddress.choose(config.advertise(), boundSockets.localAddress());
-      SwimConfig swimConfig = config.swimConfig(name, advertised);
-      loop = EngineEventLoop.of(name, config.eventLoopGroup());
-      EngineEventLoop started = loop;
-      // After the port is bound: another running agent may use the same snapshot.
-      SnapshotFile opened = openSnapshot(config, name, loop);
-      snapshot = opened;
-      return started.call(
-          () ->
-              new NettyShell(
-                      config, swimConfig, keyring, keyringFile, opened, boundSockets, started)
-                  .begin(config.seeds()));
-    } catch (RuntimeException | Error e) {
-      boundSockets.close();
+      Address advertised = AdvertisedAddress.choose(config.advertise, sockets.localAddress());
+      SwimConfig swim = config.swimConfig(name, advertised);
+      EngineEventLoop loop = EngineEventLoop.of(name, config.eventLoopGroup);
+      cleanUp.add(() -> loop.close().join());
+      // Open the snapshot only after binding, because a running agent may still be using it.
+      SnapshotFile snapshot = openSnapshot(config, loop);
       if (snapshot != null) {
-        snapshot.close().join();
+        cleanUp.add(() -> snapshot.close(SnapshotFile.CLOSE_TIMEOUT).join());
       }
-      if (loop != null) {
-        loop.close().join();
-      }
+      return loop.call(
+          () ->
+              new NettyShell(config, swim, keyring, keyringFile, snapshot, sockets, loop).begin());
+    } catch (RuntimeException | Error e) {
+      cleanUp.forEach(Runnable::run);
       throw e;
     }
   }
 
   private static Keyring keyring(SerfConfig config, @Nullable KeyringFile file) {
     try {
-      var keyring = new Keyring(file == null ? config.keys() : file.read());
-      keyring.allowCleartext(config.acceptClear(), config.sendClear());
+      var keyring = new Keyring(file == null ? config.keys : file.read());
+      keyring.allowCleartext(config.acceptClear, config.sendClear);
       return keyring;
     } catch (SwimException e) {
       throw new SerfException("Failed to create memberlist: " + e.getMessage(), e);
     }
   }
 
-  private static @Nullable SnapshotFile openSnapshot(
-      SerfConfig config, String name, EngineEventLoop loop) {
-    Path file = config.snapshot();
-    if (file == null) {
-      return null;
-    }
-    // Telemetry is called only on the loop.
-    SnapshotFile.Timing timing =
+  private static @Nullable SnapshotFile openSnapshot(SerfConfig config, EngineEventLoop loop) {
+    // Telemetry may only be called on the loop.
+    ObjLongConsumer<String> timing =
         (metric, nanos) ->
-            loop.post(() -> config.telemetry().sample(metric, nanos / NANOS_PER_MILLI));
-    return SnapshotFile.open(
-        file, name, config.rejoinAfterLeave(), timing, config.log(), SnapshotFile.CLOSE_TIMEOUT);
+            loop.post(() -> config.telemetry.sample(metric, nanos / NANOS_PER_MILLI));
+    return config.snapshot == null
+        ? null
+        : new SnapshotFile(config.snapshot, config.rejoinAfterLeave, timing, config.log);
   }
 
   private static String hostName() {
     return HostName.local()
-        .orElseThrow(
-            () ->
-                new SerfException("name is not set, and this host's name is not known: set name"));
+        .orElseThrow(() -> new SerfException("the host name is unknown: set the member's name"));
   }
 
-  /** On the loop. */
+  /** Runs on the loop. */
   private NettyShell(
       SerfConfig config,
-      SwimConfig swimConfig,
+      SwimConfig swim,
       Keyring keyring,
       @Nullable KeyringFile keyringFile,
       @Nullable SnapshotFile snapshotFile,
-      BoundSockets boundSockets,
+      BoundSockets sockets,
       EngineEventLoop loop) {
-    this.name = swimConfig.name();
-    this.log = config.log();
+    this.config = config;
     this.loop = loop;
-    this.label = swimConfig.wireOptions().label();
     this.keyring = keyring;
     this.keyringFile = keyringFile;
     this.snapshotFile = snapshotFile;
-    events = new SerfEvents(name, loop::post, log);
-    rawEvents = new SerfEvents(name, loop::post, log);
-    memberListCache = new MemberListCache(loop, this::listMembers);
-    membershipPublisher = new MembershipPublisher(name, memberListCache::members, log);
-    errorBoundary = new ErrorBoundary("kserf", log, System::nanoTime, () -> {});
+    name = swim.name();
+    port = sockets.localAddress().getPort();
+    events = new EventDispatcher(name, loop::post, config.log);
+    rawEvents = new EventDispatcher(name, loop::post, config.log);
+    memberChanges = new ChangeNotifier(name, config.log);
+    errorBoundary = new ErrorBoundary("kserf", config.log, System::nanoTime, () -> {});
     timers = new LoopTimers(loop.netty(), errorBoundary);
-    network =
-        new NettyTransport(
-            loop.netty(), boundSockets, swimConfig.timing().tcpTimeout(), this, errorBoundary, log);
-    port = boundSockets.localAddress().getPort();
+    Duration timeout = swim.timing().tcpTimeout();
+    network = new NettyTransport(loop.netty(), sockets, timeout, this, errorBoundary, config.log);
     instance =
         new SerfInstance(
-            config.settings(),
-            swimConfig,
+            config.settings,
+            swim,
             keyring,
             snapshotFile == null ? Snapshot.none() : snapshotFile.snapshot(),
             network,
             timers,
             this,
-            log,
-            config.telemetry(),
-            config.identities(),
+            config.log,
+            config.telemetry,
+            config.identities,
             new SplittableRandom(),
             new SecureRandom());
   }
 
-  private NettyShell begin(List<String> firstSeeds) {
+  private NettyShell begin() {
     try {
       network.open();
-      addSeeds(firstSeeds, false);
+      addSeeds(config.seeds, false);
       instance.start();
       return this;
     } catch (RuntimeException | Error e) {
-      shutDown(); // Otherwise a shared loop would keep running its timers.
+      shutDown(); // A shared loop would otherwise keep running the member's timers.
       throw e;
     }
   }
 
-  EngineEventLoop loop() {
-    return loop;
-  }
-
-  /** Use it only on the loop. */
-  SerfInstance instance() {
-    return instance;
-  }
-
-  /** On the loop. */
+  /** Must be called on the loop. */
   void addSeeds(Collection<String> more, boolean replay) {
     if (seeds.addAll(more)) {
-      instance.setSeeds(new DnsSeedResolver(List.copyOf(seeds), port, loop, log), !replay);
+      instance.setSeeds(new DnsSeedResolver(List.copyOf(seeds), port, loop, config.log), !replay);
     }
-  }
-
-  GossipCredentials credentials() {
-    return new GossipCredentials(label, loop.call(keyring::copy));
-  }
-
-  boolean hasKeyringFile() {
-    return keyringFile != null;
-  }
-
-  boolean isEncrypted() {
-    return loop.call(keyring::isEnabled);
   }
 
   @Override
@@ -228,13 +200,23 @@ final class NettyShell implements InboundHandler, SerfListener {
         () -> "a stream from " + from, () -> instance.onStream(from, request));
   }
 
-  /** See {@link Serf#members()}. */
   List<SerfMember> members() {
-    return memberListCache.members();
+    SoftReference<List<SerfMember>> cached = cachedMembers;
+    List<SerfMember> members = cached == null ? null : cached.get();
+    return members == null ? loop.call(this::refreshMembers) : members;
   }
 
-  private List<SerfMember> listMembers() {
-    return instance.members();
+  private List<SerfMember> refreshMembers() {
+    List<SerfMember> members = instance.members();
+    // Once the member stops, all calls must go to the loop, which rejects them.
+    cachedMembers = isStopping() ? null : new SoftReference<>(members);
+    return members;
+  }
+
+  @Override
+  public void onMembersChanged() {
+    cachedMembers = null;
+    memberChanges.signalChange();
   }
 
   @Override
@@ -247,118 +229,84 @@ final class NettyShell implements InboundHandler, SerfListener {
     rawEvents.publish(makeThreadSafe(event));
   }
 
-  @Override
-  public void onMembersChanged() {
-    memberListCache.invalidate();
-    membershipPublisher.signalChange();
-  }
-
   /**
-   * Makes a query usable on other threads: its responder runs on the loop, and its deadline is in
-   * the system's nano time instead of the instance's.
+   * Makes a query usable on other threads: its responder switches to the loop, and its deadline is
+   * converted from the instance's clock to {@link System#nanoTime()}.
    */
   private ClusterEvent makeThreadSafe(ClusterEvent event) {
     if (!(event instanceof ClusterEvent.Query query)) {
       return event;
     }
-    ClusterEvent.Responder responder =
-        payload -> loop.run(() -> query.responder().respond(payload));
     return new ClusterEvent.Query(
         query.lamportTime(),
         query.name(),
         query.payload(),
         timers.toSystemNanos(query.deadlineNanos()),
-        responder);
+        payload -> loop.run(() -> query.responder().respond(payload)));
   }
 
   @Override
   public void saveKeys(List<byte[]> keys, CompletionHandler<Void> done) {
     if (keyringFile == null) {
       CompletionHandler.succeed(done);
-      return;
+    } else {
+      keyringFile.save(keys).whenComplete((_, e) -> loop.post(() -> onKeysSaved(e, done)));
     }
-    keyringFile
-        .save(keys)
-        .whenComplete(
-            (none, failure) ->
-                loop.post(
-                    () -> {
-                      if (!isStopping()) {
-                        errorBoundary.run("a change of keys", () -> onKeysSaved(failure, done));
-                      }
-                    }));
   }
 
-  private static void onKeysSaved(@Nullable Throwable failure, CompletionHandler<Void> done) {
-    if (failure == null) {
-      CompletionHandler.succeed(done);
+  private void onKeysSaved(@Nullable Throwable error, CompletionHandler<Void> done) {
+    if (isStopping()) {
       return;
     }
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    String reason =
-        cause instanceof SerfException
-            ? String.valueOf(cause.getMessage())
-            : "internal error: " + cause;
-    done.failed(new SwimException(reason, failure));
+    if (error == null) {
+      errorBoundary.run("a key change", () -> CompletionHandler.succeed(done));
+    } else {
+      String reason =
+          error.getCause() instanceof SerfException e
+              ? String.valueOf(e.getMessage())
+              : "internal error: " + error.getCause();
+      errorBoundary.run("a key change", () -> done.failed(new SwimException(reason, error)));
+    }
   }
 
   @Override
   public void onNameConflictLost(String reason) {
-    log.log(Level.ERR, () -> "kserf: " + name + " stops: " + reason);
-    Thread.ofVirtual().start(() -> stop(reason));
+    config.log.log(Level.ERR, () -> "kserf: " + name + " stops: " + reason);
+    failure = new SerfException(reason);
+    Thread.startVirtualThread(this::stop);
   }
 
   boolean isStopping() {
     return stopping.get();
   }
 
-  CompletableFuture<String> stopped() {
-    return stopped.copy();
-  }
-
-  /** Blocks until this member has stopped, and returns the reason. */
-  String awaitStop() {
-    loop.requireOtherThread();
-    try {
-      return stopped.get();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new SerfException("interrupted while waiting for the member's end", e);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("broken invariant: the end of a member does not fail", e);
-    }
-  }
-
-  private CompletableFuture<Void> closeFiles() {
-    return CompletableFuture.allOf(
-        snapshotFile == null ? CompletableFuture.completedFuture(null) : snapshotFile.close(),
-        keyringFile == null
-            ? CompletableFuture.completedFuture(null)
-            : keyringFile.lastSaveEnded());
+  /** See {@link Serf#stopped()}. */
+  CompletableFuture<Void> stopped() {
+    return closed.thenCompose(
+        _ -> failure == null ? closed : CompletableFuture.failedFuture(failure));
   }
 
   /**
-   * Stops this member. Returns when its sockets and threads are closed, or at once if called on the
-   * loop. Not interruptible: an interrupted caller must still close what it has opened.
+   * Stops this member. Returns when its sockets and threads are closed, or immediately if it is
+   * called on the loop. Ignores interrupts, so that an interrupted caller can still clean up.
    */
-  void stop(String reason) {
+  void stop() {
     if (stopping.compareAndSet(false, true)) {
-      runOnLoop(this::shutDown)
-          .thenCompose(none -> CompletableFuture.allOf(loop.close(), closeFiles()))
-          .whenComplete(
-              (none, e) -> stopped.completeAsync(() -> reason, Thread::startVirtualThread));
+      CompletableFuture.runAsync(this::shutDown, this::runOnLoop)
+          .thenCompose(_ -> closeLoopAndFiles())
+          .whenComplete((_, _) -> Thread.startVirtualThread(() -> closed.complete(null)));
     }
     if (!loop.netty().inEventLoop()) {
-      stopped.join();
+      closed.join();
     }
   }
 
-  private CompletableFuture<Void> runOnLoop(Runnable task) {
+  private void runOnLoop(Runnable task) {
     try {
-      return CompletableFuture.runAsync(task, loop.netty());
+      loop.netty().execute(task);
     } catch (RejectedExecutionException e) {
-      // A shared group was shut down before its members: no other thread uses this one any more.
-      return CompletableFuture.runAsync(task, Runnable::run);
+      // The shared group was shut down before its members, so no other thread uses the instance.
+      task.run();
     }
   }
 
@@ -367,7 +315,15 @@ final class NettyShell implements InboundHandler, SerfListener {
     network.close();
     events.close();
     rawEvents.close();
-    membershipPublisher.close();
-    memberListCache.close();
+    memberChanges.close();
+    cachedMembers = null;
+  }
+
+  private CompletableFuture<Void> closeLoopAndFiles() {
+    var none = CompletableFuture.completedFuture(null);
+    return CompletableFuture.allOf(
+        loop.close(),
+        snapshotFile == null ? none : snapshotFile.close(SnapshotFile.CLOSE_TIMEOUT),
+        keyringFile == null ? none : keyringFile.lastSaveEnded());
   }
 }

@@ -1,176 +1,209 @@
 package io.kserf.node;
 
+import io.kserf.node.publishing.RelaySubscriber;
+import io.kserf.node.publishing.Subscribers;
 import io.kserf.serf.QueryParams;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.query.QueryListener;
+import io.kserf.swim.Log;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Spliterator;
-import java.util.Spliterators;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A query that this member has sent to the cluster, see {@link Serf#query}, or an event that it has
- * sent to some members, see {@link Serf#userEvent(String, byte[], QueryParams)}. Replies arrive
- * until its deadline. There are several ways to read them:
+ * A {@linkplain Serf#query query} or a {@linkplain Serf#userEvent(String, byte[], QueryParams)
+ * targeted event} that this member has sent. Replies arrive until the query's deadline, and you can
+ * read them in several ways:
  *
  * <pre>{@code
- * query.await().texts()                           // all of them, at the deadline
- * query.await(List.of("web1", "web2"))            // or as soon as these have responded
- * query.result().thenAccept(result -> ...)        // without waiting
- * query.stream().filter(...).findFirst()          // one by one, as they come
- * query.subscribe(subscriber)                     // the same, with back-pressure
+ * query.await().texts()                           // all responses, at the deadline
+ * query.await(List.of("web1", "web2"))            // as soon as these members have responded
+ * query.result().thenAccept(result -> ...)        // without blocking
+ * query.stream().filter(...).findFirst()          // one by one, as they arrive
+ * query.subscribe(subscriber)                     // one by one, with back-pressure
  * }</pre>
  *
- * <p>Each of these begins with the first reply, however late it is called, so no reply is lost. At
- * most one ack and one response of each member are counted. It is not known which members will
- * still reply, so a query ends at its deadline; {@link #close()} ends it earlier.
+ * <p>Each of these methods starts with the first reply, no matter when you call it. At most one ack
+ * and one response are recorded for each member. The sender cannot know which members will still
+ * reply, so a query runs until its deadline unless you {@linkplain #close() close} it.
  *
- * <p>If the member stops before the deadline, or the responses exceed {@value #MAX_BYTES} bytes,
- * the query fails: calls that wait throw a {@link SerfException}, and subscribers get {@code
- * onError} after the replies that arrived before.
+ * <p>The query fails if the member stops before the deadline, or if the responses exceed {@value
+ * #MAX_BYTES} bytes. Blocking calls then throw a {@link SerfException}, and subscribers receive
+ * {@code onError} after the replies that have already arrived.
  *
- * <p>Any thread may call.
+ * <p>This class is thread-safe.
  */
 public final class Query implements Flow.Publisher<QueryReply>, AutoCloseable {
-  /** Bytes of all responses to one query. */
+  /** The maximum total size of the responses to one query. */
   public static final int MAX_BYTES = 64 << 20;
 
-  private final QueryReplies replies;
+  private final String name;
+  private final Subscribers<QueryReply> subscribers;
   private volatile long lamportTime;
+  private volatile @Nullable SerfException failure;
+
+  // Guarded by the list. Replies are never removed, so each reader proceeds at its own pace.
+  private final List<QueryReply> replies = new ArrayList<>();
+  private long bytes;
+  private boolean ended;
 
   Query(String name) {
-    replies = new QueryReplies(name, MAX_BYTES);
+    this.name = name;
+    // The queues need no limit of their own, because the size of the replies is limited.
+    subscribers = new Subscribers<>("query " + name, Integer.MAX_VALUE, Log.silent());
   }
 
-  void sentAt(long time) {
+  Query sentAt(long time) {
     lamportTime = time;
+    return this;
   }
 
-  /** The Lamport time with which members receive this query or event. */
+  /** Returns the Lamport time with which members receive this query or event. */
   public long lamportTime() {
     return lamportTime;
   }
 
   /**
-   * Collects the replies, on the loop.
+   * Returns the listener that collects the replies on the event loop.
    *
-   * @param isStopping whether the query ends because the member stops, and not at its deadline
+   * @param isStopping reports whether the member is stopping, which ends the query prematurely
    */
   QueryListener listener(BooleanSupplier isStopping) {
     return new QueryListener() {
       @Override
       public void onAck(String from) {
-        replies.add(new QueryReply.Ack(from));
+        add(new QueryReply.Ack(from), 0);
       }
 
       @Override
       public void onResponse(String from, byte[] payload) {
-        replies.add(new QueryReply.Response(from, payload));
+        add(new QueryReply.Response(from, payload), payload.length);
       }
 
       @Override
       public void onDone() {
-        if (isStopping.getAsBoolean()) {
-          replies.fail("the member has stopped before the end of the query");
-        } else {
-          replies.end();
-        }
+        end(
+            isStopping.getAsBoolean()
+                ? new SerfException("the member stopped before the query was complete")
+                : null);
       }
     };
   }
 
+  private void add(QueryReply reply, int size) {
+    synchronized (replies) {
+      bytes += size;
+      if (bytes > MAX_BYTES) {
+        String message =
+            "the responses to query '%s' exceed %d bytes (query fewer members, or send smaller responses)";
+        end(new SerfException(message.formatted(name, MAX_BYTES)));
+      } else if (!ended) {
+        replies.add(reply);
+        replies.notifyAll();
+        subscribers.offer(reply);
+      }
+    }
+  }
+
+  private void end(@Nullable SerfException cause) {
+    synchronized (replies) {
+      if (!ended) {
+        ended = true;
+        failure = cause;
+        replies.notifyAll();
+        subscribers.close();
+      }
+    }
+  }
+
+  /** Waits for the reply at {@code index} and returns it, or null if the query ends first. */
+  private @Nullable QueryReply awaitReply(int index) {
+    synchronized (replies) {
+      try {
+        while (index >= replies.size() && !ended) {
+          replies.wait();
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new SerfException("interrupted while waiting for replies to query '" + name + "'", e);
+      }
+      if (index >= replies.size() && failure != null) {
+        // Wrap the failure, whose stack trace shows the event loop instead of the caller.
+        throw new SerfException(String.valueOf(failure.getMessage()), failure);
+      }
+      return index < replies.size() ? replies.get(index) : null;
+    }
+  }
+
   /**
-   * Each subscriber is called on a virtual thread, one reply at a time, and may block; {@code
-   * onComplete} follows at the deadline.
+   * Calls the subscriber on a virtual thread, one reply at a time, and completes it at the
+   * deadline. The subscriber may block.
    */
   @Override
   public void subscribe(Flow.Subscriber<? super QueryReply> subscriber) {
-    replies.subscribe(subscriber);
+    synchronized (replies) {
+      subscribers.add(new RelaySubscriber<>(subscriber, Optional::of, () -> failure), replies);
+    }
   }
 
   /**
-   * The replies in the order of arrival. Operations on the stream block until the next one arrives;
-   * it ends at the deadline.
+   * Returns the replies in order of arrival. Operations on the stream block until the next reply
+   * arrives, and the stream ends at the deadline.
    */
   public Stream<QueryReply> stream() {
-    return StreamSupport.stream(new Replies(), false);
+    return Stream.iterate(0, i -> awaitReply(i) != null, i -> i + 1).map(this::awaitReply);
   }
 
-  /** Blocks until the deadline. */
+  /** Blocks until the deadline, and returns all replies. */
   public QueryResult await() {
-    int count = 0;
-    while (replies.await(count) != null) {
-      count++;
-    }
-    return QueryResult.of(replies.first(count));
+    return QueryResult.of(stream().toList());
   }
 
   /**
-   * Blocks until each of these members has responded, or until the deadline. The result contains
-   * all replies that arrived by then, also those of other members.
+   * Blocks until all of the given members have responded, or until the deadline. The result
+   * contains all replies that have arrived by then, including those from other members.
    *
-   * @param members names, for instance those in {@link Serf#members()} that {@link QueryParams#tag}
-   *     selects
+   * @param members member names, for example those that {@link QueryParams#tag} selects
    */
   public QueryResult await(Collection<String> members) {
     return await(members, QueryReply.Response.class);
   }
 
-  /** As {@link #await(Collection)}, but for acks. */
+  /** Like {@link #await(Collection)}, but waits for acks instead of responses. */
   public QueryResult awaitAcks(Collection<String> members) {
     return await(members, QueryReply.Ack.class);
   }
 
   private QueryResult await(Collection<String> members, Class<? extends QueryReply> kind) {
     var missing = new HashSet<>(members);
-    int count = 0;
-    while (!missing.isEmpty()) {
-      QueryReply reply = replies.await(count);
-      if (reply == null) {
-        break;
-      }
-      count++;
+    var received = new ArrayList<QueryReply>();
+    while (!missing.isEmpty() && awaitReply(received.size()) instanceof QueryReply reply) {
+      received.add(reply);
       if (kind.isInstance(reply)) {
         missing.remove(reply.from());
       }
     }
-    return QueryResult.of(replies.first(count));
+    return QueryResult.of(received);
   }
 
-  /** Completes at the deadline, on a virtual thread. Cancelling it does not end the query. */
+  /**
+   * Returns a future that completes on a virtual thread at the deadline. Cancelling the future does
+   * not end the query.
+   */
   public CompletableFuture<QueryResult> result() {
     return CompletableFuture.supplyAsync(this::await, Thread::startVirtualThread);
   }
 
-  /** Ends the query now: later replies are dropped. Idempotent; not needed after the deadline. */
+  /** Ends the query and drops later replies. Has no effect if the query has already ended. */
   @Override
   public void close() {
-    replies.end();
-  }
-
-  /** Waits for each reply in turn. */
-  private final class Replies extends Spliterators.AbstractSpliterator<QueryReply> {
-    private int nextIndex;
-
-    Replies() {
-      super(Long.MAX_VALUE, Spliterator.ORDERED | Spliterator.NONNULL);
-    }
-
-    @Override
-    public boolean tryAdvance(Consumer<? super QueryReply> action) {
-      QueryReply reply = replies.await(nextIndex);
-      if (reply == null) {
-        return false;
-      }
-      nextIndex++;
-      action.accept(reply);
-      return true;
-    }
+    end(null);
   }
 }

@@ -1,5 +1,7 @@
 package io.kserf.node;
 
+import io.kserf.node.address.ResolvedSeeds;
+import io.kserf.node.loop.EngineEventLoop;
 import io.kserf.serf.Coordinate;
 import io.kserf.serf.KeyResult;
 import io.kserf.serf.QueryParams;
@@ -9,17 +11,15 @@ import io.kserf.serf.SerfMember;
 import io.kserf.serf.SerfState;
 import io.kserf.serf.instance.SerfInstance;
 import io.kserf.serf.keys.KeyText;
+import io.kserf.swim.JoinFailedException;
 import io.kserf.swim.TransportFailure;
-import io.kserf.swim.runtime.CompletionHandler;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +48,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Serf implements AutoCloseable {
   private final NettyShell shell;
+  private final EngineEventLoop loop;
+  private final SerfInstance instance; // may only be used on the loop
 
   private Serf(NettyShell shell) {
     this.shell = shell;
+    loop = shell.loop;
+    instance = shell.instance;
   }
 
   /**
@@ -87,7 +91,22 @@ public final class Serf implements AutoCloseable {
    *     left
    */
   public int join(Collection<String> addresses, boolean replay) {
-    return new JoinCall(shell).join(addresses, !replay);
+    // Resolving names may take a long time, so it must not happen on the loop.
+    loop.requireOtherThread();
+    var seeds = ResolvedSeeds.resolve(addresses, shell.port);
+    var reasons = new ArrayList<>(seeds.failures());
+    if (!seeds.targets().isEmpty() || reasons.isEmpty()) {
+      try {
+        return loop.<Integer>await(done -> instance.join(seeds.targets(), !replay, done));
+      } catch (SerfException e) {
+        if (!(e.getCause() instanceof JoinFailedException unreachable)) {
+          throw e;
+        }
+        reasons.addAll(unreachable.reasons());
+      }
+    }
+    var failure = new JoinFailedException(reasons);
+    throw new SerfException(String.valueOf(failure.getMessage()), failure);
   }
 
   /** As {@link #addSeeds(Collection, boolean)} without replay. */
@@ -103,7 +122,7 @@ public final class Serf implements AutoCloseable {
    */
   public void addSeeds(Collection<String> addresses, boolean replay) {
     var copy = List.copyOf(addresses);
-    shell.loop().run(() -> shell.addSeeds(copy, replay));
+    loop.run(() -> shell.addSeeds(copy, replay));
   }
 
   /**
@@ -114,7 +133,7 @@ public final class Serf implements AutoCloseable {
    * @throws SerfException if it is leaving already
    */
   public void leave() {
-    this.<Void>await(SerfInstance::leave);
+    loop.<Void>await(instance::leave);
   }
 
   /**
@@ -127,7 +146,7 @@ public final class Serf implements AutoCloseable {
    */
   @Override
   public void close() {
-    shell.stop("");
+    shell.stop();
   }
 
   /**
@@ -135,18 +154,19 @@ public final class Serf implements AutoCloseable {
    * the reason. The only reason is a name conflict: another member has the same name and has won
    * the cluster's vote ({@link SerfConfig#nameConflictResolution}).
    */
-  public CompletionStage<String> stopped() {
+  public CompletionStage<Void> stopped() {
     return shell.stopped();
   }
 
   /** Blocks until this member has stopped, and returns the reason as {@link #stopped()} does. */
-  public String awaitStop() {
-    return shell.awaitStop();
+  public void awaitStop() {
+    loop.requireOtherThread();
+    EngineEventLoop.awaitResult(shell.stopped());
   }
 
   /** This member as it sees itself. */
   public SerfMember localMember() {
-    return call(SerfInstance::localMember);
+    return loop.call(instance::localMember);
   }
 
   /**
@@ -160,12 +180,12 @@ public final class Serf implements AutoCloseable {
 
   /** A member in any status; empty if the name is unknown. */
   public Optional<SerfMember> member(String name) {
-    return call(instance -> Optional.ofNullable(instance.member(name)));
+    return loop.call(() -> Optional.ofNullable(instance.member(name)));
   }
 
   /** Publishes the members: the current state first, then each change. */
   public MembershipPublisher watchMembers() {
-    return shell.membershipPublisher;
+    return new MembershipPublisher(shell.memberChanges, shell::members);
   }
 
   /**
@@ -173,17 +193,17 @@ public final class Serf implements AutoCloseable {
    * responder is thread-safe.
    */
   public SerfEvents events() {
-    return shell.events;
+    return new SerfEvents(shell.events);
   }
 
   /** As {@link #events()}, but as they happen, before coalescing. */
   public SerfEvents rawEvents() {
-    return shell.rawEvents;
+    return new SerfEvents(shell.rawEvents);
   }
 
   /** Whether this member has encryption keys. */
   public boolean isEncrypted() {
-    return shell.isEncrypted();
+    return loop.call(shell.keyring::isEnabled);
   }
 
   /**
@@ -197,7 +217,7 @@ public final class Serf implements AutoCloseable {
    */
   public void userEvent(String name, byte[] payload, boolean coalesce) {
     byte[] payloadCopy = payload.clone();
-    run(instance -> instance.userEvent(name, payloadCopy, coalesce));
+    loop.run(() -> instance.userEvent(name, payloadCopy, coalesce));
   }
 
   /**
@@ -209,9 +229,7 @@ public final class Serf implements AutoCloseable {
    */
   public CompletableFuture<Long> userEventAsync(String name, byte[] payload, boolean coalesce) {
     byte[] payloadCopy = payload.clone();
-    return shell
-        .loop()
-        .start(done -> done.succeeded(shell.instance().userEvent(name, payloadCopy, coalesce)));
+    return loop.start(done -> done.succeeded(instance.userEvent(name, payloadCopy, coalesce)));
   }
 
   /**
@@ -236,11 +254,10 @@ public final class Serf implements AutoCloseable {
   public Query userEvent(String name, byte[] payload, QueryParams target) {
     byte[] payloadCopy = payload.clone();
     var query = new Query(name);
-    query.sentAt(
-        call(
-            instance ->
+    return query.sentAt(
+        loop.call(
+            () ->
                 instance.userEvent(name, payloadCopy, target, query.listener(shell::isStopping))));
-    return query;
   }
 
   /**
@@ -255,11 +272,9 @@ public final class Serf implements AutoCloseable {
   public Query query(String name, byte[] payload, QueryParams params) {
     byte[] payloadCopy = payload.clone();
     var query = new Query(name);
-    query.sentAt(
-        call(
-            instance ->
-                instance.query(name, payloadCopy, params, query.listener(shell::isStopping))));
-    return query;
+    return query.sentAt(
+        loop.call(
+            () -> instance.query(name, payloadCopy, params, query.listener(shell::isStopping))));
   }
 
   /**
@@ -269,7 +284,7 @@ public final class Serf implements AutoCloseable {
    */
   public void setTags(Map<String, String> tags) {
     var copy = Map.copyOf(tags);
-    this.<Void>await((instance, done) -> instance.setTags(copy, done));
+    loop.<Void>await(done -> instance.setTags(copy, done));
   }
 
   /**
@@ -279,7 +294,7 @@ public final class Serf implements AutoCloseable {
    * @param prune whether all members forget it at once
    */
   public void forceLeave(String name, boolean prune) {
-    this.<Void>await((instance, done) -> instance.forceLeave(name, prune, done));
+    loop.<Void>await(done -> instance.forceLeave(name, prune, done));
   }
 
   /**
@@ -291,17 +306,17 @@ public final class Serf implements AutoCloseable {
    * @param key base64 of 16, 24 or 32 bytes
    */
   public KeyResult installKey(String key) {
-    return await((instance, done) -> instance.installKey(key, done));
+    return loop.await(done -> instance.installKey(key, done));
   }
 
   /** Makes an installed key the primary one, which encrypts. Blocks as {@link #installKey}. */
   public KeyResult useKey(String key) {
-    return await((instance, done) -> instance.useKey(key, done));
+    return loop.await(done -> instance.useKey(key, done));
   }
 
   /** Removes a key. The primary one cannot be removed. Blocks as {@link #installKey}. */
   public KeyResult removeKey(String key) {
-    return await((instance, done) -> instance.removeKey(key, done));
+    return loop.await(done -> instance.removeKey(key, done));
   }
 
   /**
@@ -317,28 +332,27 @@ public final class Serf implements AutoCloseable {
    *     cannot be written; then nothing changes
    */
   public void setEncryption(List<String> keys, boolean acceptClear, boolean sendClear) {
-    if (keys.isEmpty() && shell.hasKeyringFile()) {
+    if (keys.isEmpty() && shell.config.keyringFile != null) {
       throw new SerfException(
           "the keyring file cannot be empty (start this member without it to turn encryption off)");
     }
     List<byte[]> decoded = keys.stream().map(KeyText::decode).toList();
-    this.<Void>await(
-        (instance, done) -> instance.setEncryption(decoded, acceptClear, sendClear, done));
+    loop.<Void>await(done -> instance.setEncryption(decoded, acceptClear, sendClear, done));
   }
 
   /** The installed keys, and how many members have each. Blocks as {@link #installKey}. */
   public KeyResult listKeys() {
-    return await(SerfInstance::listKeys);
+    return loop.await(instance::listKeys);
   }
 
   /** The life cycle state of this member. */
   public SerfState state() {
-    return shell.isStopping() ? SerfState.SHUTDOWN : call(SerfInstance::state);
+    return shell.isStopping() ? SerfState.SHUTDOWN : loop.call(instance::state);
   }
 
   /** Serf's {@code stats}, section {@code serf}. */
   public Map<String, String> stats() {
-    return call(SerfInstance::stats);
+    return loop.call(instance::stats);
   }
 
   /**
@@ -346,12 +360,12 @@ public final class Serf implements AutoCloseable {
    * a firewall blocks the other.
    */
   public List<TransportFailure> transportFailures() {
-    return call(SerfInstance::transportFailures);
+    return loop.call(instance::transportFailures);
   }
 
   /** The numbers of queued broadcasts. */
   public QueueDepths queueDepths() {
-    return call(SerfInstance::queueDepths);
+    return loop.call(instance::queueDepths);
   }
 
   /**
@@ -359,28 +373,16 @@ public final class Serf implements AutoCloseable {
    * snapshot. It does so for a week.
    */
   public boolean isRejoining() {
-    return call(SerfInstance::isRejoining);
+    return loop.call(instance::isRejoining);
   }
 
   /** The network coordinate of a member as known here, or null. */
   public @Nullable Coordinate coordinate(String name) {
-    return call(instance -> instance.coordinate(name));
+    return loop.call(() -> instance.coordinate(name));
   }
 
   /** Returns the label and a copy of the keyring that this member currently uses. */
   public GossipCredentials credentials() {
-    return shell.credentials();
-  }
-
-  private <T extends @Nullable Object> T call(Function<SerfInstance, T> operation) {
-    return shell.loop().call(() -> operation.apply(shell.instance()));
-  }
-
-  private void run(Consumer<SerfInstance> operation) {
-    shell.loop().run(() -> operation.accept(shell.instance()));
-  }
-
-  private <T> T await(BiConsumer<SerfInstance, CompletionHandler<T>> operation) {
-    return shell.loop().await(done -> operation.accept(shell.instance(), done));
+    return new GossipCredentials(shell.config.label, loop.call(shell.keyring::copy));
   }
 }

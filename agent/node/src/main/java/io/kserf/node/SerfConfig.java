@@ -10,8 +10,8 @@ import io.kserf.swim.AllowedSources;
 import io.kserf.swim.Cidr;
 import io.kserf.swim.Log;
 import io.kserf.swim.Pacing;
-import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimConfig.Profile;
+import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Telemetry;
 import io.kserf.swim.WireOptions;
 import io.kserf.swim.table.Identities;
@@ -53,28 +53,28 @@ public final class SerfConfig implements Cloneable {
   // Only `with` changes these fields, on a new copy.
   private Profile profile;
   private @Nullable Duration failureTimeout;
-  private String name = "";
-  private HostPort bind = new HostPort("0.0.0.0", DEFAULT_PORT);
-  private @Nullable HostPort advertise;
-  private List<byte[]> keys = List.of();
-  private boolean acceptClear;
-  private boolean sendClear;
-  private @Nullable Path keyringFile;
-  private @Nullable Path snapshot;
-  private boolean rejoinAfterLeave;
-  private List<String> seeds = List.of();
+  String name = "";
+  HostPort bind = new HostPort("0.0.0.0", DEFAULT_PORT);
+  @Nullable HostPort advertise;
+  List<byte[]> keys = List.of();
+  boolean acceptClear;
+  boolean sendClear;
+  @Nullable Path keyringFile;
+  @Nullable Path snapshot;
+  boolean rejoinAfterLeave;
+  List<String> seeds = List.of();
   private int protocol = MAX_PROTOCOL;
-  private String label = "";
+  String label = "";
   private boolean compression = true;
   private @Nullable Integer packetSize;
   private AllowedSources allowedSources = AllowedSources.OPEN;
   private Pacing pacing = Pacing.EAGER;
   private boolean extendedDetection = true;
-  private SerfEngineConfig settings = SerfEngineConfig.library(Map.of());
-  private Log log = PlatformLog.kserf();
-  private Telemetry telemetry = Telemetry.none();
-  private @Nullable EventLoopGroup eventLoopGroup;
-  private Identities identities = Identities.unshared();
+  SerfEngineConfig settings = SerfEngineConfig.library(Map.of());
+  Log log = PlatformLog.kserf();
+  Telemetry telemetry = Telemetry.none();
+  @Nullable EventLoopGroup eventLoopGroup;
+  Identities identities = Identities.unshared();
 
   private SerfConfig(Profile profile) {
     this.profile = profile;
@@ -441,62 +441,6 @@ public final class SerfConfig implements Cloneable {
     return with(c -> c.identities = shared);
   }
 
-  HostPort bind() {
-    return bind;
-  }
-
-  @Nullable HostPort advertise() {
-    return advertise;
-  }
-
-  String name() {
-    return name;
-  }
-
-  List<byte[]> keys() {
-    return keys;
-  }
-
-  boolean acceptClear() {
-    return acceptClear;
-  }
-
-  boolean sendClear() {
-    return sendClear;
-  }
-
-  @Nullable Path keyringFile() {
-    return keyringFile;
-  }
-
-  @Nullable Path snapshot() {
-    return snapshot;
-  }
-
-  boolean rejoinAfterLeave() {
-    return rejoinAfterLeave;
-  }
-
-  List<String> seeds() {
-    return seeds;
-  }
-
-  Log log() {
-    return log;
-  }
-
-  Telemetry telemetry() {
-    return telemetry;
-  }
-
-  @Nullable EventLoopGroup eventLoopGroup() {
-    return eventLoopGroup;
-  }
-
-  Identities identities() {
-    return identities;
-  }
-
   /** Checks ranges, in Serf's order and with its messages where it has some. */
   void validate() {
     if (protocol < MIN_PROTOCOL || protocol > MAX_PROTOCOL) {
@@ -550,10 +494,6 @@ public final class SerfConfig implements Cloneable {
                   settings.queryResponseSizeLimit(), packetSize, options.maxUserMessageBytes()));
     }
     return options;
-  }
-
-  SerfEngineConfig settings() {
-    return settings;
   }
 
   private SerfConfig settings(SerfEngineConfig changed) {

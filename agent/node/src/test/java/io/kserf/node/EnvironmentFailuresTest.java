@@ -76,7 +76,7 @@ class EnvironmentFailuresTest {
         .isInstanceOf(SerfException.class)
         .hasMessage(
             "1 error occurred:\n\t* failed to join 127.71.7.99:7946: dial tcp 127.71.7.99:7946:"
-                + " connect: connection refused (does an agent run there, and is port 7946/tcp"
+                + " connect: connection refused (is an agent running there, and is port 7946/tcp"
                 + " open on both hosts?)\n\n");
   }
 

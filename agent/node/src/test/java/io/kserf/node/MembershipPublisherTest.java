@@ -3,6 +3,7 @@ package io.kserf.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.node.publishing.ChangeNotifier;
 import io.kserf.serf.ClusterEvent.Members.Kind;
 import io.kserf.serf.FailureCause;
 import io.kserf.serf.MemberStatus;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.Test;
 class MembershipPublisherTest {
   private final RecordedLog log = new RecordedLog();
   private volatile List<SerfMember> cluster = List.of();
-  private final MembershipPublisher watch = new MembershipPublisher("web1", () -> cluster, log);
+  private final ChangeNotifier changes = new ChangeNotifier("web1", log);
+  private final MembershipPublisher watch = new MembershipPublisher(changes, () -> cluster);
 
   private static SerfMember member(String name, MemberStatus status, String zone) {
     return new SerfMember(
@@ -39,7 +41,7 @@ class MembershipPublisherTest {
 
   private void change(SerfMember... members) {
     cluster = List.of(members);
-    watch.signalChange();
+    changes.signalChange();
   }
 
   private static List<MembershipView.Change> between(SerfMember before, SerfMember after) {
@@ -110,7 +112,7 @@ class MembershipPublisherTest {
     watch.subscribe(views::add);
     await().until(() -> views.size() == 1);
 
-    watch.signalChange();
+    changes.signalChange();
     change(alive("a"), alive("b"));
 
     await().until(() -> views.size() == 2);
@@ -143,7 +145,7 @@ class MembershipPublisherTest {
         });
     await().until(() -> views.size() == 1);
 
-    watch.signalChange();
+    changes.signalChange();
     change(alive("a"), alive("b"));
     await().until(() -> views.size() == 2);
     change(alive("a"), alive("b"), alive("c"));
@@ -181,7 +183,7 @@ class MembershipPublisherTest {
   void theEndOfTheMemberEndsTheWatch() throws Exception {
     CompletableFuture<Void> before = watch.subscribe(view -> {});
 
-    watch.close();
+    changes.close();
 
     before.get(1, TimeUnit.MINUTES);
     watch.subscribe(view -> {}).get(1, TimeUnit.MINUTES);
@@ -191,14 +193,13 @@ class MembershipPublisherTest {
   void aMemberThatStopsWhileItsMembersAreReadIsNoFailure() throws Exception {
     var stopping =
         new MembershipPublisher(
-            "web1",
+            changes,
             () -> {
               throw new SerfException("this member is closed");
-            },
-            log);
+            });
     CompletableFuture<Void> end = stopping.subscribe(view -> {});
 
-    stopping.close();
+    changes.close();
 
     end.get(1, TimeUnit.MINUTES);
     assertThat(log.lines()).isEmpty();
@@ -218,6 +219,7 @@ class MembershipPublisherTest {
     change(alive("b"));
     await().until(() -> log.lines().size() == 1);
     assertThat(log.lines().getFirst())
-        .startsWith("ERR kserf: a subscriber to the members of web1 failed and gets no more:");
+        .startsWith(
+            "ERR kserf: a subscriber to the members of web1 threw an exception and was removed:");
   }
 }

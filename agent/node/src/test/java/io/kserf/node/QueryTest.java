@@ -117,13 +117,13 @@ class QueryTest {
 
     assertThatThrownBy(query::await)
         .isInstanceOf(SerfException.class)
-        .hasMessage("the member has stopped before the end of the query");
+        .hasMessage("the member stopped before the query was complete");
     assertThatThrownBy(() -> query.await(List.of("silent"))).isInstanceOf(SerfException.class);
     await()
         .untilAsserted(
             () ->
                 assertThat(received)
-                    .containsExactly("a", "the member has stopped before the end of the query"));
+                    .containsExactly("a", "the member stopped before the query was complete"));
   }
 
   @Test
@@ -136,7 +136,7 @@ class QueryTest {
     cluster.onResponse("c", new byte[1]);
 
     assertThatThrownBy(query::await)
-        .hasMessageStartingWith("the responses to query 'load' have more than 67108864 bytes");
+        .hasMessageStartingWith("the responses to query 'load' exceed 67108864 bytes");
   }
 
   @Test

@@ -120,8 +120,8 @@ class SeedsTest {
 
   @Test
   void rejoiningForEverIsOnUnlessItIsTurnedOff() {
-    assertThat(SerfConfig.lan().settings().rejoinForever()).isTrue();
-    assertThat(SerfConfig.lan().rejoinForever(false).settings().rejoinForever()).isFalse();
+    assertThat(SerfConfig.lan().settings.rejoinForever()).isTrue();
+    assertThat(SerfConfig.lan().rejoinForever(false).settings.rejoinForever()).isFalse();
   }
 
   @Test

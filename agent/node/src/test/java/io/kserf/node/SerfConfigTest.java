@@ -1,8 +1,5 @@
 package io.kserf.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Address;
 import io.kserf.swim.Pacing;
@@ -13,6 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class SerfConfigTest {
   private static final Address ADDRESS = Address.ipv4(10, 0, 0, 1, 7946);
@@ -29,8 +28,8 @@ class SerfConfigTest {
 
     SerfConfig changed = base.tag("zone", "a").tag("role", "db");
 
-    assertThat(base.settings().tags()).isEqualTo(Map.of("role", "web"));
-    assertThat(changed.settings().tags()).isEqualTo(Map.of("role", "db", "zone", "a"));
+    assertThat(base.settings.tags()).isEqualTo(Map.of("role", "web"));
+    assertThat(changed.settings.tags()).isEqualTo(Map.of("role", "db", "zone", "a"));
   }
 
   @Test
@@ -52,8 +51,8 @@ class SerfConfigTest {
 
   @Test
   void theLibraryDoesNotCoalesceUnlessAsked() {
-    assertThat(SerfConfig.lan().settings().coalesce()).isFalse();
-    assertThat(SerfConfig.lan().coalesce(true).settings().coalesce()).isTrue();
+    assertThat(SerfConfig.lan().settings.coalesce()).isFalse();
+    assertThat(SerfConfig.lan().coalesce(true).settings.coalesce()).isTrue();
   }
 
   @Test
@@ -67,7 +66,7 @@ class SerfConfigTest {
 
   @Test
   void anEmptyEncryptionKeyTurnsEncryptionOff() {
-    assertThat(SerfConfig.lan().encryptKey("AAAAAAAAAAAAAAAAAAAAAA==").encryptKey("").keys())
+    assertThat(SerfConfig.lan().encryptKey("AAAAAAAAAAAAAAAAAAAAAA==").encryptKey("").keys)
         .isEmpty();
   }
 

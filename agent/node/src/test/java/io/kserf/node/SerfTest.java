@@ -230,14 +230,14 @@ class SerfTest {
   }
 
   @Test
-  void awaitStopReturnsTheReason() {
+  void awaitStopReturnsAfterTheClose() {
     Serf a = members.start("a");
-    var end = CompletableFuture.supplyAsync(a::awaitStop);
+    var end = CompletableFuture.runAsync(a::awaitStop);
 
     a.close();
 
-    assertThat(end).succeedsWithin(SOON).isEqualTo("");
-    assertThat(a.awaitStop()).isEmpty();
+    assertThat(end).succeedsWithin(SOON);
+    a.awaitStop();
   }
 
   @Test
@@ -283,8 +283,10 @@ class SerfTest {
 
     duplicate.join(List.of(addressOf(cluster.get(1))));
 
-    assertThat(duplicate.awaitStop()).startsWith("minority in name conflict resolution");
-    assertThat(duplicate.stopped()).isCompletedWithValueMatching(reason -> !reason.isEmpty());
+    assertThatThrownBy(duplicate::awaitStop)
+        .isInstanceOf(SerfException.class)
+        .hasMessageStartingWith("minority in name conflict resolution");
+    assertThat(duplicate.stopped()).isCompletedExceptionally();
     assertThat(duplicate.state()).isEqualTo(SerfState.SHUTDOWN);
     assertThat(cluster.get(0).state()).isEqualTo(SerfState.ALIVE);
   }
@@ -299,7 +301,7 @@ class SerfTest {
     a.close();
 
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(a.stopped()).isCompletedWithValue("");
+    assertThat(a.stopped()).isCompleted();
     Members.awaitFree(new HostPort(bound.getHostString(), bound.getPort()));
   }
 
@@ -323,7 +325,7 @@ class SerfTest {
     a.close();
     a.close();
 
-    assertThat(a.stopped().toCompletableFuture().join()).isEmpty();
+    assertThat(a.stopped()).isCompleted();
     assertThat(a.state()).isEqualTo(SerfState.SHUTDOWN);
     assertThatThrownBy(a::members)
         .isInstanceOf(SerfException.class)

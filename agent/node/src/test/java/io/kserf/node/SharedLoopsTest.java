@@ -71,7 +71,7 @@ class SharedLoopsTest {
     serf.close();
     serf.close();
 
-    assertThat(serf.awaitStop()).isEmpty();
+    serf.awaitStop();
     assertThatThrownBy(serf::members).hasMessage("this member is closed");
     assertThatThrownBy(query::await).hasMessageStartingWith("the member has stopped");
   }

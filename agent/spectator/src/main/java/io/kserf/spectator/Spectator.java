@@ -3,6 +3,8 @@ package io.kserf.spectator;
 import io.kserf.node.MembershipPublisher;
 import io.kserf.node.SerfEvents;
 import io.kserf.node.address.ResolvedSeeds;
+import io.kserf.node.publishing.ChangeNotifier;
+import io.kserf.node.publishing.EventDispatcher;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
 import io.kserf.swim.Address;
@@ -47,8 +49,8 @@ public final class Spectator implements AutoCloseable {
 
   private final SpectatorConfig config;
   private final StateReader stateReader;
-  private final SerfEvents events;
-  private final MembershipPublisher membership;
+  private final EventDispatcher events;
+  private final ChangeNotifier membership;
   private final SpectatedCluster cluster;
   private final Thread thread;
 
@@ -63,8 +65,8 @@ public final class Spectator implements AutoCloseable {
   private Spectator(SpectatorConfig config) {
     this.config = config;
     stateReader = new StateReader(config);
-    events = new SerfEvents("a spectated cluster", Runnable::run, config.log());
-    membership = new MembershipPublisher("a spectated cluster", this::members, config.log());
+    events = new EventDispatcher("a spectated cluster", Runnable::run, config.log());
+    membership = new ChangeNotifier("a spectated cluster", config.log());
     cluster = new SpectatedCluster(config.system(), events::publish);
     thread = Thread.ofVirtual().name("kserf-spectator").unstarted(this::run);
   }
@@ -113,7 +115,7 @@ public final class Spectator implements AutoCloseable {
 
   /** Publishes the members: the current state first, then each change. */
   public MembershipPublisher watchMembers() {
-    return membership;
+    return new MembershipPublisher(membership, this::members);
   }
 
   /**
@@ -121,7 +123,7 @@ public final class Spectator implements AutoCloseable {
    * first of them is the join of all members that were there. Queries cannot be seen.
    */
   public SerfEvents events() {
-    return events;
+    return new SerfEvents(events);
   }
 
   @Override

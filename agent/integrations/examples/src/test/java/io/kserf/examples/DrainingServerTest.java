@@ -73,7 +73,7 @@ class DrainingServerTest {
       closing.get(1, TimeUnit.MINUTES);
       assertThatThrownBy(() -> client.send(request, BodyHandlers.discarding()))
           .isInstanceOf(ConnectException.class);
-      assertThat(server.serf().stopped()).isCompletedWithValue("");
+      assertThat(server.serf().stopped()).isCompleted();
     }
   }
 }

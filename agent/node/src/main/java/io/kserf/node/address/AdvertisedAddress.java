@@ -4,9 +4,7 @@ import io.kserf.serf.SerfException;
 import io.kserf.swim.Address;
 import io.kserf.swim.Cidr;
 import java.net.Inet6Address;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +44,9 @@ public final class AdvertisedAddress {
 
   public static Address choose(@Nullable HostPort configured, InetSocketAddress bound) {
     if (configured != null) {
-      return resolve(configured);
+      return SocketAddresses.toAddress(
+          configured.resolve("advertise", "the IP address at which other members reach this host"),
+          configured.port());
     }
     if (!bound.getAddress().isAnyLocalAddress()) {
       return SocketAddresses.toAddress(bound);
@@ -105,16 +105,5 @@ public final class AdvertisedAddress {
     return ip.length == 16
         ? ip
         : ByteBuffer.allocate(16).putShort(10, (short) 0xffff).put(12, ip).array();
-  }
-
-  private static Address resolve(HostPort configured) {
-    try {
-      return SocketAddresses.toAddress(InetAddress.getByName(configured.host()), configured.port());
-    } catch (UnknownHostException e) {
-      throw new SerfException(
-          "advertise '%s': no such host (give the IP address that others reach this host at)"
-              .formatted(configured),
-          e);
-    }
   }
 }

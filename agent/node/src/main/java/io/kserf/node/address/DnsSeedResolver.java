@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -37,28 +38,15 @@ public final class DnsSeedResolver implements SeedResolver {
 
   @Override
   public void lookUp(Consumer<List<JoinTarget>> found) {
-    Thread.ofVirtual()
-        .name("kserf-seeds")
-        .start(
-            () -> {
-              List<JoinTarget> targets = resolveOrNone();
-              loop.post(() -> found.accept(targets));
-            });
+    CompletableFuture.supplyAsync(this::resolve, Thread::startVirtualThread)
+        .exceptionally(this::logFailure)
+        .thenAccept(targets -> loop.post(() -> found.accept(targets)));
   }
 
-  /**
-   * Catches everything: the engine waits for the result, and would never try its seeds again
-   * without one.
-   */
-  private List<JoinTarget> resolveOrNone() {
-    try {
-      return resolve();
-    } catch (RuntimeException | Error e) {
-      log.log(
-          Level.ERR,
-          () -> "kserf: internal error, seeds were not looked up: " + e + " (please report it)");
-      return List.of();
-    }
+  /** The engine needs a result even after an error, or it would never try its seeds again. */
+  private List<JoinTarget> logFailure(Throwable e) {
+    log.log(Level.ERR, () -> "kserf: internal error while resolving seeds: " + e.getCause());
+    return List.of();
   }
 
   private List<JoinTarget> resolve() {

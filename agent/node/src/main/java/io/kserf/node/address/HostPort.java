@@ -1,6 +1,8 @@
 package io.kserf.node.address;
 
 import io.kserf.serf.SerfException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 
 /**
  * A parsed {@code host[:port]}, not yet resolved. An IPv6 address needs brackets if a port follows;
@@ -53,6 +55,20 @@ public record HostPort(String host, int port) {
   private static SerfException malformed(String key, String text, String why) {
     return new SerfException(
         "%s '%s' is not host:port (%s; IPv6 as [fd00::1]:7946)".formatted(key, text, why));
+  }
+
+  /**
+   * Resolves the host, which may block.
+   *
+   * @param key the name of the setting, for the error message
+   * @param expected describes a valid value, for the error message
+   */
+  public InetAddress resolve(String key, String expected) {
+    try {
+      return InetAddress.getByName(host);
+    } catch (UnknownHostException e) {
+      throw new SerfException("%s '%s': no such host (use %s)".formatted(key, this, expected), e);
+    }
   }
 
   /** The form that {@link #parse} reads. */

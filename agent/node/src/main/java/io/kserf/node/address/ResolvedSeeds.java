@@ -1,5 +1,8 @@
 package io.kserf.node.address;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
+
 import io.kserf.serf.SerfException;
 import io.kserf.swim.membership.JoinTarget;
 import java.net.InetAddress;
@@ -7,10 +10,10 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -44,50 +47,43 @@ public record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
 
   /** As {@link #resolve}, but with one result for each text, in the same order. */
   public static List<ResolvedSeeds> resolveEach(Collection<String> texts, int defaultPort) {
-    List<LookUp> lookUps = texts.stream().map(text -> LookUp.start(text, defaultPort)).toList();
+    var lookUps = new HashMap<String, CompletableFuture<ResolvedSeeds>>();
+    for (String text : texts) {
+      lookUps.put(
+          text, supplyAsync(() -> resolveOne(text, defaultPort), Thread::startVirtualThread));
+    }
+    var all = CompletableFuture.allOf(lookUps.values().toArray(CompletableFuture<?>[]::new));
     try {
-      long deadline = System.nanoTime() + RESOLVE_TIMEOUT.toNanos();
-      boolean isAnyResolved = false;
-      for (LookUp lookUp : lookUps) {
-        isAnyResolved |= lookUp.awaitUntil(deadline) && !lookUp.result.get().targets.isEmpty();
+      try {
+        all.get(RESOLVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      } catch (TimeoutException e) {
+        if (lookUps.values().stream().noneMatch(l -> l.isDone() && l.join().failures.isEmpty())) {
+          all.get();
+        }
       }
-      var resolved = new ArrayList<ResolvedSeeds>();
-      for (LookUp lookUp : lookUps) {
-        boolean isLate = isAnyResolved && !lookUp.result.isDone();
-        resolved.add(
-            isLate
-                ? failed(lookUp.text, "the name server has not answered yet")
-                : lookUp.result.get());
-      }
-      return resolved;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new SerfException("interrupted while names were looked up", e);
+      throw new SerfException("interrupted while resolving host names", e);
     } catch (ExecutionException e) {
-      throw new IllegalStateException("broken invariant: a look-up does not fail", e);
+      throw new IllegalStateException("broken invariant: a lookup returns its failure", e);
     }
-  }
-
-  private record LookUp(String text, Future<ResolvedSeeds> result) {
-    static LookUp start(String text, int defaultPort) {
-      var task = new FutureTask<>(() -> resolveOne(text, defaultPort));
-      Thread.ofVirtual().name("kserf-lookup").start(task);
-      return new LookUp(text, task);
-    }
-
-    boolean awaitUntil(long deadline) throws InterruptedException, ExecutionException {
-      try {
-        result.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-        return true;
-      } catch (TimeoutException e) {
-        return false;
-      }
-    }
+    return texts.stream()
+        .map(
+            text ->
+                requireNonNull(lookUps.get(text))
+                    .getNow(failed(text, "the name server has not answered yet")))
+        .toList();
   }
 
   private static ResolvedSeeds resolveOne(String text, int defaultPort) {
     try {
-      return new ResolvedSeeds(resolve(text, defaultPort), List.of());
+      var hostPort = hostPort(text, defaultPort);
+      String name = text.substring(0, Math.max(0, text.indexOf('/')));
+      List<JoinTarget> targets =
+          lookUp(hostPort.host()).stream()
+              .map(ip -> new JoinTarget(name, SocketAddresses.toAddress(ip, hostPort.port())))
+              .toList();
+      return new ResolvedSeeds(targets, List.of());
     } catch (SerfException e) {
       return failed(text, String.valueOf(e.getMessage()));
     }
@@ -105,14 +101,6 @@ public record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
    */
   public static void requireWellFormed(String text) {
     hostPort(text, HostPort.DEFAULT_PORT);
-  }
-
-  private static List<JoinTarget> resolve(String text, int defaultPort) {
-    var hostPort = hostPort(text, defaultPort);
-    String name = text.substring(0, Math.max(0, text.indexOf('/')));
-    return lookUp(hostPort.host()).stream()
-        .map(ip -> new JoinTarget(name, SocketAddresses.toAddress(ip, hostPort.port())))
-        .toList();
   }
 
   private static HostPort hostPort(String text, int defaultPort) {

@@ -4,7 +4,6 @@ import io.kserf.swim.Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import org.jspecify.annotations.Nullable;
 
 /** Converts between the engine's addresses, which are raw bytes, and the JDK's. */
 public final class SocketAddresses {
@@ -15,11 +14,6 @@ public final class SocketAddresses {
    */
   public static Address toAddress(InetSocketAddress socket) {
     return toAddress(socket.getAddress(), socket.getPort());
-  }
-
-  /** The sender, in the format of Serf's log. It is unknown if the connection is closed already. */
-  public static String senderForLog(@Nullable InetSocketAddress peer) {
-    return " from=" + (peer == null ? "<unknown address>" : toAddress(peer));
   }
 
   public static Address toAddress(InetAddress ip, int port) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -40,6 +41,7 @@ public final class EngineEventLoop {
    */
   public static EngineEventLoop of(String memberName, @Nullable EventLoopGroup shared) {
     if (shared == null) {
+      UnsafeWarning.avoid();
       var ownGroup =
           new NioEventLoopGroup(1, new DefaultThreadFactory("kserf-" + memberName, true));
       return new EngineEventLoop(ownGroup.next(), ownGroup);
@@ -85,12 +87,16 @@ public final class EngineEventLoop {
   /** Starts {@code operation} on the loop and waits until it completes. */
   public <T extends @Nullable Object> T await(Consumer<CompletionHandler<T>> operation) {
     requireOtherThread();
-    CompletableFuture<T> answer = start(operation);
+    return awaitResult(start(operation));
+  }
+
+  /** Waits for the future, and throws its failure as a {@link SerfException}. */
+  public static <T extends @Nullable Object> T awaitResult(Future<T> future) {
     try {
-      return answer.get();
+      return future.get();
     } catch (ExecutionException e) {
-      // A new exception: the stack trace of the cause shows the event loop and not the caller.
-      Throwable cause = answer.exceptionNow();
+      // Wrap the cause, whose stack trace shows another thread instead of the caller.
+      Throwable cause = future.exceptionNow();
       throw new SerfException(String.valueOf(cause.getMessage()), cause);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -129,11 +135,6 @@ public final class EngineEventLoop {
     }
   }
 
-  /** Whether a caller waits for an outcome. */
-  boolean hasPendingCalls() {
-    return !pendingCalls.isEmpty();
-  }
-
   private static <T extends @Nullable Object> void begin(
       Consumer<CompletionHandler<T>> operation, CompletableFuture<T> answer) {
     try {
@@ -149,15 +150,12 @@ public final class EngineEventLoop {
               answer.completeExceptionally(cause);
             }
           });
-    } catch (Throwable e) { // Errors, too: the caller would wait for ever.
-      answer.completeExceptionally(orInternalError(e));
+    } catch (SerfException | SwimException e) {
+      answer.completeExceptionally(e);
+    } catch (Throwable e) { // Includes errors, because the caller would otherwise wait forever.
+      answer.completeExceptionally(
+          new SerfException("internal error: " + e + " (please report it)", e));
     }
-  }
-
-  private static RuntimeException orInternalError(Throwable cause) {
-    return cause instanceof SerfException || cause instanceof SwimException
-        ? (RuntimeException) cause
-        : new SerfException("internal error: " + cause + " (please report it)", cause);
   }
 
   private static SerfException closedException() {
@@ -173,23 +171,17 @@ public final class EngineEventLoop {
     closed = true;
     pendingCalls.forEach(answer -> answer.completeExceptionally(closedException()));
     var ended = new CompletableFuture<Void>();
-    if (own == null) {
-      awaitNextRound(ended);
-    } else {
-      own.shutdownGracefully(0, TERMINATION_SECONDS, TimeUnit.SECONDS)
-          .addListener(future -> ended.complete(null));
-    }
-    return ended;
-  }
-
-  /** The JDK frees a closed channel's descriptor when its selector is used the next time. */
-  private void awaitNextRound(CompletableFuture<Void> ended) {
     try {
-      // The listener is also called if the group is shut down meanwhile.
-      loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).addListener(round -> ended.complete(null));
+      // The JDK frees the descriptor of a closed channel in the selector's next round.
+      var last =
+          own == null
+              ? loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS)
+              : own.shutdownGracefully(0, TERMINATION_SECONDS, TimeUnit.SECONDS);
+      last.addListener(_ -> ended.complete(null));
     } catch (RejectedExecutionException e) {
-      // The group has been shut down already, and its selectors with it.
+      // The shared group has already been shut down, and its selectors with it.
       ended.complete(null);
     }
+    return ended;
   }
 }

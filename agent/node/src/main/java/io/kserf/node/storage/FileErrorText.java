@@ -5,6 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Locale;
+import java.util.Objects;
 
 /** The operating system's error texts for files. */
 final class FileErrorText {
@@ -17,12 +18,8 @@ final class FileErrorText {
       case NoSuchFileException e -> "no such file or directory";
       case FileSystemException e when e.getReason() != null ->
           e.getReason().toLowerCase(Locale.ROOT);
-      default -> {
-        String message = failure.getMessage();
-        yield message == null
-            ? failure.getClass().getSimpleName()
-            : message.toLowerCase(Locale.ROOT);
-      }
+      default ->
+          Objects.toString(failure.getMessage(), failure.toString()).toLowerCase(Locale.ROOT);
     };
   }
 }

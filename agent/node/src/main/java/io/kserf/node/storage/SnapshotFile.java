@@ -2,133 +2,113 @@ package io.kserf.node.storage;
 
 import io.kserf.serf.snapshot.RecoveredState;
 import io.kserf.serf.snapshot.Snapshot;
+import io.kserf.serf.snapshot.SnapshotParser;
 import io.kserf.serf.snapshot.SnapshotStore;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's snapshot file. It is written on its own thread, in the order of the calls, so that a
- * slow disk never delays the member. Errors are logged once, and never stop the member: lines that
- * cannot be written are dropped until a replacement, which contains them all, succeeds.
+ * A member's snapshot file. A separate thread writes it in the order of the calls, so a slow disk
+ * never delays the member. An I/O error is logged once and never stops the member. Lines that
+ * cannot be written are dropped until a compaction, which rewrites the whole state, succeeds.
  *
- * <p>Any thread may call.
+ * <p>This class is thread-safe.
  */
 public final class SnapshotFile implements SnapshotStore {
-  /** If more bytes are waiting, the disk is considered to hang. */
+  /** If more bytes than this are waiting to be written, the disk is assumed to hang. */
   static final int MAX_WAITING_BYTES = 1024 * 1024;
 
-  /** How long a member that stops waits for the disk. */
+  /** How long a stopping member waits for the disk. */
   public static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   private final Path file;
   private final Snapshot snapshot;
-  private final Timing timing;
+  private final ObjLongConsumer<String> timing;
   private final Log log;
-  private final Duration closeTimeout;
   private final SnapshotWriter writer;
-  private final ExecutorService disk;
+  private final ExecutorService disk =
+      Executors.newSingleThreadExecutor(Thread.ofVirtual().name("kserf-snapshot").factory());
 
   // Guarded by this.
   private @Nullable ByteArrayOutputStream openBatch;
   private boolean compactionQueued;
-  // Lines were dropped since the last replacement was requested.
-  private boolean linesDropped;
+  private boolean linesDropped; // since the last request for a compaction
   private boolean closed;
   private @Nullable CompletableFuture<Void> closing;
 
   private volatile boolean failed;
 
-  // Used by the disk's thread only: whether lines are missing from the file.
+  // Used only by the writing thread.
   private boolean fileIncomplete;
 
-  /** Receives the durations of disk operations. */
-  public interface Timing {
-    void took(String metric, long nanos);
-  }
-
-  private SnapshotFile(
-      Path file,
-      String memberName,
-      RecoveredState recoveredState,
-      boolean rejoin,
-      Timing timing,
-      Log log,
-      Duration closeTimeout) {
-    this.file = file;
-    this.snapshot = new Snapshot(this, recoveredState, rejoin);
-    this.timing = timing;
-    this.log = log;
-    this.closeTimeout = closeTimeout;
-    this.writer = new SnapshotWriter(file);
-    this.disk =
-        Executors.newSingleThreadExecutor(
-            Thread.ofVirtual().name("kserf-snapshot-" + memberName).factory());
+  private interface DiskOperation {
+    void run() throws IOException;
   }
 
   /**
-   * Reads the existing file and continues it. Blocks. Errors of the file are logged and not thrown.
+   * Reads the existing file, which blocks, and opens it for appending. I/O errors are logged
+   * instead of thrown.
    *
-   * @param closeTimeout how long {@link #close} waits for the disk
+   * @param timing receives the metric name and the duration, in nanoseconds, of each write
    */
-  public static SnapshotFile open(
-      Path path,
-      String memberName,
-      boolean rejoinAfterLeave,
-      Timing timing,
-      Log log,
-      Duration closeTimeout) {
-    Path file = path.toAbsolutePath();
-    RecoveredState recoveredState = RecoveredState.nothing();
-    @Nullable IOException unreadable = null;
+  public SnapshotFile(
+      Path path, boolean rejoinAfterLeave, ObjLongConsumer<String> timing, Log log) {
+    this.timing = timing;
+    this.log = log;
+    Path target = path.toAbsolutePath();
+    RecoveredState recovered = RecoveredState.nothing();
     try {
-      recoveredState = SnapshotReader.read(file, rejoinAfterLeave, log);
-      // A symbolic link must stay a link when the file is replaced.
-      file = AtomicFile.followLinks(file);
+      recovered = read(target, rejoinAfterLeave, log);
+      // A symbolic link must remain a link when the file is replaced.
+      target = AtomicFile.followLinks(target);
     } catch (IOException e) {
-      unreadable = e;
+      // Never write to a file that cannot be read, because its owner may still need it.
+      closed = true;
+      String message =
+          "kserf: snapshot %s cannot be read: %s. The member runs without a snapshot and leaves the"
+              + " file unchanged (give this user read and write access to it, and restart)";
+      log.log(Level.ERR, () -> message.formatted(path.toAbsolutePath(), FileErrorText.text(e)));
     }
-    var opened =
-        new SnapshotFile(
-            file, memberName, recoveredState, rejoinAfterLeave, timing, log, closeTimeout);
-    if (unreadable == null) {
-      opened.openFile();
-    } else {
-      opened.disable(unreadable);
-    }
-    return opened;
+    file = target;
+    writer = new SnapshotWriter(file);
+    snapshot = new Snapshot(this, recovered, rejoinAfterLeave);
+    long size = recovered.size();
+    fileIncomplete = !closed && !attempt(() -> writer.open(size));
   }
 
-  private void openFile() {
-    try {
-      writer.open(snapshot.recoveredState().size());
-    } catch (IOException e) {
-      fileIncomplete = true;
-      reportFailure(FileErrorText.text(e));
+  /** Returns the recorded state, which is empty if the file does not exist. */
+  static RecoveredState read(Path file, boolean rejoinAfterLeave, Log log) throws IOException {
+    if (Files.exists(file) && !Files.isRegularFile(file)) {
+      // Reading a device might never finish, and the first compaction would replace the device.
+      throw new FileSystemException(file.toString(), null, "not a regular file");
     }
+    var parser = new SnapshotParser(rejoinAfterLeave, log);
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] buffer = new byte[64 * 1024];
+      for (int length; (length = in.read(buffer)) >= 0; ) {
+        parser.read(buffer, length);
+      }
+    } catch (NoSuchFileException e) {
+      return RecoveredState.nothing();
+    }
+    return parser.finish();
   }
 
-  /** Never writes to a file that cannot be read: its owner may still need it. */
-  private void disable(IOException unreadable) {
-    closed = true;
-    log.log(
-        Level.ERR,
-        () ->
-            ("kserf: snapshot %s cannot be read: %s. The member starts as if it had none and does not"
-                    + " touch it (make it a file that this user may read and write, and restart)")
-                .formatted(file, FileErrorText.text(unreadable)));
-  }
-
-  /** The state that the member starts from, and to which it records changes. */
+  /** Returns the snapshot that the member starts from and records its changes in. */
   public Snapshot snapshot() {
     return snapshot;
   }
@@ -145,30 +125,20 @@ public final class SnapshotFile implements SnapshotStore {
     }
     if (openBatch.size() + lines.length > MAX_WAITING_BYTES) {
       linesDropped = true;
-      reportFailure("the disk stands still, and %d bytes wait for it".formatted(openBatch.size()));
+      reportFailure("the disk hangs, and %d bytes are waiting".formatted(openBatch.size()));
       return;
     }
     openBatch.writeBytes(lines);
   }
 
   private void write(ByteArrayOutputStream batch) {
-    byte[] lines;
     synchronized (this) {
       if (openBatch == batch) {
         openBatch = null;
       }
-      lines = batch.toByteArray();
     }
-    if (fileIncomplete) {
-      return;
-    }
-    long start = System.nanoTime();
-    try {
-      writer.append(lines);
-      timing.took("serf.snapshot.appendLine", System.nanoTime() - start);
-    } catch (IOException e) {
-      fileIncomplete = true;
-      reportFailure(FileErrorText.text(e));
+    if (!fileIncomplete) {
+      fileIncomplete = !timed("serf.snapshot.appendLine", () -> writer.append(batch.toByteArray()));
     }
   }
 
@@ -177,7 +147,7 @@ public final class SnapshotFile implements SnapshotStore {
     if (closed || compactionQueued) {
       return;
     }
-    // Later lines must be written after the replacement.
+    // Later lines must be written after the compaction.
     openBatch = null;
     linesDropped = false;
     compactionQueued = true;
@@ -188,14 +158,9 @@ public final class SnapshotFile implements SnapshotStore {
     synchronized (this) {
       compactionQueued = false;
     }
-    long start = System.nanoTime();
-    try {
-      writer.replace(all);
-      timing.took("serf.snapshot.compact", System.nanoTime() - start);
+    if (timed("serf.snapshot.compact", () -> writer.replace(all))) {
       fileIncomplete = false;
       reportRecovery();
-    } catch (IOException e) {
-      reportFailure(FileErrorText.text(e));
     }
   }
 
@@ -203,15 +168,7 @@ public final class SnapshotFile implements SnapshotStore {
   public synchronized void sync() {
     if (!closed) {
       openBatch = null;
-      disk.execute(this::syncFile);
-    }
-  }
-
-  private void syncFile() {
-    try {
-      writer.sync();
-    } catch (IOException e) {
-      reportFailure(FileErrorText.text(e));
+      disk.execute(() -> attempt(writer::sync));
     }
   }
 
@@ -220,17 +177,34 @@ public final class SnapshotFile implements SnapshotStore {
     return failed;
   }
 
-  private synchronized void reportFailure(String reason) {
-    if (failed) {
-      return;
+  private boolean timed(String metric, DiskOperation operation) {
+    long start = System.nanoTime();
+    boolean succeeded = attempt(operation);
+    if (succeeded) {
+      timing.accept(metric, System.nanoTime() - start);
     }
-    failed = true;
-    log.log(
-        Level.ERR,
-        () ->
-            ("kserf: snapshot %s cannot be written: %s. The member goes on and tries again every 30 s;"
-                    + " until then a restart goes back to what was written before")
-                .formatted(file, reason));
+    return succeeded;
+  }
+
+  /** Runs the operation, and returns whether it succeeded. */
+  private boolean attempt(DiskOperation operation) {
+    try {
+      operation.run();
+      return true;
+    } catch (IOException e) {
+      reportFailure(FileErrorText.text(e));
+      return false;
+    }
+  }
+
+  private synchronized void reportFailure(String reason) {
+    if (!failed) {
+      failed = true;
+      String message =
+          "kserf: snapshot %s cannot be written: %s. The member keeps running and retries every"
+              + " 30 s. Until a retry succeeds, a restart uses the last state that was written";
+      log.log(Level.ERR, () -> message.formatted(file, reason));
+    }
   }
 
   private synchronized void reportRecovery() {
@@ -241,37 +215,24 @@ public final class SnapshotFile implements SnapshotStore {
   }
 
   /**
-   * Accepts no more lines. Completes when all of them are written, or after {@code closeTimeout}: a
-   * disk that hangs must not prevent a member from stopping. Idempotent.
+   * Stops accepting lines. The future completes when all lines are written, or after the timeout,
+   * because a hanging disk must not prevent the member from stopping. This method is idempotent.
    */
-  public synchronized CompletableFuture<Void> close() {
+  public synchronized CompletableFuture<Void> close(Duration timeout) {
     if (closing == null) {
       closed = true;
       closing =
-          CompletableFuture.runAsync(this::closeFile, disk)
-              .orTimeout(closeTimeout.toMillis(), TimeUnit.MILLISECONDS)
-              .exceptionally(this::logUnwritten);
+          CompletableFuture.runAsync(() -> attempt(writer::close), disk)
+              .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+              .exceptionally(_ -> logUnwritten(timeout));
       disk.shutdown();
     }
     return closing;
   }
 
-  private @Nullable Void logUnwritten(Throwable failure) {
-    if (failure instanceof TimeoutException) {
-      log.log(
-          Level.WARN,
-          () ->
-              "kserf: the end of snapshot %s was not written within %d s, as the disk stands still"
-                  .formatted(file, closeTimeout.toSeconds()));
-    }
+  private @Nullable Void logUnwritten(Duration timeout) {
+    String message = "kserf: the end of snapshot %s was not written within %d s, as the disk hangs";
+    log.log(Level.WARN, () -> message.formatted(file, timeout.toSeconds()));
     return null;
-  }
-
-  private void closeFile() {
-    try {
-      writer.close();
-    } catch (IOException e) {
-      reportFailure(FileErrorText.text(e));
-    }
   }
 }

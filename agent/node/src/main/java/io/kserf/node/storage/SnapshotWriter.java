@@ -2,6 +2,7 @@ package io.kserf.node.storage;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -49,24 +50,17 @@ final class SnapshotWriter implements AutoCloseable {
 
   /** Appends all of the lines or, if that fails, none of them. */
   void append(byte[] lines) throws IOException {
-    if (channel == null) {
-      throw new IllegalStateException(
-          "broken invariant: the file is opened before lines are appended");
-    }
-    long oldSize = channel.size();
+    FileChannel open = requireNonNull(channel);
+    long oldSize = open.size();
     try {
-      AtomicFile.write(channel, lines);
+      AtomicFile.write(open, lines);
     } catch (IOException e) {
-      truncate(oldSize, channel, e);
+      try {
+        open.truncate(oldSize);
+      } catch (IOException second) {
+        e.addSuppressed(second);
+      }
       throw e;
-    }
-  }
-
-  private static void truncate(long size, FileChannel channel, IOException failure) {
-    try {
-      channel.truncate(size);
-    } catch (IOException e) {
-      failure.addSuppressed(e);
     }
   }
 

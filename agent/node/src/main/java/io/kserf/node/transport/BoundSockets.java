@@ -3,6 +3,7 @@ package io.kserf.node.transport;
 import io.kserf.node.address.HostPort;
 import io.kserf.node.address.SocketAddresses;
 import io.kserf.serf.SerfException;
+import io.kserf.swim.Address;
 import io.kserf.swim.SocketError;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -10,7 +11,6 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
-import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.NetworkChannel;
 import java.nio.channels.ServerSocketChannel;
@@ -38,95 +38,64 @@ public record BoundSockets(
 
   /** Binds TCP, then UDP. Port 0 takes a number that is free for both. */
   public static BoundSockets bind(HostPort bind) {
-    InetAddress ip = resolve(bind);
+    InetAddress ip = bind.resolve("bind", "an IP address of this machine, or 0.0.0.0 for all");
     if (ip instanceof Inet6Address && ip.isLinkLocalAddress()) {
       throw bindFailure("TCP", ip, bind.port(), new IOException("invalid argument"));
     }
-    int attempts = bind.port() == 0 ? ATTEMPTS_AT_ANY_PORT : 1;
-    while (true) {
-      var tcp = bindTcp(ip, bind.port());
-      var local = (InetSocketAddress) tcp.socket().getLocalSocketAddress();
+    for (int attempt = 1; ; attempt++) {
       try {
-        return new BoundSockets(tcp, bindUdp(ip, local.getPort()), local);
+        return bind(ip, bind.port());
       } catch (SerfException e) {
-        close(tcp);
-        if (--attempts == 0) {
+        if (bind.port() != 0 || attempt == ATTEMPTS_AT_ANY_PORT) {
           throw e;
         }
       }
     }
   }
 
-  private static InetAddress resolve(HostPort bind) {
+  private static BoundSockets bind(InetAddress ip, int port) {
+    // The JDK's own wildcard address works for both dual-stack and IPv4-only sockets.
+    boolean isWildcard = ip.isAnyLocalAddress();
+    var local = isWildcard ? new InetSocketAddress(port) : new InetSocketAddress(ip, port);
+    var family =
+        ip instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6;
+    String protocol = "TCP";
+    ServerSocketChannel tcp = null;
+    DatagramChannel udp = null;
     try {
-      return InetAddress.getByName(bind.host());
-    } catch (UnknownHostException e) {
-      throw new SerfException(
-          "bind '%s': no such host (give an IP address of this machine, or 0.0.0.0 for all)"
-              .formatted(bind),
-          e);
-    }
-  }
-
-  private static ServerSocketChannel bindTcp(InetAddress ip, int port) {
-    ServerSocketChannel channel = null;
-    try {
-      channel =
-          ip.isAnyLocalAddress()
-              ? ServerSocketChannel.open()
-              : ServerSocketChannel.open(family(ip));
-      channel.configureBlocking(false);
-      return channel.bind(socketAddress(ip, port), ACCEPT_BACKLOG);
+      tcp = isWildcard ? ServerSocketChannel.open() : ServerSocketChannel.open(family);
+      tcp.bind(local, ACCEPT_BACKLOG).configureBlocking(false);
+      local = (InetSocketAddress) tcp.getLocalAddress();
+      protocol = "UDP";
+      udp = isWildcard ? DatagramChannel.open() : DatagramChannel.open(family);
+      udp.bind(local).configureBlocking(false);
+      return new BoundSockets(tcp, udp, local);
     } catch (IOException | UnsupportedOperationException e) {
-      close(channel);
-      throw bindFailure("TCP", ip, port, e);
+      close(tcp);
+      close(udp);
+      throw bindFailure(protocol, ip, local.getPort(), e);
     }
-  }
-
-  private static DatagramChannel bindUdp(InetAddress ip, int port) {
-    DatagramChannel channel = null;
-    try {
-      channel = ip.isAnyLocalAddress() ? DatagramChannel.open() : DatagramChannel.open(family(ip));
-      channel.configureBlocking(false);
-      return channel.bind(socketAddress(ip, port));
-    } catch (IOException | UnsupportedOperationException e) {
-      close(channel);
-      throw bindFailure("UDP", ip, port, e);
-    }
-  }
-
-  /** The JDK's own "all addresses" works for dual-stack sockets and for IPv4-only sockets. */
-  private static InetSocketAddress socketAddress(InetAddress ip, int port) {
-    return ip.isAnyLocalAddress() ? new InetSocketAddress(port) : new InetSocketAddress(ip, port);
-  }
-
-  private static StandardProtocolFamily family(InetAddress ip) {
-    return ip instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6;
   }
 
   /** Serf's message, which ends with the operating system's error, and advice. */
   private static SerfException bindFailure(String kind, InetAddress ip, int port, Exception why) {
+    Address address = SocketAddresses.toAddress(ip, port);
+    String advice =
+        switch (SocketError.of(why)) {
+          case ADDRESS_IN_USE ->
+              " (another process is using it: stop that process, or bind to another port)";
+          case ADDRESS_NOT_AVAILABLE -> " (it is not an address of this machine)";
+          case INVALID_ARGUMENT ->
+              " (members cannot reach link-local addresses: bind to another address)";
+          default -> "";
+        };
     return new SerfException(
         "Failed to create memberlist: could not set up network transport: failed to obtain an"
-            + " address: failed to start %s listener on \"%s\" port %d: listen %s %s: bind: %s%s"
-                .formatted(
-                    kind,
-                    SocketAddresses.toAddress(ip, port).ipText(),
-                    port,
-                    kind.toLowerCase(Locale.ROOT),
-                    SocketAddresses.toAddress(ip, port),
-                    SocketError.text(why),
-                    advice(SocketError.of(why))),
+            + " address: failed to start %s listener on \"%s\" port %d:"
+                .formatted(kind, address.ipText(), port)
+            + " listen %s %s: bind: %s%s"
+                .formatted(kind.toLowerCase(Locale.ROOT), address, SocketError.text(why), advice),
         why);
-  }
-
-  private static String advice(SocketError error) {
-    return switch (error) {
-      case ADDRESS_IN_USE -> " (another process has it: stop that one, or bind to another port)";
-      case ADDRESS_NOT_AVAILABLE -> " (it is not an address of this machine)";
-      case INVALID_ARGUMENT -> " (members cannot reach link-local addresses: bind to another one)";
-      default -> "";
-    };
   }
 
   public void close() {
@@ -134,7 +103,7 @@ public record BoundSockets(
     close(udp);
   }
 
-  private static void close(@Nullable NetworkChannel channel) {
+  static void close(@Nullable NetworkChannel channel) {
     try {
       if (channel != null) {
         channel.close();

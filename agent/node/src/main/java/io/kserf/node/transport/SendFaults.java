@@ -6,9 +6,9 @@ import io.kserf.swim.Log.Level;
 import io.kserf.swim.SocketError;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Logs that this host itself cannot send, which would otherwise look like a failure of all others.
@@ -24,6 +24,25 @@ final class SendFaults {
    */
   private static final long REPEAT_LOG_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
 
+  private static final Map<SocketError, String> LOCAL_ADVICE =
+      Map.of(
+          SocketError.NETWORK_UNREACHABLE,
+              "check that this host's interface is up and that it has a default route",
+          SocketError.NOT_PERMITTED,
+              "a firewall on this host blocks it: allow the gossip port for outgoing UDP and TCP",
+          SocketError.PERMISSION_DENIED,
+              "a route on this host prohibits it: check `ip route` and the outgoing firewall rules",
+          SocketError.INVALID_ARGUMENT,
+              "the bind address is a loopback address or is no longer assigned: check -bind",
+          SocketError.ADDRESS_NOT_AVAILABLE,
+              "this host has no address of that IP version, or no free port: check `ip addr`",
+          SocketError.FAMILY_NOT_SUPPORTED, "the two agents use different IP versions: check -bind",
+          SocketError.MESSAGE_TOO_LONG,
+              "a UDP packet holds at most 65,507 bytes: lower the query size limits",
+          SocketError.NO_BUFFER_SPACE, "this host's network interface cannot keep up",
+          SocketError.TOO_MANY_OPEN_FILES,
+              "raise this process's limit on open files with `ulimit -n`");
+
   private final Log log;
   private final LongSupplier nanoTime;
 
@@ -38,31 +57,14 @@ final class SendFaults {
     this.nanoTime = nanoTime;
   }
 
-  /** Returns advice if the cause of this error is the local host, and null otherwise. */
-  static @Nullable String localAdvice(SocketError error) {
-    return switch (error) {
-      case NETWORK_UNREACHABLE ->
-          "this host has no route there: is its interface up, and does it have a default route?";
-      case NOT_PERMITTED ->
-          "a firewall on this host forbids it: allow serf's port, UDP and TCP, in its output rules";
-      case PERMISSION_DENIED ->
-          "a route of this host prohibits it: see `ip route`, and the firewall's output rules";
-      case INVALID_ARGUMENT ->
-          "the address that this agent is bound to cannot reach others, as 127.0.0.1, or is no"
-              + " longer this host's: see -bind and `ip route`";
-      case ADDRESS_NOT_AVAILABLE ->
-          "this host has no address of that family, or no free port left: see -bind and `ip addr`";
-      case FAMILY_NOT_SUPPORTED ->
-          "this agent and the remote one have addresses of different IP versions: see -bind";
-      case MESSAGE_TOO_LONG -> "UDP carries 65,507 bytes: lower the size limits of queries";
-      case NO_BUFFER_SPACE -> "this host's network interface cannot keep up";
-      case TOO_MANY_OPEN_FILES -> "raise this process's limit of open files, `ulimit -n`";
-      default -> null;
-    };
+  /** Returns advice if the error is caused by the local host. */
+  static Optional<String> localAdvice(SocketError error) {
+    return Optional.ofNullable(LOCAL_ADVICE.get(error));
   }
 
   /** Records that the kernel refused to send a packet or to open a connection. */
-  void failed(Address to, String reason, String advice) {
+  void failed(Address to, Throwable failure) {
+    String reason = SocketError.text(failure);
     Fault lastFault = faults.get(reason);
     long now = nanoTime.getAsLong();
     if (lastFault != null
@@ -71,6 +73,8 @@ final class SendFaults {
       return;
     }
     faults.put(reason, new Fault(to, now, false));
+    String advice =
+        localAdvice(SocketError.of(failure)).orElse("check this host's routes and firewall");
     log.log(
         Level.WARN,
         () -> "kserf: this host cannot send to %s: %s (%s)".formatted(to, reason, advice));

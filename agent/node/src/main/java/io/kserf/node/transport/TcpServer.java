@@ -1,29 +1,41 @@
 package io.kserf.node.transport;
 
 import io.kserf.node.address.SocketAddresses;
+import io.kserf.swim.Address;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
+import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.runtime.RateLimitedLog;
+import io.kserf.swim.wire.StreamFrameDecoder;
+import io.kserf.swim.wire.StreamRole;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts streams, at most {@value #MAX_STREAMS} at a time and {@value #MAX_BYTES} bytes in all of
- * them together, so that connections cannot exhaust this member.
+ * Accepts streams from other members. At most {@value #MAX_STREAMS} streams are open at a time, and
+ * together they buffer at most {@value #MAX_BYTES} bytes, so peers cannot exhaust this member.
  */
 final class TcpServer extends ChannelInitializer<SocketChannel> {
   /** The same limit as in memberlist. */
   static final int MAX_STREAMS = 127;
 
-  /** The most bytes of requests that are not complete yet. */
-  static final int MAX_BYTES = 64 << 20;
+  private static final int MAX_BYTES = 64 << 20;
 
   private final EventLoop loop;
   private final NioServerSocketChannel listener;
@@ -31,17 +43,19 @@ final class TcpServer extends ChannelInitializer<SocketChannel> {
   private final InboundHandler inboundHandler;
   private final RateLimitedLog log;
   private final ChannelGroup streams;
-  private final ByteBudget budget = new ByteBudget(MAX_BYTES);
+
+  /** The total size of all incomplete requests. */
+  private long bufferedBytes;
 
   TcpServer(
       EventLoop loop,
       ServerSocketChannel socket,
       Duration timeout,
-      InboundHandler inboundHandler,
+      InboundHandler handler,
       Log log) {
     this.loop = loop;
     this.timeout = timeout;
-    this.inboundHandler = inboundHandler;
+    this.inboundHandler = handler;
     this.log = new RateLimitedLog(log, Level.ERR, System::nanoTime);
     listener = new NioServerSocketChannel(socket);
     streams = new DefaultChannelGroup(loop);
@@ -53,17 +67,13 @@ final class TcpServer extends ChannelInitializer<SocketChannel> {
 
   @Override
   protected void initChannel(SocketChannel stream) {
+    var handler = new AcceptedStream(stream);
     if (streams.size() >= MAX_STREAMS) {
-      log.log(
-          Level.ERR,
-          () ->
-              "memberlist: Too many pending push/pull requests"
-                  + SocketAddresses.senderForLog(stream.remoteAddress()));
-      stream.close();
-      return;
+      handler.refuse("Too many pending push/pull requests");
+    } else {
+      streams.add(stream);
+      stream.pipeline().addLast(handler);
     }
-    streams.add(stream);
-    stream.pipeline().addLast(new TcpServerHandler(inboundHandler, timeout, budget, log));
   }
 
   void close() {
@@ -71,26 +81,103 @@ final class TcpServer extends ChannelInitializer<SocketChannel> {
     streams.close();
   }
 
-  /** A limit for the bytes of several streams together. Used on the event loop only. */
-  static final class ByteBudget {
-    private final long limit;
-    private long takenBytes;
+  /**
+   * Reads one request, passes it to the engine, writes the response and closes the connection. The
+   * peer has the timeout to send the request, and the same time again to read the response.
+   */
+  private final class AcceptedStream extends SimpleChannelInboundHandler<ByteBuf> {
+    private final SocketChannel stream;
+    private final StreamFrameDecoder frame = new StreamFrameDecoder(StreamRole.CLIENT);
 
-    ByteBudget(long limit) {
-      this.limit = limit;
+    /** Null if the connection was closed before it was accepted. */
+    private final @Nullable Address peer;
+
+    private Future<?> deadline = loop.newSucceededFuture(null);
+    private int ownBytes;
+    private boolean requestEnded;
+
+    AcceptedStream(SocketChannel stream) {
+      this.stream = stream;
+      peer =
+          stream.remoteAddress() == null ? null : SocketAddresses.toAddress(stream.remoteAddress());
     }
 
-    /** Takes the bytes and returns true if they are within the limit. */
-    boolean take(int bytes) {
-      if (takenBytes + bytes > limit) {
-        return false;
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+      setDeadline(() -> failToReceive("i/o timeout"));
+    }
+
+    private void setDeadline(Runnable onTimeout) {
+      deadline.cancel(false);
+      deadline = loop.schedule(onTimeout, timeout.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf chunk) {
+      if (requestEnded) {
+        return;
       }
-      takenBytes += bytes;
-      return true;
+      if (bufferedBytes + chunk.readableBytes() > MAX_BYTES) {
+        failToReceive("unfinished streams hold " + MAX_BYTES + " bytes");
+        return;
+      }
+      bufferedBytes += chunk.readableBytes();
+      ownBytes += chunk.readableBytes();
+      try {
+        if (frame.offer(chunk.nioBuffer())) {
+          respond();
+        }
+      } catch (MalformedMessageException e) {
+        refuse(e.logText());
+      }
     }
 
-    void giveBack(int bytes) {
-      takenBytes -= bytes;
+    private void respond() {
+      endRequest();
+      byte[] response = peer == null ? null : inboundHandler.onStream(peer, frame.bytes());
+      if (response == null) {
+        stream.close();
+      } else {
+        setDeadline(stream::close);
+        stream
+            .writeAndFlush(Unpooled.wrappedBuffer(response))
+            .addListener(ChannelFutureListener.CLOSE);
+      }
+    }
+
+    private void failToReceive(String reason) {
+      refuse((frame.failure().isEmpty() ? "failed to receive" : frame.failure()) + ": " + reason);
+    }
+
+    void refuse(String reason) {
+      endRequest();
+      log.log(
+          () -> "memberlist: " + reason + " from=" + (peer == null ? "<unknown address>" : peer));
+      stream.close();
+    }
+
+    private void endRequest() {
+      requestEnded = true;
+      deadline.cancel(false);
+      bufferedBytes -= ownBytes;
+      ownBytes = 0;
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+      // A connection without any data is not logged, because it may be a port check.
+      if (!requestEnded && frame.size() > 0) {
+        failToReceive("unexpected EOF");
+      }
+      endRequest();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      if (!(cause instanceof IOException)) {
+        log.log(() -> "kserf: internal error, a stream was dropped: " + cause);
+      }
+      stream.close();
     }
   }
 }

@@ -50,14 +50,10 @@ final class UdpHandler implements NioTask<DatagramChannel> {
   private final RateLimitedLog errorLog;
 
   UdpHandler(
-      EventLoop loop,
-      DatagramChannel socket,
-      InboundHandler inboundHandler,
-      SendFaults faults,
-      Log log) {
+      EventLoop loop, DatagramChannel socket, InboundHandler handler, SendFaults faults, Log log) {
     this.loop = (NioEventLoop) loop;
     this.socket = socket;
-    this.inboundHandler = inboundHandler;
+    this.inboundHandler = handler;
     this.faults = faults;
     this.log = log;
     this.errorLog = new RateLimitedLog(log, Level.ERR, System::nanoTime);
@@ -111,12 +107,9 @@ final class UdpHandler implements NioTask<DatagramChannel> {
       socket.send(ByteBuffer.wrap(datagram), SocketAddresses.toSocket(to));
       faults.sent(to);
     } catch (IOException | IllegalArgumentException e) {
-      String reason = SocketError.text(e);
-      String advice = SendFaults.localAdvice(SocketError.of(e));
-      // Sending a datagram does not involve the remote host, so the cause of every error is this
-      // host.
-      faults.failed(to, reason, advice == null ? "see this host's routes and firewall" : advice);
-      throw new SendFailedException("write udp " + to + ": " + reason, e);
+      // Sending a packet does not involve the remote host, so every error is a local fault.
+      faults.failed(to, e);
+      throw new SendFailedException("write udp " + to + ": " + SocketError.text(e), e);
     }
   }
 
@@ -126,10 +119,6 @@ final class UdpHandler implements NioTask<DatagramChannel> {
   }
 
   void close() {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      // The descriptor is gone either way.
-    }
+    BoundSockets.close(socket);
   }
 }

@@ -74,16 +74,18 @@ class EngineEventLoopTest {
   @Test
   void waitingCallersFailWhenTheLoopCloses() {
     var outcome = new CompletableFuture<Object>();
+    var started = new CompletableFuture<Void>();
     Thread.ofVirtual()
         .start(
             () -> {
               try {
-                outcome.complete(loop.await((CompletionHandler<String> done) -> {}));
+                outcome.complete(
+                    loop.await((CompletionHandler<String> done) -> started.complete(null)));
               } catch (SerfException e) {
                 outcome.complete(e.getMessage());
               }
             });
-    await().until(loop::hasPendingCalls);
+    await().until(started::isDone);
 
     loop.close().join();
 

@@ -38,7 +38,7 @@ class KilledCompactionTest {
     }
 
     var log = new RecordedLog();
-    assertThat(SnapshotReader.read(file, false, log).alive()).hasSize(EndlessCompaction.MEMBERS);
+    assertThat(SnapshotFile.read(file, false, log).alive()).hasSize(EndlessCompaction.MEMBERS);
     assertThat(log.lines()).isEmpty();
   }
 }

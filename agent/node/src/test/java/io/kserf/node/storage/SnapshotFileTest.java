@@ -9,17 +9,17 @@ import io.kserf.node.RecordedLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.ObjLongConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotFileTest {
-  private static final SnapshotFile.Timing UNTIMED = (metric, nanos) -> {};
+  private static final ObjLongConsumer<String> UNTIMED = (metric, nanos) -> {};
 
   @TempDir private Path folder;
 
@@ -30,22 +30,15 @@ class SnapshotFileTest {
     return open(path, UNTIMED);
   }
 
-  private SnapshotFile open(Path path, SnapshotFile.Timing timing) {
-    return open(path, timing, Members.SOON);
-  }
-
-  /**
-   * @param closeTimeout how long its close waits for the disk
-   */
-  private SnapshotFile open(Path path, SnapshotFile.Timing timing, Duration closeTimeout) {
-    var file = SnapshotFile.open(path, "test", false, timing, log, closeTimeout);
+  private SnapshotFile open(Path path, ObjLongConsumer<String> timing) {
+    var file = new SnapshotFile(path, false, timing, log);
     opened.add(file);
     return file;
   }
 
   @AfterEach
   void closeAll() {
-    opened.forEach(file -> file.close().join());
+    opened.forEach(file -> file.close(Members.SOON).join());
   }
 
   private Path path() {
@@ -62,7 +55,7 @@ class SnapshotFileTest {
 
   /** Waits until all writes requested so far have been tried. */
   private static void settle(SnapshotFile file) {
-    file.close().join();
+    file.close(Members.SOON).join();
   }
 
   @Test
@@ -328,7 +321,7 @@ class SnapshotFileTest {
     file.compact(bytes("clock: 2\n"));
     file.append(bytes("clock: 3\n"));
     assertThat(file.hasFailed()).isTrue();
-    assertThat(log.lines()).singleElement().asString().contains("the disk stands still");
+    assertThat(log.lines()).singleElement().asString().contains("the disk hangs");
 
     moves.countDown();
     settle(file);
@@ -357,11 +350,10 @@ class SnapshotFileTest {
   @Test
   void closeDoesNotWaitForADiskThatHangs() {
     var moves = new CountDownLatch(1);
-    SnapshotFile file =
-        open(path(), (metric, nanos) -> awaitUninterruptibly(moves), SnapshotFile.CLOSE_TIMEOUT);
+    SnapshotFile file = open(path(), (metric, nanos) -> awaitUninterruptibly(moves));
     file.append(bytes("clock: 1\n"));
 
-    assertThat(file.close()).succeedsWithin(Members.SOON);
+    assertThat(file.close(SnapshotFile.CLOSE_TIMEOUT)).succeedsWithin(Members.SOON);
     moves.countDown();
 
     assertThat(log.lines()).singleElement().asString().contains("was not written within 2 s");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.node.RecordedLog;
 import io.kserf.swim.Address;
+import java.net.SocketException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -22,44 +23,48 @@ class SendFaultsTest {
 
   @Test
   void aReasonIsLoggedOnceForAllTargets() {
-    faults.failed(A, "network is unreachable", "is its interface up?");
+    faults.failed(A, new SocketException("network is unreachable"));
     passes(Duration.ofMinutes(59));
-    faults.failed(B, "network is unreachable", "is its interface up?");
+    faults.failed(B, new SocketException("network is unreachable"));
 
     assertThat(log.lines())
         .containsExactly(
             "WARN kserf: this host cannot send to 10.0.0.2:7946: network is unreachable"
-                + " (is its interface up?)");
+                + " (check that this host's interface is up and that it has a default route)");
   }
 
   /** Nothing is sent to A any more, so the end of its fault is never noticed. */
   @Test
   void aReasonThatReturnsAfterAnHourIsLoggedAgain() {
-    faults.failed(A, "network is unreachable", "x");
+    faults.failed(A, new SocketException("network is unreachable"));
     passes(Duration.ofHours(1));
-    faults.failed(B, "network is unreachable", "x");
+    faults.failed(B, new SocketException("network is unreachable"));
 
     assertThat(log.lines()).hasSize(2).last().asString().contains("10.0.0.3:7946");
   }
 
   @Test
   void anotherReasonIsLoggedAtOnce() {
-    faults.failed(A, "network is unreachable", "x");
-    faults.failed(A, "operation not permitted", "y");
+    faults.failed(A, new SocketException("network is unreachable"));
+    faults.failed(A, new SocketException("operation not permitted"));
 
-    assertThat(log.lines()).hasSize(2).last().asString().contains("operation not permitted (y)");
+    assertThat(log.lines())
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains("operation not permitted (a firewall");
   }
 
   @Test
   void theEndOfAFaultAndItsReturnAreLogged() {
-    faults.failed(A, "operation not permitted", "x");
+    faults.failed(A, new SocketException("operation not permitted"));
     faults.sent(B);
     assertThat(log.lines()).hasSize(1);
 
     faults.sent(A);
     faults.sent(A);
     passes(Duration.ofMinutes(2));
-    faults.failed(B, "operation not permitted", "x");
+    faults.failed(B, new SocketException("operation not permitted"));
 
     assertThat(log.lines())
         .hasSize(3)
@@ -71,7 +76,7 @@ class SendFaultsTest {
   @Test
   void aReasonThatComesAndGoesIsLoggedOnceAMinute() {
     for (int i = 0; i < 120; i++) {
-      faults.failed(A, "no buffer space available", "x");
+      faults.failed(A, new SocketException("no buffer space available"));
       faults.sent(A);
       passes(Duration.ofSeconds(1));
     }

@@ -93,7 +93,7 @@ class StreamsTest {
 
     assertThat(failure(dialler.exchange(silent.address, request("hello"), LONG)))
         .isEqualTo(
-            "EOF (%s closed the connection without an answer; its log says why)"
+            "EOF (%s closed the connection without a response; see its log)"
                 .formatted(silent.address));
   }
 
@@ -104,7 +104,7 @@ class StreamsTest {
     assertThat(failure(dialler.exchange(unused, request("hello"), LONG)))
         .isEqualTo(
             "dial tcp 127.71.2.9:7946: connect: connection refused"
-                + " (does an agent run there, and is port 7946/tcp open on both hosts?)");
+                + " (is an agent running there, and is port 7946/tcp open on both hosts?)");
     assertThat(dialler.exchange(unused, request("hello"), LONG))
         .failsWithin(LONG)
         .withThrowableThat()
@@ -126,7 +126,7 @@ class StreamsTest {
 
     assertThat(failure(dialler.exchange(address, request("hello"), SHORT)))
         .isEqualTo(
-            "read tcp %s: i/o timeout (connected, but no whole answer within 0.3 s)"
+            "read tcp %s: i/o timeout (connected, but no complete response within 0.3 s)"
                 .formatted(address));
   }
 
@@ -138,7 +138,8 @@ class StreamsTest {
 
     try (Socket accepted = web.accept()) {
       accepted.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes());
-      assertThat(failure(reply)).startsWith(address + " sent an answer that Serf never sends: ");
+      assertThat(failure(reply))
+          .startsWith(address + " sent a response that is not valid in Serf: ");
     }
   }
 

@@ -1,8 +1,9 @@
-package io.kserf.node;
+package io.kserf.node.publishing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.node.RecordedLog;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfException;
 import java.util.ArrayDeque;
@@ -19,9 +20,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 @Order(1)
-class SerfEventsTest {
+class EventDispatcherTest {
   private final RecordedLog log = new RecordedLog();
-  private final SerfEvents events = new SerfEvents("web1", Runnable::run, log);
+  private final EventDispatcher events = new EventDispatcher("web1", Runnable::run, log);
 
   private static ClusterEvent event(int number) {
     return new ClusterEvent.User(number, "e", new byte[0], false);
@@ -61,7 +62,7 @@ class SerfEventsTest {
     List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
     CompletableFuture<Void> quick = events.subscribe(event -> seen.add(number(event)));
 
-    for (int i = 0; i < SerfEvents.BACKLOG + 2; i++) {
+    for (int i = 0; i < EventDispatcher.BACKLOG + 2; i++) {
       events.publish(event(i));
       int published = i + 1;
       await().pollDelay(java.time.Duration.ZERO).until(() -> seen.size() == published);
@@ -71,7 +72,7 @@ class SerfEventsTest {
     await().until(slow::isCompletedExceptionally);
     assertThat(slow.handle((none, e) -> e).get(1, TimeUnit.MINUTES))
         .isInstanceOfAny(SerfException.class, CompletionException.class)
-        .hasMessageContaining("1024 events wait for it already");
+        .hasMessageContaining("fell 1024 events behind");
     await().until(() -> log.lines().size() == 1);
     assertThat(log.lines().getFirst())
         .startsWith("WARN kserf: a subscriber to the events of web1 was dropped");
@@ -81,7 +82,7 @@ class SerfEventsTest {
   @Test
   void subscribersAreWokenAfterABurstOrInTheMiddleOfALongOne() {
     var later = new ArrayDeque<Runnable>();
-    var gathered = new SerfEvents("web1", later::add, log);
+    var gathered = new EventDispatcher("web1", later::add, log);
     List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
     gathered.subscribe(event -> seen.add(number(event)));
     IntStream.range(0, 64).forEach(i -> gathered.publish(event(i)));
@@ -110,7 +111,8 @@ class SerfEventsTest {
     assertThat(seen).containsExactly(1);
     await().until(() -> log.lines().size() == 1);
     assertThat(log.lines().getFirst())
-        .startsWith("ERR kserf: a subscriber to the events of web1 failed and gets no more:")
+        .startsWith(
+            "ERR kserf: a subscriber to the events of web1 threw an exception and was removed:")
         .contains("a defect of the application");
   }
 
@@ -136,7 +138,7 @@ class SerfEventsTest {
           public void onComplete() {}
         });
 
-    IntStream.rangeClosed(0, SerfEvents.BACKLOG).forEach(i -> events.publish(event(i)));
+    IntStream.rangeClosed(0, EventDispatcher.BACKLOG).forEach(i -> events.publish(event(i)));
 
     await().until(failure::isDone);
     assertThat(failure.join()).isInstanceOf(SerfException.class);
@@ -150,7 +152,7 @@ class SerfEventsTest {
     await().until(() -> seen.size() == 1);
 
     subscription.cancel(false);
-    IntStream.range(0, 3 * SerfEvents.BACKLOG).forEach(i -> events.publish(event(i)));
+    IntStream.range(0, 3 * EventDispatcher.BACKLOG).forEach(i -> events.publish(event(i)));
 
     assertThat(seen).containsExactly(1);
     assertThat(log.lines()).isEmpty();
@@ -190,7 +192,7 @@ class SerfEventsTest {
     events.publish(event(1));
     await().until(() -> cancelled.getCount() == 0);
 
-    IntStream.range(0, 3 * SerfEvents.BACKLOG).forEach(i -> events.publish(event(i)));
+    IntStream.range(0, 3 * EventDispatcher.BACKLOG).forEach(i -> events.publish(event(i)));
     events.close();
 
     assertThat(seen).containsExactly(1);
@@ -213,7 +215,8 @@ class SerfEventsTest {
 
   @Test
   void tooManyEventsBeforeTheFirstSubscriberAreAllDropped() {
-    IntStream.rangeClosed(0, SerfEvents.MAX_EARLY_EVENTS).forEach(i -> events.publish(event(i)));
+    IntStream.rangeClosed(0, EventDispatcher.MAX_EARLY_EVENTS)
+        .forEach(i -> events.publish(event(i)));
     List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
 
     events.subscribe(event -> seen.add(number(event)));

@@ -1,0 +1,30 @@
+package io.kserf.node.loop;
+
+import io.netty.util.internal.PlatformDependent;
+
+/**
+ * Prevents the warnings that the JVM prints when Netty 4.1 uses {@code sun.misc.Unsafe}. A member
+ * does not need it: UDP packets bypass Netty's buffers, and TCP traffic is light.
+ */
+final class UnsafeWarning {
+  private static final String NO_UNSAFE = "io.netty.noUnsafe";
+
+  /** Belongs to netty-codec, which every protocol on Netty needs but this library does not. */
+  private static final String CODEC = "io/netty/handler/codec/ByteToMessageDecoder.class";
+
+  private UnsafeWarning() {}
+
+  /**
+   * Initializes Netty without {@code Unsafe}. The setting applies to all users of Netty in the JVM,
+   * so this does nothing if the application uses Netty itself or has chosen a setting.
+   */
+  static synchronized void avoid() {
+    if (System.getProperty(NO_UNSAFE) == null
+        && System.getProperty("sun.misc.unsafe.memory.access") == null
+        && PlatformDependent.class.getClassLoader().getResource(CODEC) == null) {
+      System.setProperty(NO_UNSAFE, "true");
+      var _ = PlatformDependent.hasUnsafe(); // Netty reads the property once, here.
+      System.clearProperty(NO_UNSAFE);
+    }
+  }
+}
