@@ -62,11 +62,23 @@
   <build>
     <plugins>
       <plugin>
+        <!-- No module descriptor: Spring has none, and it loads this adapter by reflection. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>io.kserf.spring</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">
-            <!-- Describes the properties for editors. -->
+            <!-- Generates metadata about the properties for IDEs. -->
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
@@ -76,7 +88,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Spring and the members log. -->
+        <!-- Keeps the logs of Spring and the members out of the build output. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

@@ -26,7 +26,19 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The members log. -->
+        <!-- No module descriptor: Stork has none, and it loads this adapter by reflection. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>io.kserf.stork</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- Keeps the logs of the members out of the build output. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
@@ -38,7 +50,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">
-            <!-- Makes KserfConfiguration, and the class that Stork loads. -->
+            <!-- Generates KserfConfiguration and the loader class for Stork. -->
             <path>
               <groupId>io.smallrye.stork</groupId>
               <artifactId>stork-configuration-generator</artifactId>
@@ -48,7 +60,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- With an index, Quarkus finds the provider as a bean. -->
+        <!-- Quarkus needs the index to discover the provider as a bean. -->
         <groupId>io.smallrye</groupId>
         <artifactId>jandex-maven-plugin</artifactId>
       </plugin>

@@ -3,6 +3,7 @@ package io.kserf.spectator;
 import io.kserf.node.GossipCredentials;
 import io.kserf.swim.Keyring;
 import io.kserf.swim.MalformedMessageException;
+import io.kserf.swim.SocketError;
 import io.kserf.swim.wire.Message;
 import io.kserf.swim.wire.StreamCodec;
 import io.kserf.swim.wire.StreamFrameDecoder;
@@ -65,7 +66,7 @@ public final class StreamRequest {
     } catch (SocketTimeoutException e) {
       return connected ? new StreamAnswer.Hung() : new StreamAnswer.Silent();
     } catch (ConnectException e) {
-      return connectFailure(String.valueOf(e.getMessage()));
+      return connectFailure(e);
     } catch (IOException e) {
       // A peer that closes before it has read all resets the connection.
       return connected
@@ -74,11 +75,12 @@ public final class StreamRequest {
     }
   }
 
-  private static StreamAnswer connectFailure(String why) {
-    if (why.contains("refused")) {
-      return new StreamAnswer.Refused();
-    }
-    return why.contains("timed out") ? new StreamAnswer.Silent() : new StreamAnswer.Broken(why);
+  private static StreamAnswer connectFailure(ConnectException e) {
+    return switch (SocketError.of(e)) {
+      case REFUSED -> new StreamAnswer.Refused();
+      case TIMED_OUT -> new StreamAnswer.Silent();
+      default -> new StreamAnswer.Broken(String.valueOf(e.getMessage()));
+    };
   }
 
   private StreamCodec codec(Keyring keyring) {

@@ -227,8 +227,9 @@ class SnapshotFileTest {
           .containsExactly(
               "ERR kserf: snapshot "
                   + path
-                  + " cannot be written: no space left on device. The member goes on and tries"
-                  + " again every 30 s; until then a restart goes back to what was written before");
+                  + " cannot be written: no space left on device. The member keeps running and"
+                  + " retries every 30 s. Until a retry succeeds, a restart uses the last state"
+                  + " that was written");
     }
   }
 
@@ -285,8 +286,8 @@ class SnapshotFileTest {
         .containsExactly(
             "ERR kserf: snapshot "
                 + directory
-                + " cannot be read: not a regular file. The member starts as if it had none and"
-                + " does not touch it (make it a file that this user may read and write, and"
+                + " cannot be read: not a regular file. The member runs without a snapshot and"
+                + " leaves the file unchanged (give this user read and write access to it, and"
                 + " restart)");
   }
 

@@ -118,8 +118,8 @@ class BoundSocketsTest {
           .hasMessage(
               "Failed to create memberlist: could not set up network transport: failed to obtain an"
                   + " address: failed to start TCP listener on \"127.71.3.2\" port %1$d: listen tcp"
-                  + " 127.71.3.2:%1$d: bind: address already in use (another process has it: stop"
-                  + " that one, or bind to another port)",
+                  + " 127.71.3.2:%1$d: bind: address already in use (another process is using it:"
+                  + " stop that process, or bind to another port)",
               port);
     }
   }
