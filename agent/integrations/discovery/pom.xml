@@ -31,7 +31,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The members log. -->
+        <!-- Keeps the logs of the members out of the build output. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
@@ -43,7 +43,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The tests of the examples call the same servers. -->
+            <!-- The tests of the examples reuse these test servers. -->
             <goals>
               <goal>test-jar</goal>
             </goals>

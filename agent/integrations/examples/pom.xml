@@ -13,7 +13,7 @@
   <name>Kserf: examples of an embedded member</name>
 
   <properties>
-    <!-- To be read and copied, not to be depended on. -->
+    <!-- Examples are meant to be copied, so they are not published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
   </properties>
@@ -33,7 +33,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The programs log and print, as they should. -->
+        <!-- Keeps the output of the programs out of the build output. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

@@ -41,7 +41,7 @@
       <artifactId>spring-cloud-starter-loadbalancer</artifactId>
     </dependency>
     <dependency>
-      <!-- With it the load balancer sends a failed GET to another server. -->
+      <!-- Lets the load balancer retry a failed GET on another server. -->
       <groupId>org.springframework.retry</groupId>
       <artifactId>spring-retry</artifactId>
       <version>${spring-retry.version}</version>
@@ -52,7 +52,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Comes with every HTTP client, and the load balancer needs it. -->
+      <!-- The load balancer needs this. Applications get it with their HTTP client. -->
       <groupId>org.springframework</groupId>
       <artifactId>spring-web</artifactId>
       <scope>test</scope>

@@ -13,7 +13,7 @@
   <name>Kserf: example of a client with Quarkus</name>
 
   <properties>
-    <!-- To be read and copied, not to be depended on. -->
+    <!-- Examples are meant to be copied, so they are not published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
   </properties>

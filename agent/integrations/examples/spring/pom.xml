@@ -13,7 +13,7 @@
   <name>Kserf: example of a client with Spring</name>
 
   <properties>
-    <!-- To be read and copied, not to be depended on. -->
+    <!-- Examples are meant to be copied, so they are not published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
   </properties>
@@ -56,7 +56,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Classes are elsewhere in the jar that java -jar runs. -->
+        <!-- The executable JAR stores classes where the tests cannot load them. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
@@ -64,7 +64,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Makes a jar that java -jar runs. -->
+        <!-- Builds an executable JAR. -->
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
         <version>${spring-boot.version}</version>

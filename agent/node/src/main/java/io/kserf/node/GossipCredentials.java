@@ -3,13 +3,13 @@ package io.kserf.node;
 import io.kserf.swim.Keyring;
 
 /**
- * The label and the keys that a cluster's members share; the user gives them to the check.
+ * The label and the keys that the members of a cluster share.
  *
- * @param label empty for none
- * @param keyring disabled for clusters in clear
+ * @param label empty if the cluster has no label
+ * @param keyring disabled if the cluster is not encrypted
  */
 public record GossipCredentials(String label, Keyring keyring) {
-  /** The fingerprint of the primary key. */
+  /** Returns the fingerprint of the primary key. */
   public String primaryFingerprint() {
     return Keyring.fingerprint(keyring.primary());
   }

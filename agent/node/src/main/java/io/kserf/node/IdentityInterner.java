@@ -7,16 +7,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Shares the names, addresses and tags of known members between all members of this process that
- * get the same {@code IdentityInterner} with {@link SerfConfig#identities}. Without it each member
- * has its own copy.
+ * Shares the names, addresses and tags of known members among all members in this process that pass
+ * the same instance to {@link SerfConfig#identities}. Otherwise, each member keeps its own copy.
  *
- * <p>An identity that no member uses any more is dropped. Safe for use by several threads.
+ * <p>An identity is dropped once no member uses it. This class is thread-safe.
  */
 public final class IdentityInterner implements Identities {
   private static final int MIN_CLEAN_UP_SIZE = 64;
 
-  /** By name: {@link HashMap} copes with colliding strings, as they are comparable. */
+  /** Keyed by name. {@link HashMap} withstands hash collisions because strings are comparable. */
   private final Map<String, WeakReference<Identity>> identities = new HashMap<>();
 
   private int cleanUpAtSize = MIN_CLEAN_UP_SIZE;
@@ -35,7 +34,7 @@ public final class IdentityInterner implements Identities {
     return identity;
   }
 
-  /** How many identities are in use or not yet garbage-collected. */
+  /** Returns the number of identities that have not been garbage-collected. */
   synchronized int size() {
     identities.values().removeIf(reference -> reference.get() == null);
     return identities.size();

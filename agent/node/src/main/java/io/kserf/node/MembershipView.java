@@ -11,19 +11,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster as one member sees it at one moment.
+ * The cluster as one member sees it at one point in time.
  *
- * @param members all members that it knows, in every status, itself included
- * @param changes the differences from the previous view, at most one for each member; empty in the
- *     first view
+ * @param members all known members in any status, including the local member
+ * @param changes the differences from the previous view, at most one per member; empty in the first
+ *     view
  */
 public record MembershipView(List<SerfMember> members, List<Change> changes) {
 
   /**
-   * How one member changed between two views. If it changed more than once, for instance failed and
-   * returned, this is the overall change.
+   * How one member changed between two views. If the member changed more than once, for example by
+   * failing and rejoining, this is the net change.
    *
-   * @param member as it is now or, if it was reaped ({@link Kind#REAP}), as it was before
+   * @param member the current state of the member, or its last state if it was {@linkplain
+   *     Kind#REAP reaped}
    */
   public record Change(Kind kind, SerfMember member) {}
 
@@ -75,7 +76,7 @@ public record MembershipView(List<SerfMember> members, List<Change> changes) {
     return member.isAlive() || member.status() == MemberStatus.LEAVING;
   }
 
-  /** The members that are alive, including unreachable ones. */
+  /** Returns the members that are alive, including unreachable members. */
   public List<SerfMember> alive() {
     return members.stream().filter(SerfMember::isAlive).toList();
   }

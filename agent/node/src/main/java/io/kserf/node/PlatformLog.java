@@ -5,8 +5,8 @@ import java.lang.System.Logger;
 import java.util.function.Supplier;
 
 /**
- * Sends the engine's log to Java's {@code System.Logger}, which an application can redirect to its
- * own.
+ * Forwards the engine's log to a {@link System.Logger}, which an application can redirect to its
+ * own logging framework.
  */
 public record PlatformLog(Logger logger) implements Log {
 

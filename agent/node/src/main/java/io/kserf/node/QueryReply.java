@@ -4,22 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A reply to a {@link Query}. */
 public sealed interface QueryReply {
-  /** The name of the member that sent it. */
+  /** Returns the name of the member that sent this reply. */
   String from();
 
   /**
-   * The member has received the query, and is one of its targets. Sent only if requested, see
-   * {@link io.kserf.serf.QueryParams#requestAck}.
+   * Confirms that a targeted member has received the query. Members send acks only if the query
+   * {@linkplain io.kserf.serf.QueryParams#requestAck requests} them.
    */
   record Ack(String from) implements QueryReply {}
 
   /**
-   * The answer of the application on that member.
+   * The response of the application on a member.
    *
-   * @param payload shared by all readers of the query's replies: do not modify it
+   * @param payload shared by all readers of the query's replies, so it must not be modified
    */
   record Response(String from, byte[] payload) implements QueryReply {
-    /** The payload as UTF-8. */
+    /** Returns the payload decoded as UTF-8. */
     public String text() {
       return new String(payload, UTF_8);
     }

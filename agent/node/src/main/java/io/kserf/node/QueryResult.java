@@ -8,11 +8,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The replies to a query, in the order of arrival. Immutable, except for the byte arrays: do not
- * modify them.
+ * The replies to a query, in order of arrival. The collections are immutable, and the byte arrays
+ * must not be modified.
  *
- * @param acks names of the members that have acknowledged it; empty if acks were not requested
- * @param responses the answers by the names of the members that sent them
+ * @param acks the names of the members that acknowledged the query; empty unless acks were
+ *     requested
+ * @param responses the response of each member, by member name
  */
 public record QueryResult(Set<String> acks, Map<String, byte[]> responses) {
 
@@ -33,7 +34,7 @@ public record QueryResult(Set<String> acks, Map<String, byte[]> responses) {
     return new QueryResult(acks, responses);
   }
 
-  /** The responses as UTF-8. */
+  /** Returns the responses decoded as UTF-8. */
   public Map<String, String> texts() {
     var texts = new LinkedHashMap<String, String>();
     responses.forEach(

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a cluster, to embed in an application.
+ * A cluster member that is embedded in an application.
  *
  * <pre>{@code
  * try (var serf = Serf.create(SerfConfig.lan().name("web1").bind("10.0.0.1:7946").tag("role", "web"))) {
@@ -36,15 +36,16 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Thread-safe. Methods that say "blocks" wait for the cluster, usually for a few seconds. The
- * others wait only for the member's event loop, usually for less than a millisecond. Methods that
- * block throw an {@link IllegalStateException} on the event loop itself, where of the application's
- * code only {@link SerfConfig#log} and {@link SerfConfig#telemetry} run.
+ * <p>This class is thread-safe. Methods that are documented to block wait for the cluster, usually
+ * for a few seconds. All other methods only wait for the member's event loop, usually for less than
+ * a millisecond. Blocking methods throw an {@link IllegalStateException} if they are called on the
+ * event loop. The only application code that runs there is the {@link SerfConfig#log} and the
+ * {@link SerfConfig#telemetry}.
  *
- * <p>If the cluster or this member rejects a call, it throws a {@link SerfException}, with Serf's
- * message where Serf has one. After {@link #close()} every call does, except {@link #state()},
- * {@link #stopped()}, {@link #awaitStop()}, those that subscribe, and close itself. If a thread is
- * interrupted while it waits, it gets a SerfException, with its interrupt status set.
+ * <p>A rejected call throws a {@link SerfException}, with Serf's message where one exists. After
+ * {@link #close()}, every call is rejected except {@link #state()}, {@link #stopped()}, {@link
+ * #awaitStop()}, subscriptions and further calls to close. A thread that is interrupted while it
+ * waits gets a {@code SerfException} and keeps its interrupt status.
  */
 public final class Serf implements AutoCloseable {
   private final NettyShell shell;
@@ -58,36 +59,36 @@ public final class Serf implements AutoCloseable {
   }
 
   /**
-   * Binds and starts a member, which is alone in its cluster until it joins. Blocks until it is
-   * bound. Resolves host names in {@link SerfConfig#bind} and {@link SerfConfig#advertise} on the
-   * calling thread.
+   * Binds the sockets and starts a member, which is alone in its cluster until it joins other
+   * members. Host names in {@link SerfConfig#bind} and {@link SerfConfig#advertise} are resolved on
+   * the calling thread.
    *
-   * @throws SerfException if the config is invalid or the address cannot be bound; then nothing
-   *     keeps running
+   * @throws SerfException if the configuration is invalid or the address cannot be bound. In that
+   *     case, nothing is left running
    */
   public static Serf create(SerfConfig config) {
     return new Serf(NettyShell.start(config));
   }
 
-  /** As {@link #join(Collection, boolean)} without replay. */
+  /** Like {@link #join(Collection, boolean)}, without replaying earlier events. */
   public int join(Collection<String> addresses) {
     return join(addresses, false);
   }
 
   /**
-   * Joins the cluster of the members at these addresses. One answer is enough; more addresses help
-   * to reunite a cluster that was split. Blocks until all addresses have answered or failed, but at
-   * most two seconds after the first answer: an address without an answer takes ten seconds to
-   * fail. Later answers are still merged.
+   * Joins the cluster of the members at these addresses. One response is enough, but more addresses
+   * help to reunite a partitioned cluster. Blocks until every address has responded or failed,
+   * which takes ten seconds for a silent address. After the first response, this method waits at
+   * most two more seconds, and later responses are merged in the background.
    *
-   * <p>Names are resolved by the system, all at the same time. Every address of a name is tried;
-   * one that does not answer delays the next by at most 250 ms.
+   * <p>Host names are resolved concurrently by the system resolver. Every address of a name is
+   * tried, and a silent address delays the next one by at most 250 ms.
    *
-   * @param addresses {@code [name/]host[:port]}, IPv6 with a port in brackets; the default port is
-   *     the one that is bound here
-   * @param replay whether to deliver user events from before the join
-   * @return how many addresses have answered, this member's own included if it is listed
-   * @throws SerfException if none has answered, with the reason for each, or if this member has
+   * @param addresses {@code [name/]host[:port]}, with brackets around an IPv6 address if a port
+   *     follows. The default port is this member's port
+   * @param replay whether to deliver user events that were sent before the join
+   * @return the number of addresses that responded, including this member's own if it is listed
+   * @throws SerfException if no address responded, with the reason for each, or if this member has
    *     left
    */
   public int join(Collection<String> addresses, boolean replay) {
@@ -109,16 +110,17 @@ public final class Serf implements AutoCloseable {
     throw new SerfException(String.valueOf(failure.getMessage()), failure);
   }
 
-  /** As {@link #addSeeds(Collection, boolean)} without replay. */
+  /** Like {@link #addSeeds(Collection, boolean)}, without replaying earlier events. */
   public void addSeeds(Collection<String> addresses) {
     addSeeds(addresses, false);
   }
 
   /**
-   * Adds addresses to those of {@link SerfConfig#seeds}; returns at once. Without {@link
-   * SerfConfig#rejoinForever} this member stops trying them when it knows another member.
+   * Adds addresses to the {@linkplain SerfConfig#seeds seeds} and returns immediately. If {@link
+   * SerfConfig#rejoinForever} is off, this member stops trying the seeds once it knows another
+   * member.
    *
-   * @param replay whether to deliver user events from before the first contact
+   * @param replay whether to deliver user events that were sent before the first contact
    */
   public void addSeeds(Collection<String> addresses, boolean replay) {
     var copy = List.copyOf(addresses);
@@ -126,23 +128,23 @@ public final class Serf implements AutoCloseable {
   }
 
   /**
-   * Leaves the cluster, so that other members do not report a failure. Blocks until the leave is
-   * announced and had time to spread: a second or two by default. The member stays bound and
-   * answers until {@link #close()}, but cannot join again.
+   * Leaves the cluster, so that other members do not report a failure. Blocks until the leave has
+   * had time to propagate, which takes a second or two by default. The member keeps responding
+   * until {@link #close()}, but cannot join again.
    *
-   * @throws SerfException if it is leaving already
+   * @throws SerfException if this member is already leaving
    */
   public void leave() {
     loop.<Void>await(instance::leave);
   }
 
   /**
-   * Stops at once, without announcing a leave: call {@link #leave()} first for a graceful end.
-   * Returns when all sockets and threads of this member are closed. Idempotent, and not
-   * interruptible.
+   * Stops this member without announcing a leave. For a graceful shutdown, call {@link #leave()}
+   * first. Returns when all sockets and threads of this member are closed. This method is
+   * idempotent and ignores interrupts.
    *
-   * <p>Calls that wait for the cluster fail, and so do queries that are still open. Subscribers get
-   * the events that are queued for them and then {@code onComplete}, on their own threads.
+   * <p>Blocked calls and open queries fail. Subscribers receive their queued events, followed by
+   * {@code onComplete}.
    */
   @Override
   public void close() {
@@ -150,70 +152,74 @@ public final class Serf implements AutoCloseable {
   }
 
   /**
-   * Completes when this member has stopped: with an empty text after {@link #close()}, else with
-   * the reason. The only reason is a name conflict: another member has the same name and has won
-   * the cluster's vote ({@link SerfConfig#nameConflictResolution}).
+   * Returns a stage that completes when this member has stopped. It completes normally after {@link
+   * #close()}. It fails with a {@link SerfException} if the member stopped because it lost a
+   * {@linkplain SerfConfig#nameConflictResolution name conflict}.
    */
   public CompletionStage<Void> stopped() {
     return shell.stopped();
   }
 
-  /** Blocks until this member has stopped, and returns the reason as {@link #stopped()} does. */
+  /**
+   * Blocks until this member has stopped.
+   *
+   * @throws SerfException if the member stopped because it lost a name conflict
+   */
   public void awaitStop() {
     loop.requireOtherThread();
     EngineEventLoop.awaitResult(shell.stopped());
   }
 
-  /** This member as it sees itself. */
+  /** Returns this member's own entry in the member list. */
   public SerfMember localMember() {
     return loop.call(instance::localMember);
   }
 
   /**
-   * All known members in every status, this one included, in the order in which they became known.
-   * Returns the same list until something changes. To follow changes use {@link #watchMembers()},
-   * which misses none.
+   * Returns all known members in any status, including this member, in the order in which they were
+   * discovered. The same list is returned until something changes. To follow changes without
+   * missing any, use {@link #watchMembers()}.
    */
   public List<SerfMember> members() {
     return shell.members();
   }
 
-  /** A member in any status; empty if the name is unknown. */
+  /** Returns the member with this name, in any status. */
   public Optional<SerfMember> member(String name) {
     return loop.call(() -> Optional.ofNullable(instance.member(name)));
   }
 
-  /** Publishes the members: the current state first, then each change. */
+  /** Returns a publisher of the current members and of every later change. */
   public MembershipPublisher watchMembers() {
     return new MembershipPublisher(shell.memberChanges, shell::members);
   }
 
   /**
-   * Events, coalesced as configured. A query's deadline is in {@link System#nanoTime()}, and its
-   * responder is thread-safe.
+   * Returns a publisher of events, which are coalesced as configured. The deadline of a received
+   * query is a {@link System#nanoTime()} value, and its responder is thread-safe.
    */
   public SerfEvents events() {
     return new SerfEvents(shell.events);
   }
 
-  /** As {@link #events()}, but as they happen, before coalescing. */
+  /** Like {@link #events()}, but without coalescing. */
   public SerfEvents rawEvents() {
     return new SerfEvents(shell.rawEvents);
   }
 
-  /** Whether this member has encryption keys. */
+  /** Returns whether this member has encryption keys. */
   public boolean isEncrypted() {
     return loop.call(shell.keyring::isEnabled);
   }
 
   /**
-   * Sends an event to all members, this one included. Nearly all members receive it, once, within
-   * about a second; gossip does not guarantee delivery. To know which members have received it,
-   * send a {@link #query}.
+   * Sends an event to all members, including this member. Nearly all members receive it exactly
+   * once within about a second, but gossip does not guarantee delivery. To find out which members
+   * have received a message, send a {@link #query} instead.
    *
-   * @param payload together with the name at most {@link SerfConfig#userEventSizeLimit} bytes, 512
-   *     by default
-   * @param coalesce whether receivers may drop all but the newest event of this name
+   * @param payload limited, together with the name, to {@link SerfConfig#userEventSizeLimit} bytes
+   *     (512 by default)
+   * @param coalesce whether receivers may drop all but the newest event with this name
    */
   public void userEvent(String name, byte[] payload, boolean coalesce) {
     byte[] payloadCopy = payload.clone();
@@ -221,11 +227,11 @@ public final class Serf implements AutoCloseable {
   }
 
   /**
-   * As {@link #userEvent(String, byte[], boolean)}, but does not wait for the event loop. So a
-   * burst of events needs fewer packets. Events are sent in the order of these calls.
+   * Like {@link #userEvent(String, byte[], boolean)}, but does not wait for the event loop, so a
+   * burst of events needs fewer packets. Events are sent in the order of the calls.
    *
-   * @return the Lamport time of the event. It completes on the event loop: dependent stages must
-   *     not block
+   * @return a future for the Lamport time of the event. It completes on the event loop, so
+   *     dependent stages must not block
    */
   public CompletableFuture<Long> userEventAsync(String name, byte[] payload, boolean coalesce) {
     byte[] payloadCopy = payload.clone();
@@ -233,22 +239,23 @@ public final class Serf implements AutoCloseable {
   }
 
   /**
-   * Sends an event to some members only, and returns at once. The returned {@link Query} collects
-   * the acks:
+   * Sends an event to selected members, and returns immediately. The returned {@link Query}
+   * collects the acks:
    *
    * <pre>{@code
    * var prod = QueryParams.DEFAULT.tag("env", "^prod$");
    * Set<String> acks = serf.userEvent("deploy", payload, prod).awaitAcks(List.of("web1", "web2")).acks();
    * }</pre>
    *
-   * <p>Members receive it as a user event, once, and never coalesced. Members that run Serf instead
-   * of Kserf receive a query with that name; the result includes their responses. An ack means that
-   * the event has arrived, not that it was handled. Members that join later do not receive it.
+   * <p>Members receive it once, as a user event that is never coalesced. Members that run Serf
+   * instead of Kserf receive a query with the same name, and the result includes their responses.
+   * An ack means that the event has arrived, not that it has been handled. Members that join later
+   * do not receive the event.
    *
-   * @param name not with the prefix {@code _serf_}
-   * @param payload as for {@link #userEvent(String, byte[], boolean)}, and together with the target
-   *     at most {@link SerfConfig#querySizeLimit} bytes
-   * @param target selects the members, and says how long to wait for acks, which are always
+   * @param name must not start with {@code _serf_}
+   * @param payload limited like that of any user event and, together with the target, to {@link
+   *     SerfConfig#querySizeLimit} bytes
+   * @param target selects the members and sets how long to wait for acks, which are always
    *     requested
    */
   public Query userEvent(String name, byte[] payload, QueryParams target) {
@@ -261,13 +268,14 @@ public final class Serf implements AutoCloseable {
   }
 
   /**
-   * Sends a query to the cluster, this member included, and returns at once. Members receive a
-   * {@link io.kserf.serf.ClusterEvent.Query}. The returned {@link Query} collects their responses.
+   * Sends a query to the cluster, including this member, and returns immediately. Members receive a
+   * {@link io.kserf.serf.ClusterEvent.Query}, and the returned {@link Query} collects their
+   * responses.
    *
-   * @param name not with the prefix {@code _serf_}, which Serf reserves; only {@code _serf_ping}
-   *     without a payload is allowed, and all members acknowledge it
-   * @param payload with its envelope at most {@link SerfConfig#querySizeLimit} bytes, 1,024 by
-   *     default
+   * @param name must not start with {@code _serf_}, which Serf reserves. The exception is {@code
+   *     _serf_ping} without a payload, which all members acknowledge
+   * @param payload limited, together with its envelope, to {@link SerfConfig#querySizeLimit} bytes
+   *     (1,024 by default)
    */
   public Query query(String name, byte[] payload, QueryParams params) {
     byte[] payloadCopy = payload.clone();
@@ -278,7 +286,7 @@ public final class Serf implements AutoCloseable {
   }
 
   /**
-   * Replaces all tags. Blocks until the change has spread.
+   * Replaces all tags. Blocks until the change has been broadcast.
    *
    * @param tags at most 512 bytes when encoded
    */
@@ -288,48 +296,51 @@ public final class Serf implements AutoCloseable {
   }
 
   /**
-   * Marks a failed member as left, so that the cluster stops trying to reach it. Blocks until this
-   * has spread. If the member is alive, it refutes this.
+   * Marks a failed member as left, so that the cluster stops trying to reach it. Blocks until the
+   * change has been broadcast. A member that is alive refutes the change.
    *
-   * @param prune whether all members forget it at once
+   * @param prune whether all members also remove it from their lists immediately
    */
   public void forceLeave(String name, boolean prune) {
     loop.<Void>await(done -> instance.forceLeave(name, prune, done));
   }
 
   /**
-   * Adds a key to every member's keyring. To change the key of a cluster, install the new one, then
-   * call {@link #useKey}, then {@link #removeKey} for the old one. Continue only if the result's
-   * error is empty: a member without the new key cannot decrypt messages of members that use it.
-   * Blocks until all members have answered or the query times out.
+   * Adds a key to every member's keyring. Blocks until all members have responded or the query
+   * times out.
    *
-   * @param key base64 of 16, 24 or 32 bytes
+   * <p>To rotate the key of a cluster, install the new key, call {@link #useKey}, and then call
+   * {@link #removeKey} for the old key. Continue only if each step succeeds, because a member
+   * without the new key cannot decrypt messages from the members that use it.
+   *
+   * @param key 16, 24 or 32 bytes in base64
    */
   public KeyResult installKey(String key) {
     return loop.await(done -> instance.installKey(key, done));
   }
 
-  /** Makes an installed key the primary one, which encrypts. Blocks as {@link #installKey}. */
+  /** Makes an installed key the primary key, which encrypts. Blocks like {@link #installKey}. */
   public KeyResult useKey(String key) {
     return loop.await(done -> instance.useKey(key, done));
   }
 
-  /** Removes a key. The primary one cannot be removed. Blocks as {@link #installKey}. */
+  /** Removes a key other than the primary key. Blocks like {@link #installKey}. */
   public KeyResult removeKey(String key) {
     return loop.await(done -> instance.removeKey(key, done));
   }
 
   /**
-   * Replaces the keys and cleartext settings of this member only, at once. Use it to turn
-   * encryption on or off in a running cluster, see {@link SerfConfig#clear}. The keys survive a
-   * restart only with a keyring file; the cleartext settings never do. Blocks until the keyring
+   * Replaces the keys and cleartext settings of this member only. Use it to turn encryption on or
+   * off in a running cluster, as described at {@link SerfConfig#clear}. The keys survive a restart
+   * only if there is a keyring file, and the cleartext settings never do. Blocks until the keyring
    * file is written.
    *
-   * @param keys base64 of 16, 24 or 32 bytes, the primary first; empty turns encryption off
-   * @param acceptClear whether to accept clear messages as well
-   * @param sendClear whether this member sends clear messages; requires {@code acceptClear}
-   * @throws SerfException if a key has a wrong size, or if the keyring file would be empty or
-   *     cannot be written; then nothing changes
+   * @param keys 16, 24 or 32 bytes each in base64, primary key first. An empty list turns
+   *     encryption off
+   * @param acceptClear whether to also accept unencrypted messages
+   * @param sendClear whether to send unencrypted messages; requires {@code acceptClear}
+   * @throws SerfException if a key has the wrong size, or if the keyring file would be empty or
+   *     cannot be written. In that case, nothing changes
    */
   public void setEncryption(List<String> keys, boolean acceptClear, boolean sendClear) {
     if (keys.isEmpty() && shell.config.keyringFile != null) {
@@ -340,43 +351,43 @@ public final class Serf implements AutoCloseable {
     loop.<Void>await(done -> instance.setEncryption(decoded, acceptClear, sendClear, done));
   }
 
-  /** The installed keys, and how many members have each. Blocks as {@link #installKey}. */
+  /** Returns the installed keys and how many members have each. Blocks like {@link #installKey}. */
   public KeyResult listKeys() {
     return loop.await(instance::listKeys);
   }
 
-  /** The life cycle state of this member. */
+  /** Returns the lifecycle state of this member. */
   public SerfState state() {
     return shell.isStopping() ? SerfState.SHUTDOWN : loop.call(instance::state);
   }
 
-  /** Serf's {@code stats}, section {@code serf}. */
+  /** Returns the {@code serf} section of Serf's {@code stats} command. */
   public Map<String, String> stats() {
     return loop.call(instance::stats);
   }
 
   /**
-   * Members that this one has reached only by UDP or only by TCP in the last five minutes. Probably
-   * a firewall blocks the other.
+   * Returns the members that were reachable only over UDP or only over TCP in the last five
+   * minutes.
    */
   public List<TransportFailure> transportFailures() {
     return loop.call(instance::transportFailures);
   }
 
-  /** The numbers of queued broadcasts. */
+  /** Returns the number of broadcasts in each queue. */
   public QueueDepths queueDepths() {
     return loop.call(instance::queueDepths);
   }
 
   /**
-   * Whether this member is alone, and still tries members that it knew before, such as those of its
-   * snapshot. It does so for a week.
+   * Returns whether this member is alone and still trying to reach members that it knew before,
+   * such as those in its snapshot. It keeps trying for a week.
    */
   public boolean isRejoining() {
     return loop.call(instance::isRejoining);
   }
 
-  /** The network coordinate of a member as known here, or null. */
+  /** Returns the last known network coordinate of a member, or null if there is none. */
   public @Nullable Coordinate coordinate(String name) {
     return loop.call(() -> instance.coordinate(name));
   }

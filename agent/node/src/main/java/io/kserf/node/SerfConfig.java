@@ -10,8 +10,8 @@ import io.kserf.swim.AllowedSources;
 import io.kserf.swim.Cidr;
 import io.kserf.swim.Log;
 import io.kserf.swim.Pacing;
-import io.kserf.swim.SwimConfig.Profile;
 import io.kserf.swim.SwimConfig;
+import io.kserf.swim.SwimConfig.Profile;
 import io.kserf.swim.Telemetry;
 import io.kserf.swim.WireOptions;
 import io.kserf.swim.table.Identities;
@@ -26,31 +26,30 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a member, with Serf's names and defaults. Immutable: every method returns a
- * changed copy, so one config can be the base of many members.
+ * The configuration of a member, with Serf's names and defaults. It is immutable: every method
+ * returns a modified copy, so many members can share a base configuration.
  *
  * <pre>{@code
  * SerfConfig.lan().name("web1").bind("10.0.0.1:7946").tag("role", "webserver")
  * }</pre>
  *
- * <p>Only the profile is required. In production, also set a name, an address to bind, and tags for
- * the member's role. With {@link #snapshot} and {@link #seeds} the member finds its cluster by
- * itself. {@link #encryptKey} keeps other hosts out. All members of a cluster need the same
- * profile, key and {@link #label}.
+ * <p>Only the profile is required. In production, also set a name, a bind address and tags. With
+ * {@link #snapshot} and {@link #seeds}, the member finds its cluster automatically, and {@link
+ * #encryptKey} keeps other hosts out. All members of a cluster need the same profile, key and
+ * {@link #label}.
  *
- * <p>The methods here reject malformed text. {@link Serf#create} checks ranges and combinations.
- * Both throw a {@link SerfException} that names the key, the value and what is allowed, with Serf's
- * message where Serf has one.
+ * <p>These methods reject malformed values, and {@link Serf#create} checks ranges and combinations.
+ * Both throw a {@link SerfException} that names the setting and the allowed values.
  */
 public final class SerfConfig implements Cloneable {
-  /** Serf's port for gossip, UDP and TCP. */
+  /** Serf's default gossip port, for both UDP and TCP. */
   public static final int DEFAULT_PORT = HostPort.DEFAULT_PORT;
 
   private static final int MIN_PROTOCOL = 2;
   private static final int MAX_PROTOCOL = 5;
   private static final int MAX_LABEL_BYTES = 255;
 
-  // Only `with` changes these fields, on a new copy.
+  // These fields are only changed by with(), on a new copy.
   private Profile profile;
   private @Nullable Duration failureTimeout;
   String name = "";
@@ -92,39 +91,40 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
-   * Timing for members in one data centre, the usual choice: a crash is noticed within seconds, and
-   * events reach all members within a second.
+   * Uses timing for members in one data center, which is the usual choice. A crash is detected
+   * within seconds, and events reach all members within a second.
    */
   public static SerfConfig lan() {
     return new SerfConfig(Profile.LAN);
   }
 
-  /** Timing for members that are far from each other: slower, with longer timeouts. */
+  /** Uses slower timing with longer timeouts, for members that are far apart. */
   public static SerfConfig wan() {
     return new SerfConfig(Profile.WAN);
   }
 
-  /** Timing for members on one machine, as in tests: fast, with short timeouts. */
+  /** Uses fast timing with short timeouts, for members on one machine, as in tests. */
   public static SerfConfig local() {
     return new SerfConfig(Profile.LOCAL);
   }
 
   /**
-   * Timing for up to about 50 members in one good network: a crash is noticed within a second. Serf
-   * has no such profile.
+   * Uses timing for up to about 50 members on a reliable network. A crash is detected within a
+   * second. Serf has no such profile.
    */
   public static SerfConfig fast() {
     return new SerfConfig(Profile.FAST);
   }
 
-  /** Replaces only the timing. */
+  /** Replaces the timing and keeps all other settings. */
   public SerfConfig profile(Profile profile) {
     return with(c -> c.profile = profile);
   }
 
   /**
-   * How long a member must show no sign of life before it fails, unless its process has exited. The
-   * profile has the default: 5 s for LAN. The shortest value in a cluster decides for all members.
+   * Sets how long a member must be unresponsive before it is declared failed, unless its process
+   * has exited. The default depends on the profile: 5 s for LAN. The shortest value in a cluster
+   * applies to all members.
    */
   public SerfConfig failureTimeout(Duration timeout) {
     SettingsValidator.requirePositive("failure timeout", timeout);
@@ -132,18 +132,18 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
-   * This member's name: unique in the cluster, and the same after a restart. The host's name by
-   * default. For duplicate names see {@link #nameConflictResolution}.
+   * Sets this member's name, which must be unique in the cluster and stable across restarts. The
+   * default is the host name. See also {@link #nameConflictResolution}.
    */
   public SerfConfig name(String name) {
     return with(c -> c.name = name);
   }
 
   /**
-   * The address to listen at, UDP and TCP: {@code host[:port]}, IPv6 with a port in brackets. The
-   * default port is 7946. Port 0 selects a free port, which {@link Serf#localMember()} returns. By
-   * default the member binds {@code 0.0.0.0:7946} and advertises the first private address of this
-   * host.
+   * Sets the UDP and TCP address to listen on, as {@code host[:port]}, with brackets around an IPv6
+   * address if a port follows. Port 0 selects a free port, which {@link Serf#localMember()}
+   * reports. By default, the member binds {@code 0.0.0.0:7946} and advertises the first private
+   * address of this host.
    */
   public SerfConfig bind(String hostPort) {
     var parsed = HostPort.parse("bind", hostPort, DEFAULT_PORT);
@@ -151,8 +151,8 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
-   * The address at which other members reach this one, {@code host[:port]}. Set it if it is not the
-   * bound address, for example behind a port mapping.
+   * Sets the {@code host[:port]} at which other members reach this member. Set it if it differs
+   * from the bound address, for example behind a port mapping.
    */
   public SerfConfig advertise(String hostPort) {
     var parsed = HostPort.parse("advertise", hostPort, DEFAULT_PORT);
@@ -167,8 +167,8 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
-   * Replaces all tags. All members see them; {@link Serf#setTags} changes them later. At most 512
-   * bytes when encoded.
+   * Replaces all tags, which may take at most 512 bytes when encoded. All members can see the tags.
+   * To change them at run time, use {@link Serf#setTags}.
    */
   public SerfConfig tags(Map<String, String> tags) {
     var copied = Map.copyOf(tags);
@@ -176,8 +176,8 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
-   * Encrypts gossip with one key (AES-GCM): base64 of 16, 24 or 32 bytes, as {@code serf keygen}
-   * prints it. Members without the key cannot join, and their messages are dropped. An empty text
+   * Encrypts gossip with one AES-GCM key of 16, 24 or 32 bytes in base64, as printed by {@code serf
+   * keygen}. Members without the key cannot join, and their messages are dropped. An empty string
    * turns encryption off.
    */
   public SerfConfig encryptKey(String base64) {
@@ -188,20 +188,22 @@ public final class SerfConfig implements Cloneable {
     }
   }
 
-  /** As {@link #encryptKey} with several keys. The first one encrypts; all are tried to decrypt. */
+  /**
+   * Like {@link #encryptKey}, with several keys. The first key encrypts, and any key may decrypt.
+   */
   public SerfConfig keys(List<byte[]> keys) {
     var copied = keys.stream().map(byte[]::clone).toList();
     return with(c -> c.keys = copied);
   }
 
   /**
-   * Allows clear messages although there are keys, to turn encryption on or off in a running
-   * cluster. Turn it on in these steps, and off in the reverse order: no keys; keys, with clear
-   * messages sent and accepted; encrypted messages sent, clear ones accepted; no clear messages.
-   * Members understand each other if they are at most one step apart.
+   * Allows unencrypted messages even though there are keys, so that a running cluster can turn
+   * encryption on or off. Members can communicate if they are at most one of these steps apart: (1)
+   * no keys; (2) keys, with cleartext sent and accepted; (3) cleartext only accepted; (4) no
+   * cleartext.
    *
-   * @param accept whether to accept clear messages as well
-   * @param send whether this member sends clear messages; requires {@code accept}
+   * @param accept whether to also accept unencrypted messages
+   * @param send whether to send unencrypted messages; requires {@code accept}
    */
   public SerfConfig clear(boolean accept, boolean send) {
     return with(
@@ -212,44 +214,43 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
-   * Keeps the keys in this file: a JSON list of base64 keys, primary first. It must exist. It is
-   * read at start, and rewritten (mode 0600) when the cluster changes its keys.
+   * Stores the keys in an existing file that contains a JSON list of base64 keys, primary key
+   * first. The file is read at startup, and rewritten with mode 0600 when the keys change.
    */
   public SerfConfig keyringFile(Path file) {
     return with(c -> c.keyringFile = file);
   }
 
   /**
-   * Records the living members and the Lamport clocks in this file, so that the member finds its
-   * cluster again after a restart. The file need not exist yet. HashiCorp's serf uses the same
-   * format. If the file cannot be read or written, this is logged, and the member runs without it.
+   * Records the alive members and the Lamport clocks in this file, so that the member can rejoin
+   * its cluster after a restart. The file is created if needed, in the same format as Serf's. If it
+   * cannot be read or written, the member logs the error and runs without it.
    */
   public SerfConfig snapshot(Path file) {
     return with(c -> c.snapshot = file);
   }
 
   /**
-   * Whether a member rejoins its cluster at start although its {@link #snapshot} ends with a leave.
-   * Off by default: after a leave, a member stays away until it is instructed to join.
+   * Sets whether the member rejoins its cluster at startup even if its {@link #snapshot} ends with
+   * a leave. Off by default, so a member that has left stays out until it is told to join.
    */
   public SerfConfig rejoinAfterLeave(boolean on) {
     return with(c -> c.rejoinAfterLeave = on);
   }
 
   /**
-   * Addresses of members of the cluster: {@code [name/]host[:port]}, where a host name stands for
-   * all its IP addresses. While no member is alive at one of these addresses, this member tries it
-   * in the background, for as long as it runs. If this member is alone, it tries after a second or
-   * two, later every minute. Otherwise it tries after 30 s ({@link #reconnectInterval}), later only
-   * every 5 to 10 minutes. Members that have left are not tried. User events from before the first
-   * contact are not delivered.
+   * Sets addresses that this member keeps trying in the background whenever no member is alive
+   * there. Each is {@code [name/]host[:port]}, and a host name stands for all of its IP addresses.
+   * A member that is alone retries after a second or two, and later every minute. Otherwise, it
+   * retries after the {@link #reconnectInterval}, and later every 5 to 10 minutes. Members that
+   * have left are not contacted, and user events from before the first contact are not delivered.
    *
-   * <p>Names are looked up again before each try, and every 5 to 10 minutes while no seed is
-   * missing, as their addresses may change. The JVM caches addresses for 30 s, or as the security
-   * property {@code networkaddress.cache.ttl} says. Do not set that to -1, which means for ever.
+   * <p>Names are resolved before each attempt, and every 5 to 10 minutes while no seed is missing.
+   * The JVM caches addresses for 30 s, or as set by the security property {@code
+   * networkaddress.cache.ttl}. Do not set that property to -1, which caches them forever.
    *
-   * <p>Living seeds cost nothing, and not all seeds need to be up. To know whether a join has
-   * succeeded, use {@link Serf#join}.
+   * <p>Seeds that are alive cause no traffic, and some seeds may be down. To find out whether a
+   * join succeeded, use {@link Serf#join} instead.
    */
   public SerfConfig seeds(List<String> addresses) {
     addresses.forEach(ResolvedSeeds::requireWellFormed);
@@ -258,27 +259,26 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
-   * Whether this member keeps looking for seeds, and for members that it has reaped because they
-   * were failed for longer than {@link #reconnectTimeout}: the last 256 of them, for 7 days. So a
-   * split cluster reunites even after a long time. On by default; Serf does not do this. Turn it
-   * off if addresses of former members may go to another cluster that has no encryption key of its
-   * own.
+   * Sets whether this member keeps looking for seeds, and for the last 256 members that it reaped
+   * after the {@link #reconnectTimeout}, for 7 days. This reunites a cluster even after a long
+   * partition, which Serf does not do. On by default. Turn it off if the addresses of former
+   * members may be reassigned to another cluster that has no encryption key of its own.
    */
   public SerfConfig rejoinForever(boolean on) {
     return settings(settings.withRejoinForever(on));
   }
 
-  /** The version of Serf's protocol to use, 2 to 5. The newest by default. */
+  /** Sets the version of Serf's protocol, from 2 to 5. The default is the newest version. */
   public SerfConfig protocol(int version) {
     return with(c -> c.protocol = version);
   }
 
-  /** Memberlist's label, at most 255 bytes. Messages with another label are dropped. */
+  /** Sets the memberlist label, of at most 255 bytes. Messages with another label are dropped. */
   public SerfConfig label(String label) {
     return with(c -> c.label = label);
   }
 
-  /** Whether to compress messages if that makes them smaller. On by default. */
+  /** Sets whether to compress messages when that makes them smaller. On by default. */
   public SerfConfig compression(boolean on) {
     return with(c -> c.compression = on);
   }
@@ -300,8 +300,8 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
-   * Accepts only members and messages with addresses in these networks: {@code 10.0.0.0/8} or one
-   * IP address each. An empty list, the default, allows all.
+   * Accepts members and messages only from these networks, each a CIDR range such as {@code
+   * 10.0.0.0/8} or a single IP address. The default, an empty list, allows all addresses.
    */
   public SerfConfig allowedNetworks(List<String> cidrs) {
     List<Cidr> ranges;
@@ -315,14 +315,14 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
-   * Whether to accept gossip only from the IP address of a member, and a ping only if its answer
-   * goes back to its source. Off by default: it does not work with NAT.
+   * Sets whether to accept gossip only from the IP addresses of members, and pings only if their
+   * reply address is their source address. Off by default, because it does not work with NAT.
    */
   public SerfConfig strictSources(boolean on) {
     return with(c -> c.allowedSources = new AllowedSources(c.allowedSources.allowed(), on));
   }
 
-  /** How soon and how much to gossip. {@link Pacing#SERF} behaves as Serf does. */
+  /** Sets how soon and how much to gossip. {@link Pacing#SERF} matches Serf's behavior. */
   public SerfConfig pacing(Pacing pacing) {
     return with(c -> c.pacing = pacing);
   }
@@ -336,112 +336,104 @@ public final class SerfConfig implements Cloneable {
   }
 
   /**
-   * Whether to collect member events, and user events that allow it, and deliver them together:
-   * after 1 s without a new one, or after 3 s at most. Off by default; on in Serf's agent.
+   * Sets whether to batch member events, and user events that allow it. A batch is delivered after
+   * 1 s without a new event, or after at most 3 s. Off by default, but on in Serf's agent.
    */
   public SerfConfig coalesce(boolean on) {
     return settings(settings.withCoalesce(on));
   }
 
-  /** How long a leave, a force-leave or a change of tags may take to spread; 5 s by default. */
+  /**
+   * Sets how long to wait for a leave, force-leave or tag change to be broadcast; 5 s by default.
+   */
   public SerfConfig broadcastTimeout(Duration timeout) {
     return settings(settings.withBroadcastTimeout(timeout));
   }
 
-  /**
-   * How long {@link Serf#leave()} keeps answering so that the leave can spread. 1 s by default; may
-   * be zero.
-   */
+  /** Sets how long {@link Serf#leave()} waits for the leave to propagate; 1 s by default. */
   public SerfConfig leavePropagateDelay(Duration delay) {
     return settings(settings.withLeavePropagateDelay(delay));
   }
 
-  /** How often to try to reconnect to a failed member; every 30 s by default. */
+  /** Sets how often to try to reconnect to a failed member; every 30 s by default. */
   public SerfConfig reconnectInterval(Duration interval) {
     return settings(settings.withReconnectInterval(interval));
   }
 
-  /** How long a failed member is remembered before it is reaped; 24 hours by default. */
+  /** Sets how long a failed member is kept before it is reaped; 24 hours by default. */
   public SerfConfig reconnectTimeout(Duration timeout) {
     return settings(settings.withReconnectTimeout(timeout));
   }
 
-  /** How long a member that left is remembered before it is reaped; 24 hours by default. */
+  /** Sets how long a member that has left is kept before it is reaped; 24 hours by default. */
   public SerfConfig tombstoneTimeout(Duration timeout) {
     return settings(settings.withTombstoneTimeout(timeout));
   }
 
-  /**
-   * The most bytes of a user event that this member sends, name and payload; 512 by default, at
-   * most 9216.
-   */
+  /** Limits the name and payload of outgoing user events; 512 bytes by default, at most 9,216. */
   public SerfConfig userEventSizeLimit(int bytes) {
     return settings(settings.withUserEventSizeLimit(bytes));
   }
 
-  /** The most bytes of a query that this member sends, with its envelope; 1,024 by default. */
+  /** Limits the size of outgoing queries, including the envelope; 1,024 bytes by default. */
   public SerfConfig querySizeLimit(int bytes) {
     return settings(settings.withQuerySizeLimit(bytes));
   }
 
-  /**
-   * The most bytes of a query response that this member sends, with its envelope; 1,024 by default.
-   */
+  /** Limits the size of outgoing responses, including the envelope; 1,024 bytes by default. */
   public SerfConfig queryResponseSizeLimit(int bytes) {
     return settings(settings.withQueryResponseSizeLimit(bytes));
   }
 
   /**
-   * Whether the cluster votes when two members have the same name. The member that loses stops by
-   * itself, see {@link Serf#stopped()}. On by default. If it is off, both keep running, and the
-   * cluster alternates between them.
+   * Sets whether the cluster votes when two members have the same name. The member that loses
+   * {@linkplain Serf#stopped() stops}. On by default. If it is off, both members keep running, and
+   * the cluster alternates between them.
    */
   public SerfConfig nameConflictResolution(boolean on) {
     return settings(settings.withNameConflictResolution(on));
   }
 
   /**
-   * Whether this member estimates round trip times from network coordinates. On by default. They
-   * take most of the memory that a member needs for the others.
+   * Sets whether to estimate round-trip times from network coordinates. On by default. Coordinates
+   * account for most of the memory that is needed per known member.
    */
   public SerfConfig coordinates(boolean on) {
     return settings(settings.withCoordinates(on));
   }
 
   /**
-   * Receives log lines; {@link Log#silent} drops them. By default they go to the {@link
-   * System.Logger} {@code io.kserf}. Called from any thread, including the event loop, so it must
-   * not block.
+   * Sets the destination of log messages. The default is the {@link System.Logger} named {@code
+   * io.kserf}. The log is called from any thread, including the event loop, so it must not block.
    */
   public SerfConfig log(Log log) {
     return with(c -> c.log = log);
   }
 
-  /** Receives metrics; none by default. Called on the event loop, so it must not block. */
+  /** Sets the destination of metrics. It is called on the event loop, so it must not block. */
   public SerfConfig telemetry(Telemetry telemetry) {
     return with(c -> c.telemetry = telemetry);
   }
 
   /**
-   * Runs the member on a loop of this NIO group. The caller shuts the group down after closing its
-   * members. By default each member has its own thread. Thousands of members should share a group
-   * of a few threads, and {@link #identities}. Each member has two file descriptors, and more for a
-   * moment during a push/pull.
+   * Runs the member on a loop of this NIO group instead of its own thread. Shut the group down
+   * after closing its members. Thousands of members in one process should share a few threads and
+   * their {@link #identities}. Each member needs two file descriptors, and briefly more during a
+   * push/pull.
    */
   public SerfConfig eventLoopGroup(EventLoopGroup group) {
     return with(c -> c.eventLoopGroup = group);
   }
 
   /**
-   * Shares the names, addresses and tags of known members between all members of this process that
-   * get the same object. This saves memory if there are many: each knows all others. By default
-   * nothing is shared.
+   * Shares the names, addresses and tags of known members with the other members in this process
+   * that use the same interner, which saves memory. By default, nothing is shared.
    */
   public SerfConfig identities(IdentityInterner shared) {
     return with(c -> c.identities = shared);
   }
 
-  /** Checks ranges, in Serf's order and with its messages where it has some. */
+  /** Checks ranges and combinations, in Serf's order and with Serf's messages where they exist. */
   void validate() {
     if (protocol < MIN_PROTOCOL || protocol > MAX_PROTOCOL) {
       throw new SerfException(
@@ -451,7 +443,7 @@ public final class SerfConfig implements Cloneable {
     }
     SettingsValidator.requireInRange(settings);
     if (!seeds.isEmpty() && !settings.rejoinForever()) {
-      throw new SerfException("seeds are looked for only with rejoinForever (or use join)");
+      throw new SerfException("seeds require rejoinForever (turn it on, or call join instead)");
     }
     if (keyringFile != null && !keys.isEmpty()) {
       throw new SerfException("Encryption key not allowed while using a keyring");

@@ -4,13 +4,11 @@ import io.kserf.serf.SerfException;
 import io.kserf.serf.runtime.SerfEngineConfig;
 import java.time.Duration;
 
-/** Ranges of Serf's settings. The engine itself checks the upper limit of user events. */
+/** Checks the ranges of settings. The engine checks the upper size limit of user events. */
 final class SettingsValidator {
   private SettingsValidator() {}
 
-  /**
-   * @throws SerfException that names the first setting out of its range
-   */
+  /** Throws a {@link SerfException} that names the first setting that is out of range. */
   static void requireInRange(SerfEngineConfig settings) {
     requirePositive("user event size limit", settings.userEventSizeLimit());
     requirePositive("query size limit", settings.querySizeLimit());

@@ -1,8 +1,8 @@
 /**
- * A member of a Serf cluster for an application to embed, on Netty. Start here:
+ * A member of a Serf cluster that an application can embed. Start here:
  *
  * <ul>
- *   <li>{@link io.kserf.node.SerfConfig}: how a member is set up
+ *   <li>{@link io.kserf.node.SerfConfig}: the configuration of a member
  *   <li>{@link io.kserf.node.Serf}: the member
  *   <li>{@link io.kserf.node.MembershipPublisher} and {@link io.kserf.node.MembershipView}: the
  *       members of the cluster, now and after each change
@@ -19,10 +19,8 @@
  * }
  * }</pre>
  *
- * <p>Inside, {@link io.kserf.serf.instance.SerfInstance} implements the protocol, on one event loop
- * for each member. The other classes here provide its sockets, timers and files, and protect it
- * from errors of the application. Of the application's code only its log and telemetry run on that
- * loop, so the rest of it cannot delay gossip.
+ * <p>Each member runs the protocol on one Netty event loop. Apart from the log and the telemetry,
+ * no application code runs on that loop, so the application cannot delay gossip.
  */
 @NullMarked
 package io.kserf.node;

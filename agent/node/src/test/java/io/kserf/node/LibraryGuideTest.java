@@ -43,8 +43,8 @@ class LibraryGuideTest {
     // The guide's text, from here:
     try (Serf serf =
         Serf.create(SerfConfig.lan().name("web1").bind("127.0.0.1:0").tag("role", "web"))) {
-      serf.join(List.of(seed));
-      for (SerfMember member : serf.members()) {
+      serf.join(seed);
+      for (var member : serf.members()) {
         System.out.println(member.name() + " " + member.address() + " " + member.status().text());
       }
       serf.leave();
@@ -104,7 +104,8 @@ class LibraryGuideTest {
     return Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
         .matcher(Files.readString(ROOT.resolve("docs/library.md")))
         .results()
-        .map(block -> block.group(1));
+        .map(block -> block.group(1))
+        .filter(code -> !code.startsWith("import "));
   }
 
   @ParameterizedTest

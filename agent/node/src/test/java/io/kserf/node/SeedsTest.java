@@ -115,7 +115,7 @@ class SeedsTest {
 
     assertThatThrownBy(() -> Serf.create(config))
         .isInstanceOf(SerfException.class)
-        .hasMessage("seeds are looked for only with rejoinForever (or use join)");
+        .hasMessage("seeds require rejoinForever (turn it on, or call join instead)");
   }
 
   @Test

@@ -1,5 +1,8 @@
 package io.kserf.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Address;
 import io.kserf.swim.Pacing;
@@ -10,8 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class SerfConfigTest {
   private static final Address ADDRESS = Address.ipv4(10, 0, 0, 1, 7946);

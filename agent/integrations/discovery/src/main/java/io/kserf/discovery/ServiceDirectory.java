@@ -9,11 +9,11 @@ import io.kserf.spectator.SpectatorConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The services of a cluster: which members offer them now, and word of every change.
+ * Tracks which members of a cluster offer which services.
  *
  * <pre>{@code
  * try (var directory = ServiceDirectory.of(serf)) {
@@ -22,16 +22,17 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>If the cluster can no longer be seen, the last endpoints stay. Thread-safe.
+ * <p>If the cluster becomes unreachable, the last known endpoints are kept. This class is
+ * thread-safe.
  */
 public final class ServiceDirectory implements AutoCloseable {
-  private final List<Watch> watches = new ArrayList<>(); // guarded by this
+  private final List<Runnable> watches = new ArrayList<>(); // guarded by this
   private volatile List<SerfMember> members = List.of();
   private volatile Runnable stop = () -> {};
 
   private ServiceDirectory() {}
 
-  /** Follows the cluster of this member, which stays open when the directory is closed. */
+  /** Follows the cluster of this member. Closing the directory does not close the member. */
   public static ServiceDirectory of(Serf serf) {
     var directory = new ServiceDirectory();
     CompletableFuture<Void> end = directory.follow(serf.members(), serf.watchMembers());
@@ -40,8 +41,9 @@ public final class ServiceDirectory implements AutoCloseable {
   }
 
   /**
-   * Follows a cluster without joining it. Blocks until a seed has answered or all have failed; then
-   * it tries them again in the background, and the directory is empty until one answers.
+   * Follows a cluster without joining it. Blocks until a seed has responded or all seeds have
+   * failed. In the latter case, the seeds are retried in the background, and the directory is empty
+   * until one responds.
    */
   public static ServiceDirectory spectate(SpectatorConfig config) {
     Spectator spectator = start(config);
@@ -55,7 +57,7 @@ public final class ServiceDirectory implements AutoCloseable {
     try {
       return Spectator.start(config);
     } catch (SerfException e) {
-      // If the seeds still do not answer, the log will say why.
+      // If the seeds keep failing, the spectator logs the reason.
       return Spectator.startInBackground(config);
     }
   }
@@ -67,15 +69,15 @@ public final class ServiceDirectory implements AutoCloseable {
 
   private synchronized void update(List<SerfMember> current) {
     members = current;
-    watches.forEach(watch -> watch.update(current));
+    watches.forEach(Runnable::run);
   }
 
-  /** The endpoints of a service, from memory. */
+  /** Returns the endpoints of a service from memory. */
   public List<ServiceEndpoint> find(ServiceSelector service) {
     return service.select(members);
   }
 
-  /** The names of all services that alive members have in the tag {@code service}, sorted. */
+  /** Returns the sorted values of the {@code service} tag of all alive members. */
   public List<String> serviceNames() {
     return members.stream()
         .filter(SerfMember::isAlive)
@@ -87,37 +89,25 @@ public final class ServiceDirectory implements AutoCloseable {
   }
 
   /**
-   * Calls the listener with the endpoints of a service: now, and after each change until the
-   * directory is closed. One call at a time; the listener must not block.
+   * Calls the listener with the endpoints of a service, now and after each change, until the
+   * directory is closed. Calls do not overlap, and the listener must not block.
    */
   public synchronized void watch(
       ServiceSelector service, Consumer<? super List<ServiceEndpoint>> listener) {
-    var watch = new Watch(service, listener);
-    watch.update(members);
+    var last = new AtomicReference<List<ServiceEndpoint>>();
+    Runnable watch =
+        () -> {
+          List<ServiceEndpoint> endpoints = find(service);
+          if (!endpoints.equals(last.getAndSet(endpoints))) {
+            listener.accept(endpoints);
+          }
+        };
+    watch.run();
     watches.add(watch);
   }
 
   @Override
   public void close() {
     stop.run();
-  }
-
-  private static final class Watch {
-    private final ServiceSelector service;
-    private final Consumer<? super List<ServiceEndpoint>> listener;
-    private @Nullable List<ServiceEndpoint> last;
-
-    Watch(ServiceSelector service, Consumer<? super List<ServiceEndpoint>> listener) {
-      this.service = service;
-      this.listener = listener;
-    }
-
-    void update(List<SerfMember> members) {
-      List<ServiceEndpoint> endpoints = service.select(members);
-      if (!endpoints.equals(last)) {
-        last = endpoints;
-        listener.accept(endpoints);
-      }
-    }
   }
 }

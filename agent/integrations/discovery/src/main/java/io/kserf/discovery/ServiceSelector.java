@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Which members offer a service, and on which port.
+ * Selects the members that offer a service, and the port of that service.
  *
- * @param tags what such a member has at least, with exactly these values
- * @param port a number, or the name of the tag that has each member's port
+ * @param tags the tags that a member must have, with exactly these values
+ * @param port a port number, or the name of the tag that contains each member's port
  */
 public record ServiceSelector(Map<String, String> tags, String port) {
-  /** The tag with the name of the service that a member offers. */
+  /** The tag that contains the name of the service that a member offers. */
   public static final String SERVICE_TAG = "service";
 
-  /** The tag with the port of that service. */
+  /** The tag that contains the port of the service. */
   public static final String PORT_TAG = "port";
 
   private static final int MAX_PORT = 65_535;
@@ -37,18 +37,15 @@ public record ServiceSelector(Map<String, String> tags, String port) {
     return of(service, Map.of(), PORT_TAG);
   }
 
-  /**
-   * @param tags if empty, members with the tag {@code service=NAME} are selected
-   */
+  /** Selects members with the given tags or, if none are given, with {@code service=NAME}. */
   public static ServiceSelector of(String service, Map<String, String> tags, String port) {
     return new ServiceSelector(tags.isEmpty() ? Map.of(SERVICE_TAG, service) : tags, port);
   }
 
   /**
-   * The endpoints on members that are alive and not unreachable. If there are none, those on
-   * unreachable members, and then those on members that have failed: if all fail at the same time,
-   * the network of this program is the likely cause, and when it works again, calls succeed before
-   * the cluster has noticed.
+   * Returns the endpoints on alive, reachable members. If there are none, falls back to unreachable
+   * members, and then to failed members. When all members fail at once, the likely cause is the
+   * client's own network, and once it recovers, calls succeed before the cluster notices.
    */
   List<ServiceEndpoint> select(List<SerfMember> members) {
     return PREFERENCES.stream()
@@ -66,7 +63,7 @@ public record ServiceSelector(Map<String, String> tags, String port) {
         .toList();
   }
 
-  /** Empty if the member does not tell a valid port: other programs write the tags. */
+  /** Returns an empty result if the port is invalid, because other programs write the tags. */
   private Optional<ServiceEndpoint> endpointOf(SerfMember member) {
     boolean isFixed = port.chars().allMatch(Character::isDigit);
     try {

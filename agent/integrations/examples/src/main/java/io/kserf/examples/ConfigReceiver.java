@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Applies the settings that a {@link ConfigSender} sends to the members with its tags.
+ * Applies the settings that a {@link ConfigSender} sends.
  *
- * <p>Tags need no check here: only members whose tags match acknowledge a query and deliver it. Its
- * content is checked, as any member of the cluster can send one.
+ * <p>The receiver does not check tags, because a query is only delivered to members whose tags
+ * match. It does validate the payload, because any member of the cluster can send a query.
  */
 public final class ConfigReceiver {
   private static final System.Logger LOG = System.getLogger(ConfigReceiver.class.getName());
@@ -27,9 +27,9 @@ public final class ConfigReceiver {
   }
 
   /**
-   * Starts to apply the settings that {@code serf} receives.
+   * Starts applying the settings that {@code serf} receives.
    *
-   * @param initial all settings with their values; others are rejected
+   * @param initial every known setting and its initial value. Unknown settings are rejected
    */
   public static ConfigReceiver start(Serf serf, Map<String, String> initial) {
     var receiver = new ConfigReceiver(initial);
@@ -37,7 +37,7 @@ public final class ConfigReceiver {
     return receiver;
   }
 
-  /** The current value, or empty if there is none. Read it whenever it is needed. */
+  /** Returns the current value, or an empty string. The value can change at any time. */
   public String setting(String key) {
     return settings.getOrDefault(key, "");
   }
@@ -48,7 +48,7 @@ public final class ConfigReceiver {
       try {
         query.respond(answer.getBytes(UTF_8));
       } catch (SerfException e) {
-        // The deadline is over: the change is applied, but the sender counts this member as
+        // The deadline has passed. The change is applied, but the sender reports this member as
         // missing.
         LOG.log(
             Level.WARNING, "{0}, but the answer could not be sent: {1}", answer, e.getMessage());
@@ -66,7 +66,7 @@ public final class ConfigReceiver {
     return "applied " + change;
   }
 
-  /** {@code NAME BIND SEED}: a member of production with one setting. */
+  /** Runs a production member with one setting. Arguments: {@code NAME BIND SEED}. */
   public static void main(String[] args) {
     SerfConfig config = SerfConfig.lan().name(args[0]).bind(args[1]).tag("env", "prod");
     try (Serf serf = Serf.create(config)) {

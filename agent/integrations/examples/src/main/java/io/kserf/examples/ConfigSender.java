@@ -17,17 +17,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Changes a setting on every member with the tag {@code env=prod}, and returns which members have
- * applied it. {@link ConfigReceiver} is the other side.
+ * Changes a setting on every member with the tag {@code env=prod}, and reports which members
+ * applied it. Those members run a {@link ConfigReceiver}.
  *
- * <p>It is a query and not an event, because the sender needs the result: each member acknowledges
- * that it has received it, and answers what it did. Queries are small, 1,024 bytes by default.
- * Store larger data elsewhere, and send its address and checksum.
+ * <p>The change is a query instead of an event because the sender needs the result: each member
+ * acknowledges it and responds with what it did. Queries are limited to 1,024 bytes by default, so
+ * store larger data elsewhere and send its location and checksum.
  */
 public final class ConfigSender {
   static final String QUERY = "config";
 
-  // A regular expression: without ^ and $ it would match "preprod" as well.
+  // The value is a regular expression. Without ^ and $, it would also match "preprod".
   private static final QueryParams TO_PRODUCTION =
       QueryParams.DEFAULT.tag("env", "^prod$").requestAck(true).timeout(Duration.ofSeconds(5));
 
@@ -36,9 +36,9 @@ public final class ConfigSender {
   /**
    * The result of a change.
    *
-   * @param acks the members that have received it
-   * @param answers what each member did, by name
-   * @param missing the members that did not answer in time; sending the change again does no harm
+   * @param acks the members that received the change
+   * @param answers what each member did, by member name
+   * @param missing the members that did not respond in time. It is safe to send the change again
    */
   public record Outcome(Set<String> acks, Map<String, String> answers, Set<String> missing) {}
 
@@ -47,18 +47,18 @@ public final class ConfigSender {
   }
 
   /**
-   * Blocks until all members in production have answered, or for five seconds.
+   * Blocks until all production members have responded, or for at most five seconds.
    *
    * @param change {@code key=value}
    */
   public Outcome send(String change) {
     Set<String> production = production();
-    // A query is over at its deadline, but we know which members we ask: no need to wait that long.
+    // The recipients are known, so there is no need to wait until the query's deadline.
     try (Query query = serf.query(QUERY, change.getBytes(UTF_8), TO_PRODUCTION)) {
       QueryResult result = query.await(production);
       Map<String, String> answers = new TreeMap<>(result.texts());
       Set<String> acks = new TreeSet<>(result.acks());
-      // An ack may be lost although the answer arrived.
+      // An ack can be lost even though the response arrives.
       acks.addAll(answers.keySet());
       production.removeAll(answers.keySet());
       return new Outcome(acks, answers, production);
@@ -72,7 +72,7 @@ public final class ConfigSender {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** {@code NAME BIND SEED CHANGE}: sends the change and prints the result. */
+  /** Sends a change and prints the result. Arguments: {@code NAME BIND SEED CHANGE}. */
   public static void main(String[] args) {
     try (Serf serf = Serf.create(SerfConfig.lan().name(args[0]).bind(args[1]))) {
       serf.join(List.of(args[2]));

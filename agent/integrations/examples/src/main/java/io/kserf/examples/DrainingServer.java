@@ -14,9 +14,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A web server that can be stopped without a lost request. It joins the cluster when it can serve,
- * and leaves it before it stops: after the leave it still serves until all members had the time to
- * receive it and the last requests are done.
+ * A web server that stops without losing requests. It joins the cluster once it is ready to serve,
+ * and leaves before it stops. It keeps serving until the leave has propagated and the last requests
+ * have finished.
  */
 public final class DrainingServer implements AutoCloseable {
   private final HttpServer http;
@@ -31,10 +31,10 @@ public final class DrainingServer implements AutoCloseable {
   }
 
   /**
-   * Starts to serve, and then announces itself as an instance of {@code web}, see {@link
-   * ServiceDiscovery}.
+   * Starts serving, and then announces itself to {@link ServiceDiscovery} as an instance of {@code
+   * web}.
    *
-   * @param grace how long requests may take that have begun when the server leaves
+   * @param grace how long requests that are in flight may take when the server leaves
    */
   public static DrainingServer start(
       SerfConfig config, InetSocketAddress address, HttpHandler handler, Duration grace)
@@ -58,16 +58,16 @@ public final class DrainingServer implements AutoCloseable {
   }
 
   /**
-   * Leaves the cluster, and blocks until this has spread and the last request is done or the grace
-   * is over.
+   * Leaves the cluster. Blocks until the leave has propagated, and then until the last request has
+   * finished or the grace period has passed.
    */
   @Override
   public void close() {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    // This blocks until the leave has spread. Closing without it would look like a crash: requests
-    // would arrive until the cluster has detected it.
+    // Closing without a leave would look like a crash, and requests would keep arriving until the
+    // cluster detected it.
     try {
       serf.leave();
     } finally {
@@ -77,8 +77,8 @@ public final class DrainingServer implements AutoCloseable {
   }
 
   /**
-   * {@code NAME BIND SEED}: answers with its name, on a free port of the same address, until the
-   * process is stopped.
+   * Serves the member's name on a free port of the bind address until the process is stopped.
+   * Arguments: {@code NAME BIND SEED}.
    */
   public static void main(String[] args) throws IOException {
     SerfConfig config = SerfConfig.lan().name(args[0]).bind(args[1]);

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs an action for each failed member, for instance to fence it, move its work or alert a user.
+ * Runs an action for each failed member, for example to fence it, move its work or alert someone.
  *
- * <p>A member whose network flaps fails and comes back, again and again. So the action waits for a
- * grace period, and is cancelled if the member returns before its end: it runs once for each
- * failure that lasts. A member that leaves has not failed, and nothing happens.
+ * <p>A member on a flapping network fails and rejoins repeatedly. The action therefore waits for a
+ * grace period, and is cancelled if the member returns in time. A member that leaves gracefully
+ * does not trigger the action.
  */
 public final class FailureHandler implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(FailureHandler.class.getName());
@@ -39,7 +39,7 @@ public final class FailureHandler implements AutoCloseable {
 
   /**
    * Runs {@code action} for each member that fails from now on and stays failed for {@code grace}.
-   * The action may block: it runs for one member at a time.
+   * The action runs for one member at a time, and may block.
    */
   public static FailureHandler start(Serf serf, Duration grace, Consumer<SerfMember> action) {
     var handler = new FailureHandler(grace, action);
@@ -59,7 +59,7 @@ public final class FailureHandler implements AutoCloseable {
     }
   }
 
-  /** The time of the failure distinguishes it from an earlier or later one of the same member. */
+  /** The timestamp distinguishes this failure from other failures of the same member. */
   private void watch(SerfMember member, long failedAt) {
     waiting.put(member.name(), failedAt);
     scheduler.schedule(
@@ -80,7 +80,7 @@ public final class FailureHandler implements AutoCloseable {
     }
   }
 
-  /** Names of the members that have failed just now and may still come back in time. */
+  /** Returns the names of the failed members that are still in their grace period. */
   public Set<String> waiting() {
     return Set.copyOf(waiting.keySet());
   }
@@ -91,7 +91,7 @@ public final class FailureHandler implements AutoCloseable {
     scheduler.shutdownNow();
   }
 
-  /** {@code NAME BIND SEED}: prints the members that have been down for half a minute. */
+  /** Prints members that have been down for 30 seconds. Arguments: {@code NAME BIND SEED}. */
   public static void main(String[] args) {
     Duration grace = Duration.ofSeconds(30);
     try (Serf serf = Serf.create(SerfConfig.lan().name(args[0]).bind(args[1]));

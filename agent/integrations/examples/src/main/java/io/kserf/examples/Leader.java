@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Chooses one of the members without a vote: the first by name among those that are alive and have
- * the role. All members see the same cluster, so all choose the same one, and choose again within
- * seconds when it fails.
+ * Chooses a leader without a vote: the first member by name that is alive and has the role. All
+ * members see the same cluster, so they choose the same leader, and replace it within seconds if it
+ * fails.
  *
- * <p>This is no consensus. While changes spread, and for as long as the network is split, two
- * members may think that they lead. It is good for work that does no harm when it is done twice
- * (sending a report, cleaning up, refreshing a cache), and not for work that must not be.
+ * <p>This is not consensus. While a change propagates, and during a network partition, two members
+ * may both act as leader. Use it only for work that is safe to do twice, such as sending a report,
+ * cleaning up or refreshing a cache.
  */
 public final class Leader {
   private final Serf serf;
@@ -26,7 +26,7 @@ public final class Leader {
     this.role = role;
   }
 
-  /** The leader's name; empty if no member has the role. */
+  /** Returns the leader's name, or an empty result if no member has the role. */
   public Optional<String> current() {
     return leaderAmong(serf.members());
   }
@@ -39,14 +39,12 @@ public final class Leader {
         .findFirst();
   }
 
-  /**
-   * Whether this member is the leader. Call it before each piece of work, not once at the start.
-   */
+  /** Returns whether this member is the leader. Check this before each unit of work. */
   public boolean isHere() {
     return current().equals(Optional.of(serf.localMember().name()));
   }
 
-  /** Calls {@code listener} with each new leader, the present one included. It may block. */
+  /** Calls {@code listener} with the current leader and each new leader. The listener may block. */
   public void onChange(Consumer<String> listener) {
     var announced = new AtomicReference<>(Optional.<String>empty());
     serf.watchMembers()
@@ -59,7 +57,7 @@ public final class Leader {
             });
   }
 
-  /** {@code NAME BIND SEED}: prints the leader whenever it changes. */
+  /** Prints the leader whenever it changes. Arguments: {@code NAME BIND SEED}. */
   public static void main(String[] args) {
     SerfConfig config = SerfConfig.lan().name(args[0]).bind(args[1]).tag("role", "reporter");
     try (Serf serf = Serf.create(config)) {

@@ -13,14 +13,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Keeps a load balancer's list of web servers equal to the cluster: an nginx {@code upstream},
- * written whenever membership changes. It contains the servers that are alive, not those that have
- * failed or left.
+ * Keeps a load balancer's server list in sync with the cluster. Whenever membership changes, it
+ * writes an nginx {@code upstream} block that lists the servers that are alive.
  */
 public final class LoadBalancerPool {
   private static final System.Logger LOG = System.getLogger(LoadBalancerPool.class.getName());
 
-  /** Nginx accepts no upstream without servers; nothing listens here, so it answers 502. */
+  /** Nginx rejects an empty upstream. Nothing listens on this port, so nginx responds with 502. */
   private static final String NO_SERVER = "127.0.0.1:65535";
 
   private final String service;
@@ -34,10 +33,10 @@ public final class LoadBalancerPool {
   }
 
   /**
-   * Writes the list now, and whenever it changes, until {@code serf} stops.
+   * Writes the list now and whenever it changes, until {@code serf} stops.
    *
-   * @param file is replaced in one step, so that its reader never sees half of a list
-   * @param reload called after each change of the file; may block
+   * @param file replaced atomically, so that readers never see a partial list
+   * @param reload called after each change to the file; may block
    */
   public static void start(Serf serf, String service, Path file, Runnable reload) {
     var list = new LoadBalancerPool(service, file, reload);
@@ -48,7 +47,7 @@ public final class LoadBalancerPool {
     try {
       update(render(members));
     } catch (IOException e) {
-      // The next change tries again; meanwhile the old list stands.
+      // The old list stays in place, and the next change triggers another attempt.
       LOG.log(Level.ERROR, "cannot write {0}: {1}", file, e.toString());
     }
   }
@@ -72,7 +71,7 @@ public final class LoadBalancerPool {
     reload.run();
   }
 
-  /** {@code NAME BIND SEED FILE}: keeps the list of the service {@code web} in the file. */
+  /** Keeps the servers of {@code web} in a file. Arguments: {@code NAME BIND SEED FILE}. */
   public static void main(String[] args) {
     try (Serf serf = Serf.create(SerfConfig.lan().name(args[0]).bind(args[1]))) {
       Path file = Path.of(args[3]);

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds the instances of a service by tags: a member that offers {@code orders} on port 8080
- * carries {@code service=orders} and {@code port=8080}.
+ * Finds the instances of a service by their tags. A member that offers {@code orders} on port 8080
+ * has the tags {@code service=orders} and {@code port=8080}.
  *
- * <p>There is no registry: every member knows the whole cluster, so a search only reads memory. A
- * crashed instance is still found until the cluster has detected the failure, some seconds with the
- * LAN profile; so a client should try another one when the first does not answer.
+ * <p>There is no registry. Every member knows the whole cluster, so a lookup only reads memory. A
+ * crashed instance is listed until the cluster detects the failure, which takes a few seconds with
+ * the LAN profile, so a client should retry with another instance.
  */
 public final class ServiceDiscovery {
   private final Serf serf;
@@ -24,17 +24,17 @@ public final class ServiceDiscovery {
     this.serf = serf;
   }
 
-  /** The config of a member that offers {@code service} on {@code port} of its own address. */
+  /** Configures a member to announce that it offers {@code service} on {@code port}. */
   public static SerfConfig offer(SerfConfig config, String service, int port) {
     return config.tag("service", service).tag("port", String.valueOf(port));
   }
 
-  /** The addresses of the service on members that are alive, sorted. */
+  /** Returns the sorted addresses of the service on members that are alive. */
   public List<Address> find(String service) {
     return find(service, serf.members());
   }
 
-  /** As {@link #find(String)}, but in the given list. */
+  /** Like {@link #find(String)}, but searches the given members. */
   static List<Address> find(String service, List<SerfMember> members) {
     return members.stream()
         .filter(member -> member.isAlive() && member.tag("service").equals(service))
@@ -43,7 +43,7 @@ public final class ServiceDiscovery {
         .toList();
   }
 
-  /** One of the instances, chosen at random so that they share the load. */
+  /** Returns a random instance, so that the instances share the load. */
   public Optional<Address> pick(String service) {
     List<Address> found = find(service);
     return found.isEmpty()
@@ -51,10 +51,7 @@ public final class ServiceDiscovery {
         : Optional.of(found.get(ThreadLocalRandom.current().nextInt(found.size())));
   }
 
-  /**
-   * Other programs write the tags: a member without a usable port is left out, and causes no
-   * exception.
-   */
+  /** Skips a member without a valid port, because other programs write the tags. */
   private static Optional<Address> endpointOf(SerfMember member) {
     try {
       return Optional.of(member.address().withPort(Integer.parseInt(member.tag("port"))));
@@ -63,7 +60,7 @@ public final class ServiceDiscovery {
     }
   }
 
-  /** {@code NAME BIND SEED}: offers {@code orders}, and prints all addresses that do. */
+  /** Offers {@code orders} and prints all of its instances. Arguments: {@code NAME BIND SEED}. */
   public static void main(String[] args) {
     SerfConfig config = offer(SerfConfig.lan().name(args[0]).bind(args[1]), "orders", 8080);
     try (Serf serf = Serf.create(config)) {

@@ -11,8 +11,8 @@ import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Clients that are {@code @LoadBalanced} find their servers among the members of a cluster. {@code
- * spring.cloud.discovery.enabled=false} turns it off.
+ * Lets {@code @LoadBalanced} clients find their servers among the members of a cluster. To turn
+ * this off, set {@code spring.cloud.discovery.enabled=false}.
  */
 @AutoConfiguration
 @ConditionalOnDiscoveryEnabled

@@ -10,7 +10,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
-/** The services of a cluster, from memory. The metadata of an instance are its member's tags. */
+/** Looks up services in memory. The metadata of an instance consists of its member's tags. */
 final class KserfDiscoveryClient implements DiscoveryClient {
   private final ServiceDirectory directory;
   private final KserfDiscoveryProperties properties;
@@ -37,7 +37,7 @@ final class KserfDiscoveryClient implements DiscoveryClient {
         .toList();
   }
 
-  /** The instances now, and again after each change. */
+  /** Emits the current instances, and emits them again after each change. */
   Flux<List<ServiceInstance>> watch(String serviceId) {
     Sinks.Many<List<ServiceInstance>> latest = Sinks.many().replay().latest();
     directory.watch(

@@ -8,12 +8,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * @param seeds members of the cluster, as host[:port]; if empty, the application needs a member of
- *     its own, a bean of type io.kserf.node.Serf
- * @param keys keys of an encrypted cluster in base64, the primary one first
+ * The properties under {@code kserf.discovery}.
+ *
+ * @param seeds members of the cluster, as host[:port]. If there are none, the application must
+ *     provide its own member as a bean of type io.kserf.node.Serf
+ * @param keys the keys of an encrypted cluster in base64, primary key first
  * @param label the cluster's label, if it has one
- * @param interval how often a seed or another member is asked for changes
- * @param services services that have other tags than service=NAME and port=NUMBER
+ * @param interval how often to poll a member for changes
+ * @param services services that use tags other than service=NAME and port=NUMBER
  */
 @ConfigurationProperties("kserf.discovery")
 record KserfDiscoveryProperties(
@@ -24,8 +26,10 @@ record KserfDiscoveryProperties(
     @DefaultValue Map<String, Service> services) {
 
   /**
-   * @param tags what members have that offer the service; by default {@code service} with its name
-   * @param port of the service: a number, or the name of the tag that has it
+   * Selects the members that offer one service.
+   *
+   * @param tags the tags that such members have; service=NAME by default
+   * @param port the service's port number, or the name of the tag that contains it
    */
   record Service(
       @DefaultValue Map<String, String> tags,

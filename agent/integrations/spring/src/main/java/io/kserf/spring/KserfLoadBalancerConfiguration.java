@@ -11,8 +11,8 @@ import org.springframework.core.env.Environment;
 import reactor.core.publisher.Flux;
 
 /**
- * Gives the load balancer of each service the instances as they change. Spring's own suppliers
- * cache them for 35 s by default; they are used if the application selects one.
+ * Passes instance changes to each service's load balancer immediately. Spring's own suppliers,
+ * which cache instances for 35 s by default, are only used if the application selects one.
  */
 @ConditionalOnProperty(
     value = "spring.cloud.loadbalancer.configurations",

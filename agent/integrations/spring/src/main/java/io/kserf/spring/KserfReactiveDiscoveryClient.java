@@ -4,7 +4,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import reactor.core.publisher.Flux;
 
-/** The same for reactive applications. */
+/** Adapts {@link KserfDiscoveryClient} for reactive applications. */
 final class KserfReactiveDiscoveryClient implements ReactiveDiscoveryClient {
   private final KserfDiscoveryClient client;
 

@@ -15,15 +15,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each instance its turn, but passes over one for five seconds if a call to it has failed or
- * waits for an answer for long. So few calls meet a crashed server until the cluster has detected
- * the crash. If no instance is healthy, all have their turn.
+ * A round-robin load balancer that skips an instance for five seconds after a call to it fails or
+ * stalls. As a result, few calls reach a crashed server before the cluster detects the crash. If no
+ * instance is healthy, all instances are used.
  *
- * <p>Quarkus reports errors of calls, but not that one has timed out: hence the waiting calls.
+ * <p>Pending calls are tracked because Quarkus reports failed calls, but not timeouts.
  */
 final class HealthyRoundRobin implements LoadBalancer {
-  private static final long PASSED_OVER = Duration.ofSeconds(5).toNanos();
-  private static final long LONG_WAIT = Duration.ofMillis(500).toNanos();
+  private static final long SKIP_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long STALL_NANOS = Duration.ofMillis(500).toNanos();
 
   private final LongSupplier nanoTime;
   private final AtomicInteger turn = new AtomicInteger();
@@ -51,15 +51,15 @@ final class HealthyRoundRobin implements LoadBalancer {
     return healthById.computeIfAbsent(instance.getId(), _ -> new Health());
   }
 
-  /** What the calls to one instance have shown. */
+  /** The health of one instance, judged by the calls to it. */
   private final class Health {
     private final Map<Call, Long> waitingSince = new ConcurrentHashMap<>();
     private volatile long goodFrom = nanoTime.getAsLong();
 
     boolean isGood() {
       long now = nanoTime.getAsLong();
-      if (waitingSince.values().removeIf(since -> now - since > LONG_WAIT)) {
-        goodFrom = now + PASSED_OVER;
+      if (waitingSince.values().removeIf(since -> now - since > STALL_NANOS)) {
+        goodFrom = now + SKIP_NANOS;
       }
       return now - goodFrom >= 0;
     }
@@ -74,7 +74,7 @@ final class HealthyRoundRobin implements LoadBalancer {
 
     @Override
     public void recordStart(long instanceId, boolean measureTime) {
-      if (measureTime) { // Otherwise the end of the call is not reported.
+      if (measureTime) { // Stork reports the end of a call only if it measures the time.
         health.waitingSince.put(this, nanoTime.getAsLong());
       }
     }
@@ -83,7 +83,7 @@ final class HealthyRoundRobin implements LoadBalancer {
     public void recordEnd(long instanceId, @Nullable Throwable failure) {
       health.waitingSince.remove(this);
       if (failure != null) {
-        health.goodFrom = nanoTime.getAsLong() + PASSED_OVER;
+        health.goodFrom = nanoTime.getAsLong() + SKIP_NANOS;
       }
     }
   }

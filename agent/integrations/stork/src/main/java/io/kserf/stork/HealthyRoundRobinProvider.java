@@ -6,7 +6,7 @@ import io.smallrye.stork.api.config.LoadBalancerType;
 import io.smallrye.stork.spi.LoadBalancerProvider;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** See {@link HealthyRoundRobin}. */
+/** Registers {@link HealthyRoundRobin} with Stork. */
 @LoadBalancerType("healthy-round-robin")
 @ApplicationScoped
 public class HealthyRoundRobinProvider

@@ -40,16 +40,16 @@ import org.jspecify.annotations.Nullable;
 @ServiceDiscoveryAttribute(name = "label", description = "The cluster's label, if it has one.")
 @ServiceDiscoveryAttribute(
     name = "interval",
-    description = "How often a seed or another member is asked for changes.",
+    description = "How often to poll a member for changes.",
     defaultValue = "10s")
 @ServiceDiscoveryAttribute(
     name = "tags",
     description =
-        "What members have that offer the service: NAME=VALUE, separated by commas."
-            + " By default service= and the service's name.")
+        "The tags of the members that offer the service: NAME=VALUE, separated by commas."
+            + " By default, the tag service must contain the service's name.")
 @ServiceDiscoveryAttribute(
     name = "port",
-    description = "The service's port: a number, or the name of the tag that has it.",
+    description = "The service's port: a number, or the name of the tag that contains it.",
     defaultValue = ServiceSelector.PORT_TAG)
 @ApplicationScoped
 public class KserfServiceDiscoveryProvider implements ServiceDiscoveryProvider<KserfConfiguration> {
@@ -58,7 +58,7 @@ public class KserfServiceDiscoveryProvider implements ServiceDiscoveryProvider<K
   /** Null outside of CDI. */
   @Inject @Nullable Instance<Serf> member;
 
-  /** Empty values stand for missing ones. */
+  /** Identifies a cluster. Attributes that are not set are empty. */
   private record Cluster(List<String> seeds, List<String> keys, String label, Duration interval) {}
 
   @Override

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The instances of one service. Each keeps its id as long as it is listed, since load balancers
- * remember instances by id.
+ * The instances of one service. An instance keeps its ID for as long as it is listed, because load
+ * balancers track instances by ID.
  */
 final class StorkInstances {
-  private Map<String, Long> ids = Map.of(); // the directory calls one update at a time
+  private Map<String, Long> ids = Map.of(); // updates never overlap
   private volatile List<ServiceInstance> current = List.of();
 
   List<ServiceInstance> current() {

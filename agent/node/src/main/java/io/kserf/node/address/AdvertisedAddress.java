@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the address that a member advertises: the configured one, else the bound one. If it is
- * bound to all addresses, a private address of this host, which {@link #privateAddress} selects as
- * Serf does. A configured or bound IPv4 address is sent in its 4-byte form, a selected one in the
- * 16-byte form.
+ * Selects the address that a member advertises: the configured address, or else the bound address.
+ * A member that is bound to the wildcard address advertises a private address of this host,
+ * selected as in Serf. A configured or bound IPv4 address is sent in its 4-byte form, and a
+ * selected address in its 16-byte form.
  */
 public final class AdvertisedAddress {
   /** The ranges of RFC 6890 that go-sockaddr treats as forwarded between networks. */
@@ -51,7 +51,7 @@ public final class AdvertisedAddress {
     if (!bound.getAddress().isAnyLocalAddress()) {
       return SocketAddresses.toAddress(bound);
     }
-    // Some JVMs are configured without IPv6, and receive nothing at an IPv6 address.
+    // A JVM that is configured without IPv6 cannot receive anything at an IPv6 address.
     boolean allowIpv6 = bound.getAddress() instanceof Inet6Address;
     return privateAddress(HostInterface.all(), allowIpv6)
         .map(address -> Address.of(to16Bytes(address.ip()), bound.getPort()))
@@ -64,11 +64,9 @@ public final class AdvertisedAddress {
   }
 
   /**
-   * Selects a private address. It prefers, in this order: the interface of the default route, IPv4,
-   * the larger network, and the address that the kernel lists first. An address counts as private
-   * if its whole network is private.
-   *
-   * @param allowIpv6 whether the address may be an IPv6 one
+   * Selects an address whose whole network is private. In order of priority, it prefers the
+   * interface of the default route, IPv4, the larger network, and the address that the kernel lists
+   * first.
    */
   static Optional<Address> privateAddress(List<HostInterface> interfaces, boolean allowIpv6) {
     record Candidate(boolean hasDefaultRoute, Cidr range) {
@@ -98,8 +96,8 @@ public final class AdvertisedAddress {
   }
 
   /**
-   * Serf uses the 16-byte form of a selected IPv4 address, and its peers compare bytes: an agent
-   * that replaces it and uses the 4-byte form would look like another member with the same name.
+   * Serf advertises a selected IPv4 address in its 16-byte form, and peers compare addresses byte
+   * by byte. An agent that replaced Serf and used the 4-byte form would cause a name conflict.
    */
   static byte[] to16Bytes(byte[] ip) {
     return ip.length == 16

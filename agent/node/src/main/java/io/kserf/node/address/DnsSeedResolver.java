@@ -15,9 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Resolves the configured seeds. Each look-up queries the system's resolver again, on its own
- * thread because that may take long. If a seed cannot be resolved, its last known addresses are
- * used.
+ * Resolves the configured seeds. Each lookup queries the system resolver again, on a separate
+ * thread because it may be slow. If a seed cannot be resolved, its last known addresses are used.
  */
 public final class DnsSeedResolver implements SeedResolver {
   private final List<String> seeds;
@@ -25,7 +24,7 @@ public final class DnsSeedResolver implements SeedResolver {
   private final EngineEventLoop loop;
   private final Log log;
 
-  // Used by one look-up at a time: the engine waits for each.
+  // Lookups never overlap, because the engine waits for each result.
   private final Map<String, List<JoinTarget>> lastTargets = new HashMap<>();
   private final Set<String> unresolved = new HashSet<>();
 

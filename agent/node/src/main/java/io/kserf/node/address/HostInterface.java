@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A network interface of this host.
  *
- * @param isUp whether it is enabled; its cable may be unplugged
- * @param hasDefaultRoute whether IPv4 packets for the Internet leave by it
- * @param addresses in the kernel's order, each with the length of its network's prefix
+ * @param isUp whether the interface is enabled, even if it has no carrier
+ * @param hasDefaultRoute whether the IPv4 default route uses this interface
+ * @param addresses the addresses and their prefix lengths, in the kernel's order
  */
 public record HostInterface(
     String name, boolean isUp, boolean hasDefaultRoute, List<Cidr> addresses) {
@@ -32,15 +32,15 @@ public record HostInterface(
   private static final Pattern ADDRESS = Pattern.compile("\\s+inet6? ([^ /]+)[^/]*(/\\d+).*");
 
   /**
-   * The only form of a default route that go-sockaddr, the library that Serf uses, recognizes: a
-   * single gateway with an IPv4 address.
+   * Matches a single IPv4 gateway, the only form of default route that Serf's go-sockaddr library
+   * recognizes.
    */
   private static final Pattern DEFAULT_ROUTE = Pattern.compile("default via \\S+ dev (\\S+).*");
 
   /**
-   * All interfaces in the kernel's order, as the program {@code ip} lists them: the JDK does not
-   * preserve the order of IPv6 addresses. The JDK is used only if {@code ip} cannot be run. Blocks
-   * for some milliseconds.
+   * Returns all interfaces in the kernel's order, which blocks for a few milliseconds. This runs
+   * the {@code ip} command, because the JDK does not preserve the order of IPv6 addresses. The JDK
+   * is the fallback.
    */
   public static List<HostInterface> all() {
     try (Stream<String> addresses = ip("addr");
@@ -50,7 +50,7 @@ public record HostInterface(
         return listed;
       }
     } catch (IOException | RuntimeException e) {
-      // Containers often lack this program, macOS has none, and another one may have the same name.
+      // The command is missing on macOS and in many containers, or may be a different program.
     }
     return listWithJdk();
   }
@@ -59,7 +59,7 @@ public record HostInterface(
     try {
       return run("ip", what);
     } catch (IOException e) {
-      return run("/sbin/ip", what); // Not every user has that folder on the PATH.
+      return run("/sbin/ip", what); // /sbin is not on every user's PATH.
     }
   }
 
@@ -69,10 +69,7 @@ public record HostInterface(
     return process.inputReader().lines().onClose(process::destroy);
   }
 
-  /**
-   * Parses the output of {@code ip addr} and {@code ip route}; of the latter only the first default
-   * route.
-   */
+  /** Parses the output of {@code ip addr}, and the first default route from {@code ip route}. */
   static List<HostInterface> parse(Stream<String> addresses, Stream<String> routes) {
     String defaultInterface =
         routes
@@ -110,10 +107,12 @@ public record HostInterface(
     }
   }
 
-  /** Connecting a datagram socket sends nothing, but picks the source address by the routes. */
+  /**
+   * Connecting a UDP socket sends nothing, but selects the source address from the routing table.
+   */
   private static @Nullable NetworkInterface defaultInterface() {
     try (var probe = new DatagramSocket()) {
-      // TEST-NET-3: an address that only the default route leads to.
+      // This address is in TEST-NET-3, so only the default route matches it.
       probe.connect(new InetSocketAddress("203.0.113.1", HostPort.DEFAULT_PORT));
       return NetworkInterface.getByInetAddress(probe.getLocalAddress());
     } catch (IOException | RuntimeException e) {

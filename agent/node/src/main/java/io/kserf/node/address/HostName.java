@@ -12,8 +12,8 @@ public final class HostName {
   private HostName() {}
 
   /**
-   * The configured name, even if it has no address: the JDK would resolve it, and fail without one.
-   * Empty if the name cannot be read. May block for some milliseconds.
+   * Returns the host name, or an empty result if it cannot be read. Unlike the JDK, this does not
+   * require the name to resolve to an address. May block for a few milliseconds.
    */
   public static Optional<String> local() {
     try {

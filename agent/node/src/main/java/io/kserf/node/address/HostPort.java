@@ -17,9 +17,7 @@ public record HostPort(String host, int port) {
 
   private static final int MAX_PORT = 65_535;
 
-  /**
-   * @param key the name of the setting; error messages begin with it
-   */
+  /** Parses the value of the setting {@code key}, which error messages name. */
   public static HostPort parse(String key, String text, int defaultPort) {
     int bracket = text.indexOf(']');
     if (text.startsWith("[") && bracket > 1) {
@@ -47,7 +45,7 @@ public record HostPort(String host, int port) {
         return new HostPort(host, port);
       }
     } catch (NumberFormatException e) {
-      // Reported below, with the text that the user gave.
+      // Reported below, together with the user's input.
     }
     throw malformed(key, text, "the port is a number from 0 to " + MAX_PORT);
   }
@@ -71,7 +69,7 @@ public record HostPort(String host, int port) {
     }
   }
 
-  /** The form that {@link #parse} reads. */
+  /** Returns the format that {@link #parse} reads. */
   @Override
   public String toString() {
     return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;

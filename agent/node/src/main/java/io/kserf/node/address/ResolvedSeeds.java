@@ -18,20 +18,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The result of resolving the addresses of a join.
+ * The result of resolving the addresses to join.
  *
- * @param targets every address of every host, in the order given
- * @param failures why the other hosts could not be resolved, in Serf's words
+ * @param targets every address of every resolved host, in the given order
+ * @param failures Serf's error message for each host that could not be resolved
  */
 public record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
 
-  /** The same time as an address has to answer a join. */
+  /** The same time that a member has to respond to a join. */
   private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Parses {@code [name/]host[:port]} texts and resolves them with the system's resolver, all at
-   * the same time. Blocks until it has answered. If a name server does not answer, that may take
-   * half a minute, but at most ten seconds if some of the names are resolved by then.
+   * Parses {@code [name/]host[:port]} strings and resolves them concurrently with the system
+   * resolver. If a name server does not respond, this blocks for up to 30 seconds, or for 10
+   * seconds if at least one name has been resolved by then.
    *
    * @throws SerfException if the thread is interrupted
    */
@@ -45,7 +45,7 @@ public record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
     return new ResolvedSeeds(targets, failures);
   }
 
-  /** As {@link #resolve}, but with one result for each text, in the same order. */
+  /** Like {@link #resolve}, but returns one result per string, in the same order. */
   public static List<ResolvedSeeds> resolveEach(Collection<String> texts, int defaultPort) {
     var lookUps = new HashMap<String, CompletableFuture<ResolvedSeeds>>();
     for (String text : texts) {
@@ -95,9 +95,9 @@ public record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
   }
 
   /**
-   * Rejects a text that is malformed, so that no resolver could make an address of it.
+   * Checks the syntax of an address without resolving it.
    *
-   * @throws SerfException with the text and what is wrong with it
+   * @throws SerfException if the address is malformed
    */
   public static void requireWellFormed(String text) {
     hostPort(text, HostPort.DEFAULT_PORT);
@@ -119,10 +119,7 @@ public record ResolvedSeeds(List<JoinTarget> targets, List<String> failures) {
     }
   }
 
-  /**
-   * The system's resolver distinguishes a name that does not exist from a name server that does not
-   * answer.
-   */
+  /** Distinguishes a name that does not exist from a name server that does not respond. */
   private static String reason(UnknownHostException e) {
     return String.valueOf(e.getMessage()).contains("Temporary failure")
         ? "temporary failure in name resolution (can this host reach its name server?)"

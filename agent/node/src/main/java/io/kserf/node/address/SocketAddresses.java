@@ -20,9 +20,7 @@ public final class SocketAddresses {
     return Address.of(ip.getAddress(), port);
   }
 
-  /**
-   * @param address must be dialable
-   */
+  /** Throws an {@link IllegalArgumentException} unless the address is an IPv4 or IPv6 address. */
   public static InetSocketAddress toSocket(Address address) {
     try {
       return new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port());

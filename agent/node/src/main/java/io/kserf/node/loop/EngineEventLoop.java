@@ -36,9 +36,7 @@ public final class EngineEventLoop {
     this.own = own;
   }
 
-  /**
-   * @param shared the group whose loop is used; if null, the member gets its own daemon thread
-   */
+  /** Uses a loop of the {@code shared} group, or a new daemon thread if the group is null. */
   public static EngineEventLoop of(String memberName, @Nullable EventLoopGroup shared) {
     if (shared == null) {
       UnsafeWarning.avoid();
@@ -50,8 +48,7 @@ public final class EngineEventLoop {
       return new EngineEventLoop(loop, null);
     }
     throw new SerfException(
-        "eventLoopGroup %s has none of Java's event loops (pass a NioEventLoopGroup)"
-            .formatted(shared));
+        "eventLoopGroup %s is not an NIO group (pass a NioEventLoopGroup)".formatted(shared));
   }
 
   public EventLoop netty() {
@@ -75,12 +72,12 @@ public final class EngineEventLoop {
         });
   }
 
-  /** Runs {@code task} on the loop later, without waiting. Does nothing if the loop has ended. */
+  /** Runs {@code task} on the loop later. Does nothing if the loop has stopped. */
   public void post(Runnable task) {
     try {
       loop.execute(task);
     } catch (RejectedExecutionException e) {
-      // The loop has ended: no caller is left.
+      // The loop has stopped, so nobody is waiting for the task.
     }
   }
 
@@ -105,8 +102,8 @@ public final class EngineEventLoop {
   }
 
   /**
-   * Starts {@code operation} on the loop, without waiting. The future completes there, and fails
-   * when the loop ends first.
+   * Starts {@code operation} on the loop without waiting. The future completes on the loop, or
+   * fails if the loop stops first.
    */
   public <T extends @Nullable Object> CompletableFuture<T> start(
       Consumer<CompletionHandler<T>> operation) {
@@ -124,13 +121,11 @@ public final class EngineEventLoop {
     return answer;
   }
 
-  /**
-   * @throws IllegalStateException on the loop, which must not wait for itself
-   */
+  /** Throws an {@link IllegalStateException} on the loop, which must never wait for itself. */
   public void requireOtherThread() {
     if (loop.inEventLoop()) {
       throw new IllegalStateException(
-          "this call waits, so it would stop the member for ever on the member's event loop:"
+          "this call blocks, so it would deadlock the member's event loop:"
               + " make it from another thread");
     }
   }
@@ -163,9 +158,9 @@ public final class EngineEventLoop {
   }
 
   /**
-   * Fails all waiting calls, and ends the thread if it is the member's own. The future completes
-   * when the thread has ended or, on a shared loop, when the descriptors of channels that were
-   * closed on it are free again.
+   * Fails all pending calls, and stops the thread if the member owns it. The future completes when
+   * the thread has exited or, on a shared loop, when the file descriptors of closed channels have
+   * been released.
    */
   public CompletableFuture<Void> close() {
     closed = true;

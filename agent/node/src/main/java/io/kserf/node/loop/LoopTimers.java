@@ -5,7 +5,7 @@ import io.kserf.swim.runtime.Timers;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.TimeUnit;
 
-/** The engine's clock and timers on its event loop. The clock starts at zero with the member. */
+/** The engine's clock and timers. The clock is zero when the member starts. */
 public final class LoopTimers implements Timers {
   private final EventLoop loop;
   private final ErrorBoundary errorBoundary;
@@ -26,7 +26,7 @@ public final class LoopTimers implements Timers {
     return TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
   }
 
-  /** Converts the engine's time to that of {@link System#nanoTime()}. */
+  /** Converts an engine timestamp to a {@link System#nanoTime()} value. */
   public long toSystemNanos(long engineNanos) {
     return engineNanos + origin;
   }

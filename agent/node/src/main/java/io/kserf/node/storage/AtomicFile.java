@@ -16,8 +16,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Writes files that must survive a crash, a power failure and a full disk, such as those of keys
- * and tags. Every method blocks; one thread at a time for each file.
+ * Writes files that must survive a crash, a power failure or a full disk, such as the keyring and
+ * tags files. All methods block, and only one thread may write a given file at a time.
  */
 public final class AtomicFile {
   private static final Set<PosixFilePermission> MODE_0600 =
@@ -29,11 +29,12 @@ public final class AtomicFile {
   private AtomicFile() {}
 
   /**
-   * Replaces the file in one step, so that a crash leaves the old one or the new one; it is then
-   * readable by its owner only. A file that cannot be replaced, because it is mounted by itself or
-   * its folder is read-only, is written in place, as Serf does it. A symbolic link stays a link.
+   * Replaces the file atomically with one that only its owner can read, so that a crash leaves
+   * either the old or the new content. If the file cannot be replaced, because it is a mount point
+   * or its directory is read-only, it is overwritten in place, as in Serf. Symbolic links are
+   * preserved.
    *
-   * @throws IOException if neither is possible; the file is then as it was
+   * @throws IOException if both attempts fail, in which case the file is unchanged
    */
   public static void write(Path file, String text) throws IOException {
     Path target = followLinks(file);
@@ -65,14 +66,14 @@ public final class AtomicFile {
   }
 
   /**
-   * Puts a new file in place of {@code target}, which stays as it was if that fails.
+   * Replaces {@code target} with a new file. If this fails, the target is unchanged.
    *
-   * @param temporary in the same folder; removed if a crash has left it behind
+   * @param temporary a path in the same directory. A file that a crash has left there is deleted
    * @return the new file, open for appending
    */
   static FileChannel replace(
       Path target, Path temporary, byte[] bytes, Set<PosixFilePermission> mode) throws IOException {
-    // Deleted rather than overwritten: it might be a link.
+    // Delete the file instead of overwriting it, because it might be a link.
     Files.deleteIfExists(temporary);
     FileChannel channel =
         FileChannel.open(
@@ -88,23 +89,23 @@ public final class AtomicFile {
       Files.deleteIfExists(temporary);
       throw e;
     }
-    forceFolder(target);
+    forceDirectory(target);
     return channel;
   }
 
-  /** The attributes to create a file with; none if the file system has no POSIX permissions. */
+  /** Returns the attributes for a new file, which are empty without POSIX permissions. */
   static FileAttribute<?>[] attributes(Path file, Set<PosixFilePermission> mode) {
     return file.getFileSystem().supportedFileAttributeViews().contains("posix")
         ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(mode)}
         : new FileAttribute<?>[0];
   }
 
-  /** Without this a power failure may undo the move. */
-  private static void forceFolder(Path file) {
-    try (var folder = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-      folder.force(true);
+  /** Syncs the directory, because a power failure could otherwise undo the move. */
+  private static void forceDirectory(Path file) {
+    try (var directory = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
+      directory.force(true);
     } catch (IOException e) {
-      // Windows and some network file systems cannot do it. The new file is in place nevertheless.
+      // Windows and some network file systems cannot sync a directory. The file is still in place.
     }
   }
 
@@ -115,7 +116,7 @@ public final class AtomicFile {
       try {
         overwrite(channel, bytes);
       } catch (IOException e) {
-        // The disk is full. The old content still fits into the space that the file has.
+        // The disk is probably full, but the old content fits into the file's existing space.
         restore(channel, oldBytes, e);
         throw e;
       }

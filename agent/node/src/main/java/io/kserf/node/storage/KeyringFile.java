@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Serf's keyring file: a JSON list of base64 keys, the primary first, two blanks of indentation, no
- * newline at the end, mode 0600.
+ * Serf's keyring file: a JSON list of base64 keys, primary key first, indented by two spaces,
+ * without a trailing newline, and with mode 0600.
  */
 public final class KeyringFile {
   private static final JsonFactory JSON = new JsonFactory();
@@ -80,11 +80,11 @@ public final class KeyringFile {
   }
 
   /**
-   * Writes the keys on a thread of its own, since a disk may be slow. A crash leaves the old keys
-   * or the new ones, see {@link AtomicFile#write}. One call at a time.
+   * Writes the keys {@linkplain AtomicFile#write atomically}, on a separate thread because the disk
+   * may be slow. Calls must not overlap.
    *
-   * @return completes when the file is written, or fails with a {@link SerfException} if it is
-   *     unchanged
+   * @return a future that completes when the file is written. If it fails with a {@link
+   *     SerfException}, the file is unchanged
    */
   public CompletableFuture<Void> save(List<byte[]> keys) {
     CompletableFuture<Void> saved =
@@ -94,8 +94,8 @@ public final class KeyringFile {
   }
 
   /**
-   * Completes when the last save has ended, or after two seconds: a disk that hangs must not
-   * prevent a member from stopping.
+   * Returns a future that completes when the last save has finished, or after two seconds, because
+   * a hanging disk must not prevent the member from stopping.
    */
   public CompletableFuture<Boolean> lastSaveEnded() {
     return lastSave

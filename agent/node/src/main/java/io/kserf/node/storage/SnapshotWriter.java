@@ -13,7 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a snapshot's file. Every method blocks; one thread at a time. */
+/** Writes a snapshot file. All methods block, and this class is not thread-safe. */
 final class SnapshotWriter implements AutoCloseable {
   private static final Set<PosixFilePermission> MODE_0644 =
       PosixFilePermissions.fromString("rw-r--r--");
@@ -28,8 +28,8 @@ final class SnapshotWriter implements AutoCloseable {
   }
 
   /**
-   * Creates the file, or continues it after its first {@code size} bytes: an incomplete last line
-   * must not become the start of the next one.
+   * Creates the file, or truncates it to {@code size} bytes so that an incomplete last line does
+   * not become the start of the next line.
    */
   void open(long size) throws IOException {
     FileChannel opened =
@@ -40,7 +40,7 @@ final class SnapshotWriter implements AutoCloseable {
     }
   }
 
-  /** The permissions of the existing file, so that a replacement keeps them. */
+  /** Returns the permissions of the existing file, which a replacement must keep. */
   private Set<PosixFilePermission> mode() throws IOException {
     return Files.exists(file)
             && file.getFileSystem().supportedFileAttributeViews().contains("posix")
@@ -64,7 +64,7 @@ final class SnapshotWriter implements AutoCloseable {
     }
   }
 
-  /** Puts a new file in place of the old one, which stays as it was if that fails. */
+  /** Replaces the file atomically. If this fails, the old file is unchanged. */
   void replace(byte[] all) throws IOException {
     FileChannel replacement = AtomicFile.replace(file, temporary, all, mode());
     FileChannel old = channel;
@@ -74,7 +74,7 @@ final class SnapshotWriter implements AutoCloseable {
     }
   }
 
-  /** Returns when all written lines are safe from a power failure. */
+  /** Blocks until all written lines would survive a power failure. */
   void sync() throws IOException {
     if (channel != null) {
       channel.force(true);

@@ -18,25 +18,24 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two sockets of a member, bound to one address and one port number. If they are bound to all
- * addresses, written {@code 0.0.0.0} or {@code ::}, they receive IPv4 and IPv6, if the host has
- * both.
+ * The TCP and UDP sockets of a member, bound to the same address and port. On a wildcard address,
+ * {@code 0.0.0.0} or {@code ::}, they receive both IPv4 and IPv6 if the host supports both.
  *
- * @param localAddress the bound address, with the real port. "All addresses" is an IPv4 address if
- *     the sockets receive only IPv4, and an IPv6 address if they receive both
+ * @param localAddress the bound address and the actual port. The wildcard is an IPv6 address if the
+ *     sockets are dual-stack, and an IPv4 address otherwise
  */
 public record BoundSockets(
     ServerSocketChannel tcp, DatagramChannel udp, InetSocketAddress localAddress) {
-  // Needed as a port that is free for TCP may be in use for UDP. The same number as in memberlist.
+  // A free TCP port may be in use for UDP. Memberlist makes the same number of attempts.
   private static final int ATTEMPTS_AT_ANY_PORT = 10;
 
   /**
-   * While the process stands still, the connections of probes wait here, some five a second. With a
-   * full queue the port is silent, and other members take the machine for lost.
+   * While the process is paused, about five probe connections per second queue up here. Once the
+   * queue is full, the port is silent, and other members conclude that the machine is down.
    */
   private static final int ACCEPT_BACKLOG = 1024;
 
-  /** Binds TCP, then UDP. Port 0 takes a number that is free for both. */
+  /** Binds TCP and then UDP. Port 0 selects a port that is free for both. */
   public static BoundSockets bind(HostPort bind) {
     InetAddress ip = bind.resolve("bind", "an IP address of this machine, or 0.0.0.0 for all");
     if (ip instanceof Inet6Address && ip.isLinkLocalAddress()) {
@@ -77,7 +76,7 @@ public record BoundSockets(
     }
   }
 
-  /** Serf's message, which ends with the operating system's error, and advice. */
+  /** Returns Serf's error message, followed by advice. */
   private static SerfException bindFailure(String kind, InetAddress ip, int port, Exception why) {
     Address address = SocketAddresses.toAddress(ip, port);
     String advice =
@@ -109,7 +108,7 @@ public record BoundSockets(
         channel.close();
       }
     } catch (IOException e) {
-      // The descriptor is gone either way, and its content is not needed.
+      // The descriptor is released anyway.
     }
   }
 }

@@ -7,6 +7,6 @@ import org.jspecify.annotations.Nullable;
 public interface InboundHandler {
   void onDatagram(Address from, byte[] datagram);
 
-  /** Returns the answer to one whole message of an accepted stream, or null for none. */
+  /** Handles one complete request, and returns the response or null if there is none. */
   byte @Nullable [] onStream(Address from, byte[] request);
 }

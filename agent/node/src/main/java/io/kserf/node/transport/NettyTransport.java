@@ -8,16 +8,16 @@ import io.kserf.swim.runtime.Network;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 
-/** A member's UDP and TCP sockets on its event loop. Used on the loop only. */
+/** A member's UDP and TCP sockets. This class may only be used on the member's event loop. */
 public final class NettyTransport implements Network {
   private final UdpHandler udpHandler;
   private final TcpServer tcpServer;
   private final TcpClient tcpClient;
 
   /**
-   * @param boundSockets this object closes them
-   * @param tcpTimeout how long an accepted stream may take for its request, and again for the
-   *     answer
+   * Takes ownership of the sockets.
+   *
+   * @param tcpTimeout how long a peer may take to send its request, and again to read the response
    */
   public NettyTransport(
       EventLoop loop,
@@ -32,7 +32,7 @@ public final class NettyTransport implements Network {
     tcpClient = new TcpClient(loop, errorBoundary, faults);
   }
 
-  /** Starts to receive packets and connections. */
+  /** Starts receiving packets and accepting connections. */
   public void open() {
     udpHandler.open();
     tcpServer.open();
@@ -49,7 +49,7 @@ public final class NettyTransport implements Network {
     tcpClient.exchange(to, request, timeout, reply);
   }
 
-  /** Closes every socket, also those of streams under way. */
+  /** Closes all sockets, including those of open streams. */
   public void close() {
     udpHandler.close();
     tcpServer.close();

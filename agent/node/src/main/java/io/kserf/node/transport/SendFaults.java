@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Logs that this host itself cannot send, which would otherwise look like a failure of all others.
- * Each fault is logged when it begins and when it is over, at most once a minute, and once an hour
- * while it lasts. Used on the event loop only.
+ * Logs when this host cannot send, which would otherwise look as if all other members had failed.
+ * The start and end of each fault are logged at most once per minute, and a lasting fault once per
+ * hour. This class may only be used on the event loop.
  */
 final class SendFaults {
   private static final long MIN_LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /**
-   * The end of a fault is noticed only when a packet to its address is sent. If its member has been
-   * reaped meanwhile, that never happens, and the next fault must still be logged.
+   * The end of a fault is only noticed when a packet is sent to the same address. That never
+   * happens if the member has been reaped, but the next fault must still be logged.
    */
   private static final long REPEAT_LOG_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -46,10 +46,10 @@ final class SendFaults {
   private final Log log;
   private final LongSupplier nanoTime;
 
-  /** By the system's error text; there are few. */
+  /** Keyed by the operating system's error text, of which there are only a few. */
   private final Map<String, Fault> faults = new HashMap<>();
 
-  /** The fault is over when a packet to this address can be sent. */
+  /** A fault is over once a packet can be sent to its address. */
   private record Fault(Address to, long loggedAtNanos, boolean isOver) {}
 
   SendFaults(Log log, LongSupplier nanoTime) {
@@ -80,7 +80,7 @@ final class SendFaults {
         () -> "kserf: this host cannot send to %s: %s (%s)".formatted(to, reason, advice));
   }
 
-  /** The system has accepted a packet for this address, or has connected to it. */
+  /** Records that the kernel has accepted a packet for this address, or has connected to it. */
   void sent(Address to) {
     if (faults.isEmpty()) {
       return;

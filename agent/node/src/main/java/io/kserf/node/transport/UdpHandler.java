@@ -20,9 +20,9 @@ import java.nio.channels.SelectionKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gossip socket: every packet is sent from it, so that its source is the bound address. Netty
- * only reports when it can be read. Netty's pipeline would only add time, which counts twice in
- * each round trip that this member measures.
+ * The gossip socket. Every packet is sent from this socket, so its source is the bound address.
+ * Netty only reports when the socket is readable, because a pipeline would add latency twice to
+ * every round trip that this member measures.
  */
 final class UdpHandler implements NioTask<DatagramChannel> {
   private static final int MAX_DATAGRAM_BYTES = 65_536;
@@ -30,10 +30,10 @@ final class UdpHandler implements NioTask<DatagramChannel> {
   // The requested size; the kernel grants at most net.core.rmem_max.
   private static final int RECEIVE_BUFFER_BYTES = 2 << 20;
 
-  /** After this many packets the loop serves streams and timers. */
+  /** After this many packets, the loop gets a chance to serve streams and timers. */
   private static final int MAX_PACKETS_PER_ROUND = 16;
 
-  /** Shared by all members of a loop: each packet is copied before the next one is read. */
+  /** Shared by all members on a loop, because each packet is copied before the next is read. */
   private static final FastThreadLocal<ByteBuffer> BUFFER =
       new FastThreadLocal<>() {
         @Override
@@ -69,8 +69,8 @@ final class UdpHandler implements NioTask<DatagramChannel> {
   }
 
   /**
-   * Catches everything: after an exception Netty would never again report that the socket can be
-   * read. After an {@link OutOfMemoryError} only the packet that needed the memory is lost.
+   * Catches everything, because Netty stops watching the socket after an exception. An {@link
+   * OutOfMemoryError} therefore only loses the packet that caused it.
    */
   @Override
   public void channelReady(DatagramChannel channel, SelectionKey key) {
@@ -83,7 +83,7 @@ final class UdpHandler implements NioTask<DatagramChannel> {
     }
   }
 
-  /** Returns false if no packet was there. */
+  /** Returns whether more packets may be waiting. */
   private boolean receive() throws IOException {
     ByteBuffer received = BUFFER.get().clear();
     if (!(socket.receive(received) instanceof InetSocketAddress sender)) {
@@ -115,7 +115,7 @@ final class UdpHandler implements NioTask<DatagramChannel> {
 
   @Override
   public void channelUnregistered(DatagramChannel channel, @Nullable Throwable cause) {
-    // It is closed, or its loop has ended.
+    // The socket is closed or its loop has stopped, so there is nothing to do.
   }
 
   void close() {

@@ -4,7 +4,7 @@ import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/** Calls the service every second, and prints its answers. */
+/** Calls the service every second and prints the responses. */
 @QuarkusMain
 public class KeepCalling implements QuarkusApplication {
   private final WebService web;

@@ -5,8 +5,8 @@ import org.eclipse.microprofile.faulttolerance.Retry;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 
 /**
- * The service {@code web}. Each try goes to another server, so that no call fails while the cluster
- * has not noticed yet that one has crashed.
+ * A client for the service {@code web}. Each retry goes to another server, so calls succeed even
+ * before the cluster has detected a crash.
  */
 @RegisterRestClient(configKey = "web")
 public interface WebService {

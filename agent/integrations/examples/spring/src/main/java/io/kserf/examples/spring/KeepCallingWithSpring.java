@@ -7,11 +7,11 @@ import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.client.RestClient;
 
-/** Calls the service {@code web} every second, and prints its answers. */
+/** Calls the service {@code web} every second and prints the responses. */
 @SpringBootApplication(proxyBeanMethods = false)
 public class KeepCallingWithSpring {
 
-  /** The configurer applies {@code spring.http.clients}: without it calls have no time limit. */
+  /** The configurer applies {@code spring.http.clients}. Without it, calls have no timeout. */
   @Bean
   @LoadBalanced
   RestClient.Builder restClient(RestClientBuilderConfigurer configurer) {

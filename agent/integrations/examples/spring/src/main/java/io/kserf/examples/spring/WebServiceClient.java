@@ -2,13 +2,11 @@ package io.kserf.examples.spring;
 
 import org.springframework.web.client.RestClient;
 
-/** The service {@code web}: members with the tags {@code service=web} and {@code port=NUMBER}. */
+/** Calls the members that have the tags {@code service=web} and {@code port=NUMBER}. */
 final class WebServiceClient {
   private final RestClient client;
 
-  /**
-   * @param builder is load-balanced, so the host of a URL is the name of a service
-   */
+  /** The builder is load-balanced, so the host in a URL is the name of a service. */
   WebServiceClient(RestClient.Builder builder) {
     client = builder.clone().baseUrl("http://web").build();
   }
