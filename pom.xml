@@ -302,6 +302,8 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
+                <!-- Tests use internal packages, so they compile and run on the class path. -->
+                <useModulePath>false</useModulePath>
                 <compilerArgs>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
@@ -321,6 +323,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
+            <useModulePath>false</useModulePath>
             <argLine>@{argLine} ${test.jvm.options} -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</argLine>
             <systemPropertyVariables>
               <kserf.root>${kserf.root}</kserf.root>
@@ -400,6 +403,7 @@
         <version>${surefire.version}</version>
         <configuration>
           <trimStackTrace>true</trimStackTrace>
+          <useModulePath>false</useModulePath>
           <argLine>@{argLine} ${test.jvm.options}</argLine>
           <systemPropertyVariables>
             <kserf.root>${kserf.root}</kserf.root>

@@ -26,7 +26,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- No module descriptor: Stork has none, and it loads this adapter by reflection. -->
+        <!-- No module descriptor: that of stork-core requires an annotation processor, which is absent at run time. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

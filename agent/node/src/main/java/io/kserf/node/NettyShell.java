@@ -80,7 +80,7 @@ final class NettyShell implements InboundHandler, SerfListener {
 
   /** Binds the sockets and starts a member. Blocks until the member is running. */
   static NettyShell start(SerfConfig config) {
-    config.validate();
+    SettingsValidator.validate(config);
     KeyringFile keyringFile =
         config.keyringFile == null ? null : new KeyringFile(config.keyringFile);
     Keyring keyring = keyring(config, keyringFile);

@@ -70,6 +70,11 @@ public final class Serf implements AutoCloseable {
     return new Serf(NettyShell.start(config));
   }
 
+  /** Like {@link #join(Collection)}, with one address. */
+  public int join(String address) {
+    return join(List.of(address));
+  }
+
   /** Like {@link #join(Collection, boolean)}, without replaying earlier events. */
   public int join(Collection<String> addresses) {
     return join(addresses, false);

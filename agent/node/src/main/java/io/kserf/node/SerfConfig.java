@@ -16,7 +16,6 @@ import io.kserf.swim.Telemetry;
 import io.kserf.swim.WireOptions;
 import io.kserf.swim.table.Identities;
 import io.netty.channel.EventLoopGroup;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,10 +44,6 @@ public final class SerfConfig implements Cloneable {
   /** Serf's default gossip port, for both UDP and TCP. */
   public static final int DEFAULT_PORT = HostPort.DEFAULT_PORT;
 
-  private static final int MIN_PROTOCOL = 2;
-  private static final int MAX_PROTOCOL = 5;
-  private static final int MAX_LABEL_BYTES = 255;
-
   // These fields are only changed by with(), on a new copy.
   private Profile profile;
   private @Nullable Duration failureTimeout;
@@ -62,7 +57,7 @@ public final class SerfConfig implements Cloneable {
   @Nullable Path snapshot;
   boolean rejoinAfterLeave;
   List<String> seeds = List.of();
-  private int protocol = MAX_PROTOCOL;
+  int protocol = SettingsValidator.MAX_PROTOCOL;
   String label = "";
   private boolean compression = true;
   private @Nullable Integer packetSize;
@@ -431,27 +426,6 @@ public final class SerfConfig implements Cloneable {
    */
   public SerfConfig identities(IdentityInterner shared) {
     return with(c -> c.identities = shared);
-  }
-
-  /** Checks ranges and combinations, in Serf's order and with Serf's messages where they exist. */
-  void validate() {
-    if (protocol < MIN_PROTOCOL || protocol > MAX_PROTOCOL) {
-      throw new SerfException(
-          "Protocol version '%d' too %s. Must be in range: [%d, %d]"
-              .formatted(
-                  protocol, protocol < MIN_PROTOCOL ? "low" : "high", MIN_PROTOCOL, MAX_PROTOCOL));
-    }
-    SettingsValidator.requireInRange(settings);
-    if (!seeds.isEmpty() && !settings.rejoinForever()) {
-      throw new SerfException("seeds require rejoinForever (turn it on, or call join instead)");
-    }
-    if (keyringFile != null && !keys.isEmpty()) {
-      throw new SerfException("Encryption key not allowed while using a keyring");
-    }
-    if (label.getBytes(StandardCharsets.UTF_8).length > MAX_LABEL_BYTES) {
-      throw new SerfException(
-          "label '%s' is longer than %d bytes".formatted(label, MAX_LABEL_BYTES));
-    }
   }
 
   /**

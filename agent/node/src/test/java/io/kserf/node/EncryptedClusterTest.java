@@ -90,8 +90,8 @@ class EncryptedClusterTest {
   }
 
   /**
-   * Repeats an operation that some members have answered too late. The profile "local" gives them
-   * 1.6 s, which a busy machine or disk may take.
+   * Retries an operation if members respond too late. The local profile allows 1.6 s, which a busy
+   * machine or disk may exceed.
    */
   private static KeyResult awaitAnswers(Supplier<KeyResult> operation, int members) {
     return await()

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Encryption is turned on and off in a running cluster, member by member, without losing one. */
+/** Turns encryption on and off in a running cluster, one member at a time, without any failure. */
 @Order(1)
 class EncryptionOfARunningClusterTest {
   private static final String KEY = "JSLwTNLLnJJNo3ZF1kwGxqEj63v+Myd0lLS0X/u80lM=";
@@ -48,7 +48,7 @@ class EncryptionOfARunningClusterTest {
   }
 
   /**
-   * Changes one member after another; in between all can reach each other by packet and by stream.
+   * Changes one member at a time, and checks after each that all can communicate over UDP and TCP.
    */
   private void step(List<Serf> cluster, List<String> keys, boolean acceptClear, boolean sendClear) {
     for (Serf member : cluster) {

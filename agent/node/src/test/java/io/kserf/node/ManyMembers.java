@@ -53,7 +53,7 @@ final class ManyMembers implements AutoCloseable {
   }
 
   private void count(Level level, Supplier<String> message) {
-    // Only counted: thousands of members on a busy machine log a lot.
+    // Warnings are only counted, because thousands of members on a busy machine log a lot.
     if (level.compareTo(Level.WARN) >= 0) {
       warnings.incrementAndGet();
       String line = message.get();
@@ -78,7 +78,7 @@ final class ManyMembers implements AutoCloseable {
     return missing;
   }
 
-  /** How many {@link #missing} would be if no member knew another. */
+  /** Returns the value of {@link #missing} if no member knew any other. */
   long pairs() {
     return clusters.stream().mapToLong(cluster -> (long) cluster.size() * cluster.size()).sum();
   }

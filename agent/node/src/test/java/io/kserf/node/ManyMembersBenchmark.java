@@ -64,7 +64,7 @@ class ManyMembersBenchmark {
     }
   }
 
-  /** Returns when no more than that many members are missing in the lists of others. */
+  /** Waits until at most the given number of entries are missing from the member lists. */
   private static long awaitMissing(ManyMembers many, long atMost) {
     await()
         .atMost(Duration.ofMinutes(10))

@@ -20,13 +20,13 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** The members of one test, on addresses of a network of its own; all are closed after it. */
+/** The members of one test, in their own loopback network. They are closed after the test. */
 public final class Members implements AfterEachCallback {
   public static final Duration SOON = Duration.ofSeconds(60);
 
   /**
-   * For members whose port is known before they start: below those that are free for any use, and
-   * another one in a build that runs beside this one.
+   * A port for members that need a fixed one. It is below the ephemeral range, and differs between
+   * concurrent builds.
    */
   public static final int PORT = 10_000 + (int) (ProcessHandle.current().pid() % 20_000);
 
@@ -99,7 +99,7 @@ public final class Members implements AfterEachCallback {
             });
   }
 
-  /** Members that have joined each other. */
+  /** Starts members and joins them into one cluster. */
   public List<Serf> cluster(String... names) {
     List<Serf> cluster = new ArrayList<>();
     for (String name : names) {
@@ -117,7 +117,7 @@ public final class Members implements AfterEachCallback {
     return cluster;
   }
 
-  /** In the order of their start. */
+  /** Returns the members in the order in which they were started. */
   public List<Serf> all() {
     return List.copyOf(members);
   }
@@ -126,7 +126,7 @@ public final class Members implements AfterEachCallback {
     join(serf, List.of(seed));
   }
 
-  /** The profile "local" waits for a seed for one second only: a busy machine takes longer. */
+  /** Retries, because the local profile waits only one second, which a busy machine may exceed. */
   public static void join(Serf serf, List<Serf> seeds) {
     List<String> addresses = seeds.stream().map(Members::addressOf).toList();
     await("a join")

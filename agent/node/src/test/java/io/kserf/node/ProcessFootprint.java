@@ -55,7 +55,7 @@ record ProcessFootprint(
     try {
       return Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
     } catch (NoSuchFileException e) {
-      // Closed meanwhile.
+      // The descriptor has been closed in the meantime.
       return false;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Seeds that are looked for in the background, on real sockets. */
+/** Tests on real sockets that a member contacts its seeds in the background. */
 class SeedsTest {
   private static final Duration OFTEN = Duration.ofMillis(200);
 

@@ -179,7 +179,7 @@ class SerfTest {
     a.close();
 
     assertThatThrownBy(result::join)
-        .hasRootCauseMessage("the member has stopped before the end of the query");
+        .hasRootCauseMessage("the member stopped before the query was complete");
     assertThatThrownBy(query::await).isInstanceOf(SerfException.class);
   }
 
@@ -308,7 +308,7 @@ class SerfTest {
   @Test
   void theListOfMembersIsTheSameObjectUntilAMemberChanges() {
     Serf a = members.cluster("a", "b").getFirst();
-    // The last news of the join may still be on the way.
+    // Gossip about the join may still be propagating.
     await().atMost(SOON).pollDelay(Duration.ZERO).until(() -> a.members() == a.members());
 
     a.setTags(Map.of("zone", "x"));

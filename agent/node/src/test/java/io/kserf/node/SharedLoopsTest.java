@@ -33,7 +33,7 @@ class SharedLoopsTest {
   @Test
   void hundredsOfMembersOnTwoThreadsFormClustersAndLeaveNothingBehind() {
     many.addCluster(LOOPS);
-    // The last threads of earlier tests may still be ending.
+    // Threads of earlier tests may still be exiting.
     await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> threads().size() == LOOPS);
     List<String> threadsOfFew = threads();
     many.closeMembers();
@@ -73,7 +73,7 @@ class SharedLoopsTest {
 
     serf.awaitStop();
     assertThatThrownBy(serf::members).hasMessage("this member is closed");
-    assertThatThrownBy(query::await).hasMessageStartingWith("the member has stopped");
+    assertThatThrownBy(query::await).hasMessageStartingWith("the member stopped");
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The guide shows settings and code of the examples, and of this module's tests. */
+/** Checks that the settings and code in the guide match the examples and this module's tests. */
 class DiscoveryGuideTest {
   private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
 
@@ -49,7 +49,7 @@ class DiscoveryGuideTest {
     }
   }
 
-  /** Nor comments in settings. */
+  /** Comments in properties files are ignored as well. */
   private static String withoutSpace(String text) {
     return text.replaceAll("(?m)^#.*$|\\s+", "");
   }

@@ -66,7 +66,7 @@ class DrainingServerTest {
       var closing = CompletableFuture.runAsync(server::close);
 
       soon(() -> assertThat(discovery.find("web")).isEmpty());
-      // The cluster knows, and the request that has begun is still served.
+      // The cluster has seen the leave, but the request in flight is still served.
       assertThat(closing).isNotDone();
       mayEnd.countDown();
       assertThat(answer.get(1, TimeUnit.MINUTES).statusCode()).isEqualTo(204);

@@ -15,7 +15,9 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** The cluster of one test, on loopback addresses of its own; its members are closed after it. */
+/**
+ * The cluster of one test, on its own loopback addresses. Its members are closed after the test.
+ */
 final class ExampleCluster implements AfterEachCallback {
   /**
    * Usually one to five seconds are enough. But the local profile sends each change only twice: a

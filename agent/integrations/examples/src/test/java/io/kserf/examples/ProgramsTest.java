@@ -50,7 +50,7 @@ class ProgramsTest {
               try {
                 main.main(args);
               } catch (Exception e) {
-                // Interrupted, as it should be.
+                // The interrupt is expected.
               }
             });
 

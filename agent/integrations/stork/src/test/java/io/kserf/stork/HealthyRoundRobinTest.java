@@ -27,7 +27,7 @@ class HealthyRoundRobinTest {
     now += time.toNanos();
   }
 
-  /** A call to this server that has not ended yet. */
+  /** Starts a call to this server and leaves it pending. */
   private ServiceInstance callTo(int number) {
     ServiceInstance selected =
         Stream.generate(() -> balancer.selectServiceInstance(SERVERS))

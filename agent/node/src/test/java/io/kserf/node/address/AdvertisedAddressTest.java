@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code HostShapesIT} tests on such hosts that Serf picks the same address. */
+/** {@code HostShapesIT} checks on real hosts that Serf selects the same address. */
 class AdvertisedAddressTest {
   @Test
   void aBoundAddressIsAdvertisedInItsFourByteForm() {
@@ -39,7 +39,9 @@ class AdvertisedAddressTest {
         .isEqualTo(Address.ipv4(192, 0, 2, 7, 8000));
   }
 
-  /** An interface with a default route has a star, one that is down a minus. */
+  /**
+   * A star marks the interface with the default route, and a minus marks an interface that is down.
+   */
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',

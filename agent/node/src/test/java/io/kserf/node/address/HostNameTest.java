@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** {@code HostShapesIT} tests that the name needs no address. */
+/** {@code HostShapesIT} checks that the name does not have to resolve. */
 class HostNameTest {
   @Test
   void theNameIsTheOneThatTheKernelReports() throws Exception {

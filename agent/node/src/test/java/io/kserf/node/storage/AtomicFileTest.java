@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AtomicFileTest {
-  /** So long that the name of a temporary file beside it would be too long. */
+  /** This name is so long that the name of its temporary file would exceed the limit. */
   private static final String LONG_NAME = "k".repeat(250);
 
   @TempDir Path folder;

@@ -31,7 +31,8 @@ class KilledCompactionTest {
         new BufferedReader(
             new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
       assertThat(out.readLine()).isEqualTo("ready");
-      // It compacts more than a hundred times a second, so each repetition hits another moment.
+      // The process compacts over 100 times per second, so each repetition kills it at another
+      // point.
       process.waitFor(7L * repetition.getCurrentRepetition(), TimeUnit.MILLISECONDS);
     } finally {
       process.destroyForcibly().waitFor();

@@ -28,7 +28,7 @@ public final class SmallDisk implements AutoCloseable {
     return folder.resolve(name);
   }
 
-  /** Leaves no room for another byte, except in pages that files have begun. */
+  /** Fills the disk, except for the unused parts of pages that are already allocated. */
   public void fill() throws IOException {
     try (var filler = Files.newOutputStream(file("filler"))) {
       while (true) {

@@ -208,7 +208,7 @@ class SnapshotFileTest {
   void aFullDiskIsLoggedOnceAndLeavesNoPartialLine() throws Exception {
     try (var disk = new SmallDisk()) {
       Path path = disk.file("serf.snapshot");
-      // It ends within a page, so that some of the next line would still fit.
+      // The file ends in the middle of a page, so part of the next line would still fit.
       String content = "clock: 1\n".repeat(455);
       Files.writeString(path, content);
       SnapshotFile file = open(path);

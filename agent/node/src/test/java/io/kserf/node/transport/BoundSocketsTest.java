@@ -43,7 +43,7 @@ class BoundSocketsTest {
     }
   }
 
-  /** Other members must find the port open as long as they wait for the process. */
+  /** The port must stay open for as long as other members wait for a paused process. */
   @Test
   void theKernelAcceptsAMinuteOfProbesWhileTheProcessStandsStill() throws Exception {
     int probes = 300;

@@ -8,7 +8,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** How often this host's own faults are logged. */
+/** Tests how often local send errors are logged. */
 class SendFaultsTest {
   private static final Address A = Address.ipv4(10, 0, 0, 2, 7946);
   private static final Address B = Address.ipv4(10, 0, 0, 3, 7946);

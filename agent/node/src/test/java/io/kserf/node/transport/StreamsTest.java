@@ -221,7 +221,7 @@ class StreamsTest {
   void unfinishedStreamsShareOneBudgetOfBytes() throws Exception {
     BareSockets listener = listener(LONG);
     byte[] mebibyte = new byte[1 << 20];
-    // Begins an encrypted message of 19 MiB; four of them are more than the budget.
+    // Starts an encrypted message of 19 MiB. Four of these exceed the server's limit.
     byte[] header = {0x0a, 0x01, 0x30, 0, 0};
 
     for (int i = 0; i < 5; i++) {

@@ -6,8 +6,8 @@ import java.util.function.IntSupplier;
 /**
  * A client of a service.
  *
- * @param name for the report
- * @param call one request; throws if it fails
- * @param servers how many servers the client knows
+ * @param name the name in the report
+ * @param call sends one request, and throws an exception if it fails
+ * @param servers returns the number of servers that the client knows
  */
 public record Client(String name, Callable<?> call, IntSupplier servers) {}

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * What a fault has cost one client.
+ * The impact of a fault on one client.
  *
- * @param calls how many it made
- * @param errors of the calls that failed, and how often each occurred
- * @param slowest the longest call
- * @param noticed how long it took until the client no longer knew the server
+ * @param calls the number of calls
+ * @param errors each error and how often it occurred
+ * @param slowest the duration of the longest call
+ * @param noticed the time until the client removed the server
  */
 public record ClientReport(
     String client,

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/** A client that calls its service on four threads, every 20 ms each, while one server goes. */
+/** Calls a service on four threads, every 20 ms each, while one server goes down. */
 public final class ClientRun {
   private static final int THREADS = 4;
   private static final Duration PAUSE = Duration.ofMillis(20);
@@ -22,7 +22,7 @@ public final class ClientRun {
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
 
-  /** When the client knew one server less, in the time of {@link System#nanoTime}; 0 before. */
+  /** The {@link System#nanoTime} at which the client removed the server, or 0 until then. */
   private final AtomicLong noticed = new AtomicLong();
 
   private volatile boolean stopped;
@@ -37,8 +37,8 @@ public final class ClientRun {
   }
 
   /**
-   * Starts another server, which then goes, while all clients call the service. Returns a report of
-   * each client.
+   * Starts another server and takes it down while all clients call the service. Returns one report
+   * per client.
    */
   public static List<ClientReport> during(
       ServerFault fault, WebServers servers, List<Client> clients) throws InterruptedException {

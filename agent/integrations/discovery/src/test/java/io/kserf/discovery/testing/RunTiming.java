@@ -4,8 +4,8 @@ import io.kserf.node.SerfConfig;
 import java.time.Duration;
 
 /**
- * How soon failures are detected: as usual if the system property {@code discovery.usual} is true,
- * else fast, for tests.
+ * The timing of failure detection: fast for tests, or the default if the system property {@code
+ * discovery.usual} is true.
  */
 public final class RunTiming {
   private static final boolean USUAL = Boolean.getBoolean("discovery.usual");
@@ -17,12 +17,12 @@ public final class RunTiming {
     return USUAL ? SerfConfig.lan() : SerfConfig.fast();
   }
 
-  /** The time limit of calls. Tests have a long one, so that they do not fail on a busy machine. */
+  /** The timeout for calls. It is long in tests, so that they do not fail on a busy machine. */
   public static Duration callTimeout() {
     return USUAL ? Duration.ofSeconds(1) : Duration.ofSeconds(30);
   }
 
-  /** How often a client that is no member asks for changes. */
+  /** How often a client that is not a member polls for changes. */
   public static Duration interval() {
     return USUAL ? Duration.ofSeconds(10) : Duration.ofMillis(500);
   }

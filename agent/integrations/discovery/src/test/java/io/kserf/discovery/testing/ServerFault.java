@@ -1,13 +1,13 @@
 package io.kserf.discovery.testing;
 
-/** How a server goes. */
+/** How a server goes down. */
 public enum ServerFault {
   /** Connections are refused from then on, as after a crash of the process. */
   KILLED,
-  /** Connections are accepted and nothing answers, as after a machine has lost its power. */
+  /** Requests get no response, as after a power failure. */
   FROZEN,
-  /** It leaves the cluster, and stops when all members know. */
+  /** The server leaves the cluster, and stops once all members have seen the leave. */
   LEFT,
-  /** It leaves the cluster, and stops when all clients know. */
+  /** The server leaves the cluster, and stops once all clients have seen the leave. */
   DRAINED
 }

@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 
-/** Answers every request with its name, and has a member that offers it as service {@code web}. */
+/** Responds to every request with its name. Its member offers it as the service {@code web}. */
 public final class WebServer implements AutoCloseable {
   private final String name;
   private final HttpServer http;
@@ -23,9 +23,7 @@ public final class WebServer implements AutoCloseable {
 
   private volatile CountDownLatch frozen = new CountDownLatch(0);
 
-  /**
-   * @param ip of the web server and of the member
-   */
+  /** Binds both the web server and its member to {@code ip}. */
   WebServer(String name, String ip) {
     this.name = name;
     try {

@@ -12,9 +12,9 @@ public final class WebServers implements AutoCloseable {
   private final List<WebServer> servers = new ArrayList<>();
 
   /**
-   * Starts the servers that stay.
+   * Starts the servers that keep running.
    *
-   * @param network the first three numbers of the addresses
+   * @param network the first three octets of their addresses
    */
   public WebServers(String network) {
     this.network = network;
@@ -23,7 +23,7 @@ public final class WebServers implements AutoCloseable {
     }
   }
 
-  /** One more server. */
+  /** Starts an additional server. */
   public WebServer start() {
     int number = servers.size() + 1;
     var server = new WebServer("web" + number, network + "." + number);
@@ -32,7 +32,7 @@ public final class WebServers implements AutoCloseable {
     return server;
   }
 
-  /** The address of a member that stays. */
+  /** Returns the address of a member that keeps running. */
   public String seed() {
     return servers.getFirst().serf().localMember().address().toString();
   }

@@ -1,2 +1,2 @@
-/** A service whose servers fail, and calls that count what that costs. */
+/** A service whose servers fail, and clients that measure the impact. */
 package io.kserf.discovery.testing;

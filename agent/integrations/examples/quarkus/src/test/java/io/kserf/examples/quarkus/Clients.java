@@ -8,7 +8,7 @@ import jakarta.ws.rs.GET;
 import java.net.URI;
 import java.util.concurrent.TimeUnit;
 
-/** Clients of one service, each found and called in another way. */
+/** Clients of one service that differ in how they discover and call it. */
 final class Clients {
   private Clients() {}
 
@@ -23,9 +23,7 @@ final class Clients {
     return new Client("seeds, healthy-round-robin, @Retry", web::get, () -> servers("web"));
   }
 
-  /**
-   * @param service of Stork
-   */
+  /** Creates a client for the Stork service with this name. */
   static Client plain(String name, String service) {
     PlainWebService web =
         QuarkusRestClientBuilder.newBuilder()

@@ -10,7 +10,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Prints what a fault costs clients with different settings. */
+/** Prints the impact of a fault on clients with different settings. */
 @QuarkusTest
 @QuarkusTestResource(ServersResource.class)
 class QuarkusDiscoveryBenchmark {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Prints what a fault costs clients with different settings. */
+/** Prints the impact of a fault on clients with different settings. */
 class SpringDiscoveryBenchmark {
   @ParameterizedTest
   @EnumSource

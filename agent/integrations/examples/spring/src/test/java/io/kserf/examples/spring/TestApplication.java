@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
 
-/** The example, with clients that are called in another way. */
+/** The example application, with additional clients. */
 final class TestApplication implements AutoCloseable {
   private final String name;
   private final ConfigurableApplicationContext context;
@@ -39,7 +39,7 @@ final class TestApplication implements AutoCloseable {
         "seeds", KeepCallingWithSpring.class, "kserf.discovery.seeds=" + seed);
   }
 
-  /** The same, and repeats all requests. */
+  /** Follows the cluster of a seed, and retries all requests. */
   static TestApplication repeatingAll(String seed) {
     return new TestApplication(
         "seeds, retry-on-all-operations",
@@ -48,7 +48,7 @@ final class TestApplication implements AutoCloseable {
         "spring.cloud.loadbalancer.retry.retry-on-all-operations=true");
   }
 
-  /** Is a member itself. */
+  /** Joins the cluster as a member. */
   static TestApplication withMember(String seed) {
     return new TestApplication("member", OwnMember.class, "kserf.discovery.seeds=", "seed=" + seed);
   }
@@ -67,7 +67,7 @@ final class TestApplication implements AutoCloseable {
     return client("GET", context.getBean(WebServiceClient.class)::get);
   }
 
-  /** Requests that are not repeated by default. */
+  /** Sends requests that are not retried by default. */
   Client post() {
     RestClient web =
         context.getBean(RestClient.Builder.class).clone().baseUrl("http://web").build();
