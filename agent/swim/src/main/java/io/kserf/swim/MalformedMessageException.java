@@ -32,11 +32,6 @@ public final class MalformedMessageException extends SwimException {
     return new MalformedMessageException(dropReason, message, true, "");
   }
 
-  /** Returns a copy of this error that is reported to the peer. */
-  public MalformedMessageException asReportedToPeer() {
-    return reportedToPeer(dropReason, String.valueOf(getMessage()));
-  }
-
   /**
    * Returns a copy of this error with the prefix that Serf logs, such as {@code Failed to decode
    * ping}.

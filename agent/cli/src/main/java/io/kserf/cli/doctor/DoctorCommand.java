@@ -112,7 +112,9 @@ public final class DoctorCommand implements Command {
       checkThisHost(agent, config, report);
     } else {
       checkPeers(
-          new GossipCredentials(flagOrSetting(label, config, Setting.LABEL), keyring), report);
+          new GossipCredentials(flagOrSetting(label, config, Setting.LABEL), keyring),
+          packetBytes(config),
+          report);
     }
     return report.finish();
   }
@@ -133,14 +135,22 @@ public final class DoctorCommand implements Command {
     }
   }
 
-  private void checkPeers(GossipCredentials credentials, DoctorReport report) {
+  private static int packetBytes(Optional<AgentConfig> config) {
+    return config
+        .map(it -> it.get(Setting.PACKET_SIZE))
+        .filter(bytes -> bytes > 0)
+        .orElse(UdpPing.LARGEST_PACKET_BYTES);
+  }
+
+  private void checkPeers(GossipCredentials credentials, int packetBytes, DoctorReport report) {
     for (PeerName peer : peers) {
       for (InetAddress ip :
           report.withProgress(
               "the name " + peer.host(), () -> NameCheck.resolve(peer.host(), report::add))) {
         var address = new InetSocketAddress(ip, peer.port());
         report.check(
-            "the path to " + peer, new PeerCheck(address, credentials, new SecureRandom())::run);
+            "the path to " + peer,
+            new PeerCheck(address, credentials, packetBytes, new SecureRandom())::run);
       }
     }
     if (!peers.isEmpty()) {

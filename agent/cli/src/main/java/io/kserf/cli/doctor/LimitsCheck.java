@@ -112,7 +112,7 @@ record LimitsCheck(Path proc, Address gossip) {
         : warn(
             "mtu",
             found,
-            "gossip packets need %,d bytes and are being fragmented: raise the MTU if the network allows it"
+            "gossip packets of the default size need %,d bytes and are fragmented: raise the MTU if the network allows it, or set -packet-size"
                 .formatted(needed));
   }
 }

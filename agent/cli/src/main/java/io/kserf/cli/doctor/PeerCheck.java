@@ -8,6 +8,7 @@ import io.kserf.node.GossipCredentials;
 import io.kserf.spectator.StreamAnswer;
 import io.kserf.spectator.StreamRequest;
 import io.kserf.swim.Address;
+import io.kserf.swim.WireOptions;
 import io.kserf.swim.wire.Message;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -37,28 +38,36 @@ final class PeerCheck {
 
   private final InetSocketAddress peer;
   private final GossipCredentials credentials;
+  private final int packetBytes;
   private final Duration tcpTimeout;
   private final StreamRequest tcp;
   private final RandomGenerator random;
   private final UdpPing udp;
   private final String address;
 
-  PeerCheck(InetSocketAddress peer, GossipCredentials credentials, RandomGenerator random) {
-    this(peer, credentials, random, TCP_TIMEOUT, UDP_TIMEOUT);
+  PeerCheck(
+      InetSocketAddress peer,
+      GossipCredentials credentials,
+      int packetBytes,
+      RandomGenerator random) {
+    this(peer, credentials, packetBytes, random, TCP_TIMEOUT, UDP_TIMEOUT);
   }
 
   /**
+   * @param packetBytes the size of the largest packet that the agent sends
    * @param tcpTimeout how long to wait for the connection, and then again for the response
    * @param udpTimeout how long to wait for the ack of each small ping
    */
   PeerCheck(
       InetSocketAddress peer,
       GossipCredentials credentials,
+      int packetBytes,
       RandomGenerator random,
       Duration tcpTimeout,
       Duration udpTimeout) {
     this.peer = peer;
     this.credentials = credentials;
+    this.packetBytes = packetBytes;
     this.tcpTimeout = tcpTimeout;
     this.tcp = new StreamRequest(credentials, tcpTimeout, random);
     this.random = random;
@@ -126,7 +135,7 @@ final class PeerCheck {
           fail(
               check,
               "%d pings were not answered, while TCP works".formatted(ATTEMPTS),
-              "allow %d/udp in both directions: a firewall, security group or port mapping may allow only TCP"
+              "allow %d/udp in both directions: a firewall, security group or port mapping may allow only TCP. Packet loss, or too little CPU on either host, has the same effect"
                   .formatted(peer.getPort())));
     }
     return List.of(checkRoundTrip(check, ack.get()), checkPacketSize(ack.get().roundTrip()));
@@ -155,9 +164,7 @@ final class PeerCheck {
     var quick = new UdpPing(credentials, timeout(roundTrip), random);
     var sizes =
         PacketSizes.search(
-            smallest,
-            UdpPing.LARGEST_PACKET_BYTES,
-            bytes -> quick.ask(peer, bytes, ATTEMPTS).isPresent());
+            smallest, packetBytes, bytes -> quick.ask(peer, bytes, ATTEMPTS).isPresent());
     if (sizes.allArrived()) {
       return ok(
           check,
@@ -169,8 +176,16 @@ final class PeerCheck {
         check,
         "packets of up to %,d bytes arrive, but packets of %,d do not: the path MTU is about %,d"
             .formatted(sizes.arrived(), sizes.lost(), sizes.arrived() + headers),
+        mtuAdvice(sizes.arrived(), headers));
+  }
+
+  private String mtuAdvice(int largestArrived, int headers) {
+    String advice =
         "gossip sends packets of up to %,d bytes: raise the path MTU (tunnel, overlay) to %,d or more, or allow fragments and ICMP"
-            .formatted(UdpPing.LARGEST_PACKET_BYTES, UdpPing.LARGEST_PACKET_BYTES + headers));
+            .formatted(packetBytes, packetBytes + headers);
+    return largestArrived < WireOptions.MIN_PACKET_BYTES
+        ? advice
+        : advice + ", or set -packet-size=%d on all agents".formatted(largestArrived);
   }
 
   /**

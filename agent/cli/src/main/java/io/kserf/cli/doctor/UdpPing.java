@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * their source address and none adds the sender to its member list.
  */
 final class UdpPing {
-  /** The size of the largest packet that gossip sends. */
+  /** The size of the largest packet that gossip sends by default. */
   static final int LARGEST_PACKET_BYTES = 1_400;
 
   private static final int MAX_DATAGRAM_BYTES = 65_536;

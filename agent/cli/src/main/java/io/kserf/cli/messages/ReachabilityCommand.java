@@ -25,7 +25,8 @@ public final class ReachabilityCommand implements Command {
       * Each node's bind address and port must be reachable from all other nodes, over UDP and TCP.
       * An advertised address must be routed to the bind address.
       * A node behind NAT must advertise an address that the other nodes can reach.
-      * Firewalls must allow gossip, which uses 7946/udp and 7946/tcp by default.""";
+      * Firewalls must allow gossip, which uses 7946/udp and 7946/tcp by default.
+      * Packet loss, or too little CPU on an agent, can also make acks miss the deadline.""";
 
   private final Set<String> acked = new TreeSet<>();
   private boolean verbose;

@@ -70,7 +70,8 @@ class PeerCheckTest {
       GossipCredentials credentials,
       Duration tcpTimeout,
       Duration udpTimeout) {
-    return new PeerCheck(peer, credentials, new SplittableRandom(1), tcpTimeout, udpTimeout).run();
+    return new PeerCheck(peer, credentials, 1_400, new SplittableRandom(1), tcpTimeout, udpTimeout)
+        .run();
   }
 
   private static List<String> verdicts(List<Finding> findings) {
@@ -157,8 +158,20 @@ class PeerCheckTest {
 
       assertThat(verdicts(findings)).containsExactly("ok tcp", "warn key", "ok udp", "FAIL mtu");
       assertThat(findings.getLast().found()).contains(": the path MTU is about 1,2");
-      assertThat(findings.getLast().remedy()).contains("to 1,428 or more");
+      assertThat(findings.getLast().remedy())
+          .contains("to 1,428 or more", "or set -packet-size=12");
       assertThat(proxy.datagrams()).isLessThan(40);
+    }
+  }
+
+  @Test
+  void aConfiguredPacketSizeThatFitsThePathPasses() throws Exception {
+    try (var proxy = new LossyProxy(address(), 1_252)) {
+      var check =
+          new PeerCheck(
+              proxy.address(), cluster(), 1_232, new SplittableRandom(1), PATIENCE, PATIENCE);
+
+      assertThat(verdicts(check.run())).endsWith("ok mtu");
     }
   }
 

@@ -49,11 +49,6 @@ public final class BroadcastQueue<T> {
     this.lengthOf = lengthOf;
   }
 
-  /** Queues a message that cannot be replaced. */
-  public void add(T message) {
-    add(message, () -> {});
-  }
-
   /**
    * Queues a message that cannot be replaced.
    *

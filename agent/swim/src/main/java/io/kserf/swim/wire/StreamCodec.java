@@ -163,7 +163,7 @@ public final class StreamCodec {
     try {
       decompressed = Compression.unwrap(bytes, from, bytes.length - from, MAX_INFLATED_BYTES);
     } catch (MalformedMessageException e) {
-      throw e.asReportedToPeer();
+      throw MalformedMessageException.reportedToPeer(e.reason(), String.valueOf(e.getMessage()));
     }
     if (decompressed.plain().length == 0) {
       throw MalformedMessageException.reportedToPeer(

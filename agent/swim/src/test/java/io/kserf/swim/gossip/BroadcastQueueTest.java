@@ -247,7 +247,7 @@ class BroadcastQueueTest {
       @ForAll @Size(min = 1, max = 40) List<@IntRange(min = 1, max = 60) Integer> lengths,
       @ForAll @IntRange(min = 63, max = 200) int limit) {
     var all = new BroadcastQueue<byte[]>(() -> 4, message -> message.length);
-    lengths.forEach(length -> all.add(new byte[length]));
+    lengths.forEach(length -> all.add(new byte[length], () -> {}));
     var sent = new HashMap<byte[], Integer>();
     while (all.size() > 0) {
       List<byte[]> packet = all.take(TransmitRound.ofAll(++rounds), 3, limit);

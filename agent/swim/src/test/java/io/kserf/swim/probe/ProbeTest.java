@@ -205,7 +205,10 @@ class ProbeTest {
     self.time.advanceMillis(500);
 
     assertThat(self.stateOf("m2")).isEqualTo("alive@1");
-    assertThat(self.logged("WARN memberlist: Was able to connect to m2 over TCP")).hasSize(1);
+    assertThat(self.logged("WARN memberlist: Was able to connect to m2 over TCP"))
+        .singleElement()
+        .asString()
+        .contains("no ack arrived from 10.0.0.2:7946/udp in time", "a firewall", "too little CPU");
 
     self.sent.clear();
     self.time.advanceMillis(1000);
