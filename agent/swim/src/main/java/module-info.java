@@ -20,8 +20,7 @@ module io.kserf.swim {
       io.kserf.serf;
   exports io.kserf.swim.runtime to
       io.kserf.node,
-      io.kserf.serf,
-      io.kserf.spectator;
+      io.kserf.serf;
   exports io.kserf.swim.table to
       io.kserf.node,
       io.kserf.serf,
