@@ -20,30 +20,30 @@ import java.util.List;
 public sealed interface ClusterEvent {
 
   /**
-   * One or more members changed. An event contains one kind of change.
+   * One or more members changed in the same way.
    *
-   * @param members the members after the change, or before it if they were reaped; never empty.
-   *     Without coalescing there is exactly one
+   * @param members the members after the change, or before it if they were reaped. The list is
+   *     never empty, and has exactly one element unless events are coalesced
    */
   record Members(Kind kind, List<SerfMember> members) implements ClusterEvent {
     /** Kinds of change, with the names that handlers and RPC use. */
     public enum Kind {
-      /** A new member is alive, or one that failed or left is alive again. */
+      /** A new member joined, or a member that had failed or left is alive again. */
       JOIN("member-join"),
       /** A member has left gracefully, or was marked as left by a force-leave. */
       LEAVE("member-leave"),
-      /** A member no longer answers. Other members try to reconnect to it. */
+      /** A member stopped responding. Other members keep trying to reconnect to it. */
       FAILED("member-failed"),
       /** The tags, the address or the protocol of a member changed. */
       UPDATE("member-update"),
-      /** A member that failed or left some time ago was removed from the list of members. */
+      /** A member that failed or left some time ago was removed from the member list. */
       REAP("member-reap"),
       /**
-       * A member became {@linkplain SerfMember#isUnreachable() unreachable}. It is still alive, and
-       * will be reachable again, fail or leave.
+       * A member became {@linkplain SerfMember#isUnreachable() unreachable}. It still counts as
+       * alive until it becomes reachable again, fails or leaves.
        */
       UNREACHABLE("member-unreachable"),
-      /** An unreachable member has answered before it failed. */
+      /** An unreachable member responded before it was declared failed. */
       REACHABLE("member-reachable");
 
       private final String text;
@@ -52,14 +52,14 @@ public sealed interface ClusterEvent {
         this.text = text;
       }
 
-      /** The event's name, for instance {@code member-join}. */
+      /** Returns the event name, such as {@code member-join}. */
       public String text() {
         return text;
       }
 
       /**
-       * Whether this is {@link #UNREACHABLE} or {@link #REACHABLE}. Serf has no such events. They
-       * change no member's status and are never coalesced.
+       * Returns whether this is {@link #UNREACHABLE} or {@link #REACHABLE}. Serf has no such
+       * events. They do not change a member's status and are never coalesced.
        */
       public boolean isReachability() {
         return this == UNREACHABLE || this == REACHABLE;
@@ -68,24 +68,23 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * A user event. Each member receives it at most once. Gossip reaches nearly all members, but does
-   * not guarantee it.
+   * A user event. Each member receives it at most once. Gossip almost always reaches every member,
+   * but delivery is not guaranteed.
    *
-   * @param lamportTime orders user events: an event that a member sends after it has received this
-   *     one has a higher time. An event for some members only has the time of the query that
-   *     carries it. That time orders it among queries and other such events, and is the same on all
-   *     receivers
-   * @param coalesce whether the sender permits merging it with other events of the same name
+   * @param lamportTime orders user events: an event that a member sends after receiving this event
+   *     has a higher time. A targeted event has the time of the query that carries it, which orders
+   *     it among queries and other targeted events and is the same on all receivers
+   * @param coalesce whether the sender allows the event to be merged with others of the same name
    */
   record User(long lamportTime, String name, byte[] payload, boolean coalesce)
       implements ClusterEvent {}
 
   /**
-   * A query that this member may answer, once, before its deadline.
+   * A query that this member can answer once, before the deadline.
    *
-   * @param lamportTime orders it among queries
-   * @param deadlineNanos when the sender of the query stops accepting responses, on the clock of
-   *     the instance that delivers the event: {@link System#nanoTime()} for an embedded member
+   * @param lamportTime orders this query among other queries
+   * @param deadlineNanos when the sender stops accepting responses, on the clock of the instance
+   *     that delivers the event ({@link System#nanoTime()} for an embedded member)
    */
   record Query(
       long lamportTime, String name, byte[] payload, long deadlineNanos, Responder responder)
@@ -97,8 +96,8 @@ public sealed interface ClusterEvent {
     }
 
     /**
-     * Whether the deadline is still to come. Check it before expensive work. A response in the last
-     * moment may still be rejected.
+     * Returns whether the deadline has not passed yet. Check this before doing expensive work. A
+     * response at the last moment may still be rejected.
      *
      * @param nowNanos the current time on the clock of {@code deadlineNanos}
      */
@@ -113,8 +112,8 @@ public sealed interface ClusterEvent {
      * Sends the response. With an embedded member, any thread may call this method.
      *
      * @param payload must fit the response size limit, together with its envelope
-     * @throws SerfException if an answer was sent before, the deadline is over, or the payload is
-     *     too large
+     * @throws SerfException if a response was already sent, the deadline has passed, or the payload
+     *     is too large
      */
     void respond(byte[] payload);
   }

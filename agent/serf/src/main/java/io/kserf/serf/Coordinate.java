@@ -4,12 +4,12 @@ import java.util.List;
 
 /**
  * The position of a member in the network (Vivaldi). The distance between two coordinates estimates
- * the round-trip time between their members. All values are in seconds, except {@code error}.
+ * the round-trip time between their members. All values except {@code error} are in seconds.
  *
- * @param vec position in a space of 8 dimensions
- * @param error the uncertainty, without a unit: 1.5 at first, near 0 when the coordinate has
- *     settled
- * @param adjustment corrects the distance by the errors of the latest estimates
- * @param height how long a packet takes from the member into that space and back
+ * @param vec the position in an 8-dimensional space
+ * @param error the uncertainty, which has no unit. It starts at 1.5 and approaches 0 as the
+ *     coordinate settles
+ * @param adjustment a correction of the distance, based on the errors of recent estimates
+ * @param height the latency of the member's access link, which is added to every distance
  */
 public record Coordinate(List<Double> vec, double error, double adjustment, double height) {}

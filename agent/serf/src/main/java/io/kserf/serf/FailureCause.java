@@ -1,14 +1,14 @@
 package io.kserf.serf;
 
-/** Why a member has failed, as far as other members could see when they connected to its port. */
+/** Why a member failed, judged by what other members observed when they connected to its port. */
 public enum FailureCause {
-  /** No member could see it, or the member has not failed. */
+  /** No member could determine the cause, or the member has not failed. */
   UNKNOWN(""),
-  /** Its process is there, but does not respond. */
+  /** The process exists but does not respond. */
   HUNG("hung"),
-  /** Its process has ended. Its machine responds. */
+  /** The process has exited, but its host still responds. */
   CRASHED("crashed"),
-  /** Its machine does not respond: it is down or cut off. */
+  /** The host does not respond: it is down or disconnected. */
   UNREACHABLE("unreachable");
 
   private final String text;
@@ -17,7 +17,7 @@ public enum FailureCause {
     this.text = text;
   }
 
-  /** One word; empty if it is unknown. */
+  /** Returns the cause as one word, or an empty string if it is unknown. */
   public String text() {
     return text;
   }

@@ -2,15 +2,21 @@ package io.kserf.serf;
 
 /** The status of a member. The ordinal is Serf's number on the wire. */
 public enum MemberStatus {
-  /** Unknown. No member in Serf's list has this status. */
+  /** The status is unknown. No listed member has this status. */
   NONE("none"),
-  /** It answers. */
+  /** The member responds. */
   ALIVE("alive"),
-  /** It has announced its leave, and still answers. */
+  /** The member has announced that it leaves, and still responds. */
   LEAVING("leaving"),
-  /** It has left gracefully, or was marked as left by a force-leave. After a day it is reaped. */
+  /**
+   * The member left gracefully or was removed by a force-leave. By default it is reaped after a
+   * day.
+   */
   LEFT("left"),
-  /** It has stopped answering. Other members try to reconnect for a day, then it is reaped. */
+  /**
+   * The member stopped responding. By default, other members try to reconnect for a day and then
+   * reap it.
+   */
   FAILED("failed");
 
   private final String text;
@@ -19,12 +25,12 @@ public enum MemberStatus {
     this.text = text;
   }
 
-  /** Whether the member failed or left. */
+  /** Returns whether the member failed or left. */
   public boolean isGone() {
     return this == LEFT || this == FAILED;
   }
 
-  /** Serf's word for it, as in the output of {@code members}. */
+  /** Returns Serf's name for the status, as printed by {@code members}. */
   public String text() {
     return text;
   }

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The parameters of a query, with Serf's names. Immutable: every method that takes a value returns
- * a changed copy, so one value can be the base of many.
+ * The parameters of a query, with Serf's names. The record is immutable: each setter returns a
+ * modified copy.
  *
  * <pre>{@code
  * QueryParams.DEFAULT.tag("env", "^prod$").requestAck(true).timeout(Duration.ofSeconds(5))
  * }</pre>
  *
- * @param nodes names of the members that it is for; empty for all
- * @param tags tag to RE2 expression that must be found in its value; all must match
- * @param requestAck whether each member that it is for acknowledges it at once
- * @param relayFactor 0 to 255: through how many other members each answer is sent as well
- * @param timeout zero (or less) for the default, which grows with the cluster: with the LAN profile
- *     3.2 s for up to 9 members, as much again for up to 99, for up to 999, and so on
+ * @param nodes the names of the target members; empty for all members
+ * @param tags an RE2 expression for each tag. A target must match all of them
+ * @param requestAck whether each target acknowledges the query immediately
+ * @param relayFactor the number of other members that relay each response, from 0 to 255
+ * @param timeout zero or negative for the default, which grows with the cluster. With the LAN
+ *     profile it is 3.2 s for up to 9 members, 6.4 s for up to 99, 9.6 s for up to 999, and so on
  */
 public record QueryParams(
     List<String> nodes,
@@ -28,7 +28,7 @@ public record QueryParams(
     int relayFactor,
     Duration timeout) {
 
-  /** For all members, without acks and relays, for the default time. */
+  /** Targets all members, requests no acks or relays, and uses the default timeout. */
   public static final QueryParams DEFAULT =
       new QueryParams(List.of(), Map.of(), false, 0, Duration.ZERO);
 
@@ -37,16 +37,17 @@ public record QueryParams(
     tags = Map.copyOf(tags);
   }
 
-  /** Only the members with these names; replaces those that were given before. */
+  /** Targets only the members with these names. Replaces any names that were set before. */
   public QueryParams nodes(Collection<String> names) {
     return new QueryParams(List.copyOf(names), tags, requestAck, relayFactor, timeout);
   }
 
   /**
-   * Adds a condition: only members whose tag matches the expression. A missing tag counts as empty.
+   * Adds a condition: the member's tag must match the expression. A missing tag counts as empty.
    *
-   * @param expression RE2 syntax, found anywhere in the value: {@code prod} also finds {@code
-   *     preprod}, {@code ^prod$} does not. One that is malformed matches no member
+   * @param expression an RE2 expression that can match anywhere in the value: {@code prod} also
+   *     matches {@code preprod}, but {@code ^prod$} does not. A malformed expression matches no
+   *     member
    */
   public QueryParams tag(String key, String expression) {
     var changed = new HashMap<>(tags);
@@ -58,12 +59,14 @@ public record QueryParams(
     return new QueryParams(nodes, tags, on, relayFactor, timeout);
   }
 
-  /** For networks that lose many packets: each of the relays sends every response once more. */
+  /**
+   * Sends an extra copy of each response through this many other members. Use it on lossy networks.
+   */
   public QueryParams relayFactor(int relays) {
     return new QueryParams(nodes, tags, requestAck, relays, timeout);
   }
 
-  /** How long to wait for responses. The query contains it, as the deadline for each member. */
+  /** Sets how long to wait for responses. Each receiver also uses this timeout as its deadline. */
   public QueryParams timeout(Duration wait) {
     return new QueryParams(nodes, tags, requestAck, relayFactor, wait);
   }

@@ -1,4 +1,4 @@
 package io.kserf.serf;
 
-/** How many messages wait to be gossiped, by queue. */
+/** The number of messages that are waiting to be gossiped in each queue. */
 public record QueueDepths(int membership, int intents, int events, int queries) {}

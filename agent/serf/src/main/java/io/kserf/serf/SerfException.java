@@ -3,8 +3,7 @@ package io.kserf.serf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to Serf failed. Where HashiCorp's Serf has a text for the case, the message is that
- * text.
+ * A request to Serf failed. If HashiCorp's Serf reports the same error, the message is identical.
  */
 public final class SerfException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -4,17 +4,17 @@ import io.kserf.swim.Address;
 import java.util.Map;
 
 /**
- * The data of a member at one moment.
+ * An immutable snapshot of a member.
  *
- * @param name unique in the cluster
+ * @param name the name, which is unique in the cluster
  * @param address the advertised address, with the gossip port
- * @param tags the member's own tags; immutable
- * @param status as this member sees it: others may be a moment ahead or behind
- * @param failureCause {@link FailureCause#UNKNOWN} unless it has failed
- * @param versions protocol numbers as the member advertised them
- * @param isUnreachable whether several members get no answer from it, not even from its kernel.
- *     This is an early warning that is withdrawn when the member answers again, so use it only for
- *     actions that can be undone. True only while the status is {@link MemberStatus#ALIVE}
+ * @param tags the member's tags; immutable
+ * @param status the status as the local member sees it. Other members may briefly disagree
+ * @param failureCause {@link FailureCause#UNKNOWN} unless the member has failed
+ * @param versions the protocol versions that the member advertises
+ * @param isUnreachable whether several members get no response from this member, not even from its
+ *     kernel. This early warning is withdrawn when the member responds again, so use it only for
+ *     actions that can be undone. It is true only while the status is {@link MemberStatus#ALIVE}
  */
 public record SerfMember(
     String name,
@@ -25,7 +25,7 @@ public record SerfMember(
     Versions versions,
     boolean isUnreachable) {
 
-  /** A member that is not unreachable. */
+  /** Creates a member that is reachable. */
   public SerfMember(
       String name,
       Address address,
@@ -36,10 +36,7 @@ public record SerfMember(
     this(name, address, tags, status, failureCause, versions, false);
   }
 
-  /**
-   * Protocol versions of memberlist and of Serf: for each the lowest and highest supported version,
-   * and the one in use.
-   */
+  /** The lowest, highest and current protocol versions of memberlist and of Serf (the delegate). */
   public record Versions(
       int protocolMin,
       int protocolMax,
@@ -48,12 +45,15 @@ public record SerfMember(
       int delegateMax,
       int delegateCurrent) {}
 
-  /** Whether it has neither failed nor announced its leave. It may be unreachable. */
+  /**
+   * Returns whether the member has neither failed nor announced a leave. It may still be
+   * unreachable.
+   */
   public boolean isAlive() {
     return status == MemberStatus.ALIVE;
   }
 
-  /** The tag's value, or the empty string. */
+  /** Returns the value of a tag, or an empty string if the tag is not set. */
   public String tag(String key) {
     return tags.getOrDefault(key, "");
   }

@@ -28,7 +28,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** The parts of an instance above membership. The test takes the place of membership. */
+/** The parts of an instance above the SWIM layer. The test plays the role of that layer. */
 public final class Layer {
   public static final String SELF = "self";
 
@@ -88,13 +88,13 @@ public final class Layer {
     timers.advance(duration);
   }
 
-  /** Membership reports that {@code name} is alive, for the first time or again. */
+  /** Reports that {@code name} is new or has returned. */
   public MemberRecord join(String name) {
     memberEventHandler.onJoin(member(name, Map.of()));
     return table.find(name);
   }
 
-  /** Membership reports that {@code name} is gone. */
+  /** Reports that the SWIM layer has lost {@code name}. */
   public void lose(String name) {
     memberEventHandler.onLeave(member(name, Map.of()), PortState.UNKNOWN);
   }

@@ -60,7 +60,7 @@ public final class MemoryStore implements SnapshotStore {
     return content.toString(UTF_8);
   }
 
-  /** The snapshot that a restarted member starts from. */
+  /** Returns the snapshot that a restarted member starts from. */
   public Snapshot reopen(boolean rejoinAfterLeave) {
     return new Snapshot(this, recover(content, rejoinAfterLeave), rejoinAfterLeave);
   }
@@ -69,7 +69,10 @@ public final class MemoryStore implements SnapshotStore {
     return recover(content, rejoinAfterLeave);
   }
 
-  /** The state after all appended lines, as if there had been no compaction and no full disk. */
+  /**
+   * Returns the state after all appended lines, as if there had been no compaction and no full
+   * disk.
+   */
   public RecoveredState recoverEverything(boolean rejoinAfterLeave) {
     return recover(everything, rejoinAfterLeave);
   }

@@ -24,7 +24,7 @@ public final class Observations implements SerfListener, Log, Telemetry {
   public final List<List<byte[]>> savedKeys = new ArrayList<>();
   public int memberChanges;
 
-  /** The disk of the keyring file. By default it completes each write at once. */
+  /** Simulates writes to the keyring file. By default, each write completes immediately. */
   public Consumer<CompletionHandler<Void>> disk = CompletionHandler::succeed;
 
   @Override
@@ -71,7 +71,7 @@ public final class Observations implements SerfListener, Log, Telemetry {
   @Override
   public void gauge(String name, double value) {}
 
-  /** Member events as {@code member-join a b}. */
+  /** Returns the member events in the format {@code member-join a b}. */
   public List<String> memberEvents() {
     return describe(events);
   }
@@ -92,7 +92,7 @@ public final class Observations implements SerfListener, Log, Telemetry {
     return texts;
   }
 
-  /** User events as {@code name@time=payload}. */
+  /** Returns the user events in the format {@code name@time=payload}. */
   public List<String> userEvents() {
     var texts = new ArrayList<String>();
     for (ClusterEvent event : events) {

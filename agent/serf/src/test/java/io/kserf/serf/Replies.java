@@ -20,7 +20,7 @@ public final class Replies implements QueryListener {
     node.serf.query("load", "now".getBytes(UTF_8), params, this);
   }
 
-  /** For a query to all members that requests acks, with the default timeout. */
+  /** Sends a query to all members, with acks and the default timeout. */
   public static QueryParams acknowledged(int relayFactor) {
     return new QueryParams(List.of(), Map.of(), true, relayFactor, Duration.ZERO);
   }

@@ -22,7 +22,7 @@ public final class SerfOutcome<T> implements CompletionHandler<T> {
     reported.add("failed: " + cause.getMessage());
   }
 
-  /** All reported outcomes: exactly one when the operation is over. */
+  /** Returns all reported outcomes. A completed operation has exactly one. */
   public List<String> reported() {
     return reported;
   }

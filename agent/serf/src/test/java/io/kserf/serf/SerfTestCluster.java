@@ -127,7 +127,7 @@ public final class SerfTestCluster {
       return serf.onStream(from, request);
     }
 
-    /** The process is killed: it neither sends nor receives any more. */
+    /** Simulates a killed process, which neither sends nor receives. */
     public void crash() {
       reachable.remove(address);
       serf.shutdown();
@@ -142,7 +142,7 @@ public final class SerfTestCluster {
       reachable.put(address, this);
     }
 
-    /** Loses every datagram from here to {@code address}. */
+    /** Drops every packet from this node to {@code address}. */
     public void lose(Address address) {
       lost.add(address);
     }
@@ -152,12 +152,12 @@ public final class SerfTestCluster {
       silent.addAll(List.of(addresses));
     }
 
-    /** Connections to this address take so long, as if their first packets were lost. */
+    /** Delays connections to this address, as if their first packets were lost. */
     public void slowTo(Address address, Duration delay) {
       slow.put(address, delay);
     }
 
-    /** From now on datagrams arrive there again. */
+    /** Stops dropping packets to {@code address}. */
     public void find(Address address) {
       lost.remove(address);
     }
@@ -176,7 +176,7 @@ public final class SerfTestCluster {
       return targets;
     }
 
-    /** Members as {@code name=status}, by name. */
+    /** Returns the status of each member, sorted by name. */
     public Map<String, String> view() {
       var view = new TreeMap<String, String>();
       serf.members().forEach(member -> view.put(member.name(), member.status().text()));

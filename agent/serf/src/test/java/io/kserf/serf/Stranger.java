@@ -36,18 +36,18 @@ public final class Stranger implements SerfTestCluster.Peer {
     this.node = node;
   }
 
-  /** A stranger that only sends. */
+  /** Creates a stranger that only sends. */
   public static Stranger to(SerfTestCluster.Node node) {
     return new Stranger(node);
   }
 
-  /** A member that {@code node} considers alive. */
+  /** Creates a member that {@code node} considers alive. */
   public static Stranger among(SerfTestCluster cluster, SerfTestCluster.Node node) {
     return among(cluster, node, 5);
   }
 
   /**
-   * @param maxProtocol the highest protocol of memberlist that it claims to support
+   * @param maxProtocol the highest memberlist protocol version that the member claims to support
    */
   public static Stranger among(
       SerfTestCluster cluster, SerfTestCluster.Node node, int maxProtocol) {
@@ -76,7 +76,7 @@ public final class Stranger implements SerfTestCluster.Peer {
             new byte[] {1, 5, 2, 2, 5, 5}));
   }
 
-  /** The query {@code load} from a stranger, with a timeout of a second. */
+  /** Returns the query {@code load} from a stranger, with a timeout of one second. */
   public static QueryMessage query(int flags, int relayFactor, @Nullable List<byte[]> filters) {
     return new QueryMessage(
         5,
@@ -111,7 +111,7 @@ public final class Stranger implements SerfTestCluster.Peer {
     node.serf.onDatagram(ADDRESS, packets.encode(MessageCodec.encode(message), false));
   }
 
-  /** All Serf messages of one type that it has received. */
+  /** Returns all received Serf messages of one type. */
   public <T extends SerfMessage> List<T> received(Class<T> type) {
     return received.stream().filter(type::isInstance).map(type::cast).toList();
   }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Settings of the library (nothing is coalesced), with the changes that a test needs. */
+/** The library defaults, which do not coalesce events, with the changes that a test needs. */
 public final class TestSettings {
   private SerfEngineConfig settings = SerfEngineConfig.library(Map.of());
   private List<byte[]> keys = List.of();

@@ -34,7 +34,7 @@ public final class VirtualTimers implements Timers {
     return () -> waiting.remove(entry);
   }
 
-  /** How many timers are set. */
+  /** Returns the number of pending timers. */
   public int waiting() {
     return waiting.size();
   }

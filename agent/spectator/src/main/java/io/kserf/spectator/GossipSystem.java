@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** A system whose members gossip by HashiCorp's memberlist. */
+/** A product whose members gossip with HashiCorp's memberlist. */
 public enum GossipSystem {
-  /** Also Consul and Nomad. */
+  /** Serf, and the products that embed it: Consul and Nomad. */
   SERF(7946),
-  /** Prometheus's Alertmanager. Its silences and notifications are not read. */
+  /** Prometheus Alertmanager. Its silences and notifications are not read. */
   ALERTMANAGER(9094),
-  /** Any other system with plain memberlist, such as MetalLB. */
+  /** Any other product that uses memberlist, such as MetalLB, Loki, Mimir or Tempo. */
   MEMBERLIST(7946);
 
   private static final PushPullState NO_SERF_STATE =
@@ -34,9 +34,9 @@ public enum GossipSystem {
   }
 
   /**
-   * Serf's part of a member's answer; an empty one for other systems.
+   * Returns Serf's part of a member's answer, or an empty state for other products.
    *
-   * @throws MalformedMessageException if the member should run Serf, and does not
+   * @throws MalformedMessageException if the member is expected to run Serf but does not
    */
   PushPullState serfStateIn(Message.PushPull answer) {
     if (this != SERF) {
@@ -44,7 +44,7 @@ public enum GossipSystem {
     }
     byte[] state = answer.userState();
     if (state.length == 0 || state[0] != PushPullState.TYPE) {
-      throw new MalformedMessageException("it is a member of a cluster, but does not run Serf");
+      throw new MalformedMessageException("the peer uses memberlist but does not run Serf");
     }
     return PushPullState.decodeRemote(answer.userState());
   }

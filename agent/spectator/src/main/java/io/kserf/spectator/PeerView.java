@@ -16,10 +16,10 @@ import java.util.TreeMap;
 /**
  * The cluster as one member sees it.
  *
- * @param alive the addresses of alive members, by name
- * @param gone the others that it remembers: failed or left. Serf remembers them for a day
- * @param names by address: those of all members, except of those that have been gone for half a
- *     minute. An alive member has precedence
+ * @param alive the addresses of live members, by name
+ * @param gone the members that failed or left, which Serf remembers for a day
+ * @param names the names of all members by address, except members that have been gone for more
+ *     than 30 seconds. If two members share an address, the live member wins
  */
 public record PeerView(
     SortedMap<String, Address> alive,
@@ -34,7 +34,7 @@ public record PeerView(
   }
 
   /**
-   * @param answer to {@link SpectatedCluster#REQUEST}
+   * @param answer the answer to {@link SpectatedCluster#REQUEST}
    * @throws MalformedMessageException if the member does not run the system
    */
   static PeerView of(GossipSystem system, Message.PushPull answer) {

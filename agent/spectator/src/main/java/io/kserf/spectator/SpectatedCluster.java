@@ -25,26 +25,29 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that is followed without joining it: members answer a push/pull with their whole state,
- * and {@link #REQUEST} contains nothing that they could merge.
+ * The state of a cluster, assembled from push/pull answers without joining. Members answer a
+ * push/pull with their whole state, and {@link #REQUEST} gives them nothing to merge.
  *
- * <p>Each answer is the view of one member, and may be older than that of another. As in SWIM, the
- * higher incarnation counts. A member has failed when two answers in a row say so. {@link
- * #nextPeer} lets another member confirm it.
+ * <p>Each answer is one member's view and may be out of date. As in SWIM, the higher incarnation
+ * wins. A member counts as failed when two answers in a row say so, and {@link #nextPeer} picks a
+ * different member for the second answer.
  *
- * <p>Performs no I/O. Not thread-safe.
+ * <p>Incarnations start again when members restart without a snapshot. An entry that {@link
+ * #PATIENCE} answers in a row contradict is therefore replaced, whatever its incarnation.
+ *
+ * <p>This class performs no I/O and is not thread-safe.
  */
 final class SpectatedCluster {
-  /** Without members, without Serf's state, and not a join. */
+  /** A push/pull that is not a join, and has neither members nor Serf state. */
   static final Message.PushPull REQUEST = new Message.PushPull(false, List.of(), new byte[0]);
 
   /** How many answers in a row have to say that a member has failed. */
   private static final int MIN_ACCUSATIONS = 2;
 
-  /** After so many answers in a row without it, a member that failed or left is forgotten. */
+  /** A member that failed or left is forgotten when this many answers in a row omit it. */
   private static final int MAX_MISSED = 2;
 
-  /** The same for an alive member, which some may not know yet. */
+  /** The limit for a live member is higher, because some members may not know it yet. */
   private static final int MAX_MISSED_ALIVE = 5;
 
   /**
@@ -62,7 +65,7 @@ final class SpectatedCluster {
   private final TagDecoder tagDecoder = new TagDecoder();
   private long turn;
 
-  /** What the answer that is being read has changed. */
+  /** The changes that the current answer has caused so far. */
   private final Map<Kind, List<SerfMember>> changes = new EnumMap<>(Kind.class);
 
   private static final class Entry {
@@ -70,13 +73,13 @@ final class SpectatedCluster {
     private long incarnation;
     private MemberStatus status;
 
-    /** How many answers in a row say that it has failed, while that is not certain. */
+    /** How many answers in a row have reported a failure that is not confirmed yet. */
     private int accusations;
 
     /** How many answers in a row differ from this entry without having a higher incarnation. */
     private int contradictions;
 
-    /** How many answers in a row did not list it. */
+    /** How many answers in a row have omitted the member. */
     private int missed;
 
     private long lastTurn;
@@ -97,9 +100,9 @@ final class SpectatedCluster {
   }
 
   /**
-   * @param listener gets changes of members and user events, each once. Members that have changed
-   *     in the same way since the last answer are in one event. A leave that is not over cannot be
-   *     seen, and events of the cluster's past are not reported.
+   * @param listener receives each member change and user event once. Members that changed in the
+   *     same way since the last answer share one event. Leaves in progress, and events from before
+   *     the first answer, are not reported
    */
   SpectatedCluster(GossipSystem system, Consumer<ClusterEvent> listener) {
     this.system = system;
@@ -108,8 +111,8 @@ final class SpectatedCluster {
   }
 
   /**
-   * All members, by name. The address of one that was gone long before the first answer is unknown:
-   * 0.0.0.0:0.
+   * Returns all members, sorted by name. A member that was gone long before the first answer has
+   * the placeholder address 0.0.0.0:0.
    */
   List<SerfMember> members() {
     return entries.values().stream().map(this::member).toList();
@@ -127,15 +130,15 @@ final class SpectatedCluster {
   }
 
   /**
-   * The alive member to ask next: each has its turn, those that may have failed after all others.
-   * Empty if there is none.
+   * Returns the live member to query next, if there is one. Members take turns, and members whose
+   * state is in doubt come last.
    */
   Optional<Address> nextPeer() {
     Optional<Entry> next =
         entries.values().stream()
             .filter(Entry::isAlive)
             .min(
-                // The last one cannot confirm what it has said itself.
+                // The member that answered last cannot confirm its own report.
                 Comparator.comparing((Entry entry) -> entry.lastTurn == turn)
                     .thenComparing(Entry::isInDoubt)
                     .thenComparing(entry -> entry.lastTurn));
@@ -144,22 +147,22 @@ final class SpectatedCluster {
   }
 
   /**
-   * Whether another answer is needed soon, to know if a member has failed, or what happened before
-   * an event.
+   * Returns whether another answer is needed soon, to confirm a failure or restart or to order
+   * events.
    */
   boolean isUncertain() {
     return userEvents.isUncertain() || entries.values().stream().anyMatch(Entry::isInDoubt);
   }
 
   /**
-   * @param peer the member that has answered
-   * @throws MalformedMessageException if it does not run the system
+   * @param peer the member that answered
+   * @throws MalformedMessageException if the member does not run the system
    */
   void onAnswer(Address peer, Message.PushPull answer) {
     PushPullState serf = system.serfStateIn(answer);
     entries.values().forEach(entry -> entry.missed++);
     var left = new HashSet<>(serf.leftMembers());
-    // Memberlist forgets members half a minute after they are gone, Serf a day after.
+    // Memberlist forgets a member 30 seconds after it is gone, but Serf remembers it for a day.
     var unlisted = new HashSet<>(serf.statusTimes().keySet());
     for (Message.NodeState node : answer.nodes()) {
       unlisted.remove(node.name());
@@ -243,20 +246,19 @@ final class SpectatedCluster {
 
   private void onGone(Entry entry, boolean hasLeft) {
     if (hasLeft && entry.status != MemberStatus.LEFT) {
-      setGone(entry, MemberStatus.LEFT);
-      publish(Kind.LEAVE, entry);
+      setGone(entry, MemberStatus.LEFT, Kind.LEAVE);
     } else if (entry.isAlive() && ++entry.accusations == MIN_ACCUSATIONS) {
-      setGone(entry, MemberStatus.FAILED);
-      publish(Kind.FAILED, entry);
+      setGone(entry, MemberStatus.FAILED, Kind.FAILED);
     }
   }
 
-  private static void setGone(Entry entry, MemberStatus status) {
+  private void setGone(Entry entry, MemberStatus status, Kind kind) {
     entry.status = status;
     entry.accusations = 0;
+    publish(kind, entry);
   }
 
-  /** Serf lists the member, memberlist does not: it has been gone for a while. */
+  /** Handles a member that only Serf still lists, which means that it has been gone for a while. */
   private void onUnlisted(String name, boolean hasLeft) {
     Entry entry = entries.get(name);
     if (entry == null) {
@@ -268,7 +270,7 @@ final class SpectatedCluster {
     entry.contradictions = 0;
     onGone(entry, hasLeft);
     if (!entry.isAlive()) {
-      entry.incarnation = -1; // When it is back, it may begin with any.
+      entry.incarnation = -1; // The member may return with any incarnation.
     }
   }
 
@@ -277,9 +279,8 @@ final class SpectatedCluster {
       return false;
     }
     if (entry.isAlive()) {
-      // Only a leave can have been so short that no answer showed it.
-      setGone(entry, MemberStatus.LEFT);
-      publish(Kind.LEAVE, entry);
+      // A failure would have appeared in an answer, so the member must have left.
+      setGone(entry, MemberStatus.LEFT, Kind.LEAVE);
     }
     publish(Kind.REAP, entry);
     return true;

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Follows a cluster without joining it. It asks one member after the other for its state, as
- * members do among each other, and appears nowhere:
+ * Follows a cluster without joining it. The spectator requests the state of one member after
+ * another with a push/pull, and appears in no member list:
  *
  * <pre>{@code
  * try (var spectator = Spectator.of(List.of("consul.example.com:8301"))) {
@@ -31,20 +31,22 @@ import java.util.Optional;
  * }
  * }</pre>
  *
- * <p>What it knows is as old as the last answer, see {@link #age}. If no member answers any more,
- * it keeps that, and goes on trying. Thread-safe.
+ * <p>The state is as old as the last answer; see {@link #age}. If no member answers, the spectator
+ * keeps the last state and continues to try. This class is thread-safe.
  */
 public final class Spectator implements AutoCloseable {
-  /** Before another member is asked about a failure, or instead of one that is silent. */
+  /**
+   * The pause before confirming a change, or before trying another member instead of a silent one.
+   */
   private static final Duration SHORT_PAUSE = Duration.ofMillis(500);
 
   /**
-   * After so many members in a row that did not answer, only the seeds may be within reach, through
-   * a tunnel for instance. Then others are tried only now and then.
+   * If this many members in a row are silent, only the seeds may be reachable, for example through
+   * a tunnel. Other members are then tried only occasionally.
    */
   private static final int MAX_SILENT = 3;
 
-  /** While only seeds answer, another member is tried once in so many turns. */
+  /** While only seeds answer, another member is tried once in this many turns. */
   private static final int RETRY_TURNS = 20;
 
   private final SpectatorConfig config;
@@ -54,7 +56,7 @@ public final class Spectator implements AutoCloseable {
   private final SpectatedCluster cluster;
   private final Thread thread;
 
-  // This object's thread only.
+  // Only the spectator's thread uses these fields.
   private int silentInARow;
   private int turnsWithSeedsOnly;
 
@@ -71,15 +73,15 @@ public final class Spectator implements AutoCloseable {
     thread = Thread.ofVirtual().name("kserf-spectator").unstarted(this::run);
   }
 
-  /** As {@link #start} with the default config. */
+  /** Starts a spectator with the default configuration; see {@link #start}. */
   public static Spectator of(Collection<String> seeds) {
     return start(SpectatorConfig.of(seeds));
   }
 
   /**
-   * Returns when the first seed has answered.
+   * Starts a spectator, and returns once a seed has answered.
    *
-   * @throws SerfException if none does, with the reason for each
+   * @throws SerfException if no seed answers, with the reason for each
    */
   public static Spectator start(SpectatorConfig config) {
     var spectator = new Spectator(config);
@@ -88,39 +90,42 @@ public final class Spectator implements AutoCloseable {
     return spectator;
   }
 
-  /** Returns at once, and tries the seeds until one answers. Until then there are no members. */
+  /** Starts a spectator and returns immediately. The member list is empty until a seed answers. */
   public static Spectator startInBackground(SpectatorConfig config) {
     var spectator = new Spectator(config);
     spectator.thread.start();
     return spectator;
   }
 
-  /** All known members in every status, by name. Returns the same list until the next answer. */
+  /**
+   * Returns all known members, whatever their status, sorted by name. The list changes only when a
+   * member answers.
+   */
   public List<SerfMember> members() {
     return members;
   }
 
-  /** How long ago the last member has answered, or since the start if none has. */
+  /** Returns the time since the last answer, or since the start if no member has answered. */
   public Duration age() {
     return Duration.ofNanos(System.nanoTime() - lastAnswerNanos);
   }
 
   /**
-   * Since when no member has answered, and why. Empty as long as they answer, and until the seeds
-   * were tried once.
+   * Returns an error that says since when, and why, no member has answered. It is empty while
+   * members answer, and until the seeds have been tried once.
    */
   public Optional<SerfException> outage() {
     return outage;
   }
 
-  /** Publishes the members: the current state first, then each change. */
+  /** Returns a publisher of the members, which sends the current state and then each change. */
   public MembershipPublisher watchMembers() {
     return new MembershipPublisher(membership, this::members);
   }
 
   /**
-   * Events of members and users. The first subscriber gets those since the start, too, and the
-   * first of them is the join of all members that were there. Queries cannot be seen.
+   * Returns a publisher of member events and user events. The first subscriber also gets the events
+   * since the start, beginning with a join of all existing members. Queries are not visible.
    */
   public SerfEvents events() {
     return new SerfEvents(events);
@@ -145,7 +150,7 @@ public final class Spectator implements AutoCloseable {
         askNext();
       }
     } catch (InterruptedException e) {
-      // Closed.
+      // The spectator was closed.
     }
   }
 

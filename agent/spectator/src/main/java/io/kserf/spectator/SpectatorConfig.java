@@ -13,14 +13,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How a {@link Spectator} finds its cluster.
+ * Configures how a {@link Spectator} reaches its cluster.
  *
- * @param system what its members run
- * @param seeds {@code host[:port]} of members, of which one must answer first; the default port is
- *     the system's
+ * @param system the product that the members run
+ * @param seeds the {@code host[:port]} of members, at least one of which must answer. The default
+ *     port depends on the system
  * @param credentials the cluster's label and keys
- * @param interval how often one of the members is asked
- * @param log gets the reasons of members that do not answer
+ * @param interval the time between two requests, each of which goes to one member
+ * @param log receives the reasons why members do not answer
  */
 public record SpectatorConfig(
     GossipSystem system,
@@ -28,14 +28,14 @@ public record SpectatorConfig(
     GossipCredentials credentials,
     Duration interval,
     Log log) {
-  /** Cheap, as each member has its turn: see docs/spectator.md. */
+  /** Members take turns, so the load on each is small. See docs/spectator.md. */
   private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(2);
 
   public SpectatorConfig {
     seeds = List.copyOf(seeds);
   }
 
-  /** For a cluster without a label and keys. */
+  /** Returns a config for a Serf cluster that has no label and no encryption. */
   public static SpectatorConfig of(Collection<String> seeds) {
     return new SpectatorConfig(
         GossipSystem.SERF,
@@ -60,7 +60,7 @@ public record SpectatorConfig(
   }
 
   /**
-   * @param keys base64 of 16, 24 or 32 bytes each, the primary one first
+   * @param keys base64-encoded keys of 16, 24 or 32 bytes, with the primary key first
    */
   public SpectatorConfig withKeys(List<String> keys) {
     var keyring = new Keyring(keys.stream().map(KeyText::decode).toList());
@@ -75,7 +75,7 @@ public record SpectatorConfig(
     return new SpectatorConfig(system, seeds, changed, interval, log);
   }
 
-  /** Serf, if no other one is given. */
+  /** Sets the product that the members run. The default is Serf. */
   public SpectatorConfig withSystem(GossipSystem changed) {
     return new SpectatorConfig(changed, seeds, credentials, interval, log);
   }

@@ -10,11 +10,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 
 /**
- * Reads the whole state of a member, as members do among each other, without joining the cluster.
- * Thread-safe.
+ * Reads a member's whole state with a push/pull, without joining the cluster. This class is
+ * thread-safe.
  */
 final class StateReader {
-  /** Members give each other 10 s, but there are others to ask. */
+  /** Members wait 10 s for each other, but a spectator can try another member instead. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /**
@@ -35,13 +35,13 @@ final class StateReader {
   }
 
   /**
-   * Blocks until it has answered.
+   * Blocks until the member answers or the timeout expires.
    *
-   * @throws SerfException with the reason if it does not answer with its state
+   * @throws SerfException with the reason if the member does not return its state
    */
   Message.PushPull read(Address peer) {
     if (!peer.isDialable()) {
-      throw new SerfException("members list an invalid address for it");
+      throw new SerfException("other members list an invalid address for this member");
     }
     InetSocketAddress socket = SocketAddresses.toSocket(peer);
     byte[] tried = prefix;
@@ -63,7 +63,7 @@ final class StateReader {
   private String reason(StreamAnswer answer) {
     boolean hasKey = credentials.keyring().isEnabled();
     return switch (answer) {
-      case StreamAnswer.Answered _ -> "it answers something else than members do";
+      case StreamAnswer.Answered _ -> "the answer is not the state of a member";
       case StreamAnswer.UnknownKey _ ->
           hasKey
               ? "gossip is encrypted with another key there"
@@ -71,11 +71,11 @@ final class StateReader {
       case StreamAnswer.Rejected(String error, _) ->
           hasKey && error.contains("encryption is not configured")
               ? "gossip is not encrypted there, and a key was given"
-              : "it refused: " + error;
+              : "the peer rejected the request: " + error;
       case StreamAnswer.Closed _ ->
-          "it closed the connection without an answer (are port, label and system right? It may also use TLS, or accept members only)";
+          "the peer closed the connection without an answer (check the port, label and system; the peer may also require TLS or accept only members)";
       case StreamAnswer.NotMemberlist(String why) ->
-          "no valid answer (does it gossip on this port?): " + why;
+          "no valid answer (is this the gossip port?): " + why;
       case StreamAnswer.Refused _ -> "connection refused (does an agent run there?)";
       case StreamAnswer.Silent _, StreamAnswer.Hung _ ->
           "no answer in " + TIMEOUT.toSeconds() + " s";

@@ -4,32 +4,32 @@ import io.kserf.swim.wire.Message;
 
 /** How a peer answered a {@link StreamRequest}. */
 public sealed interface StreamAnswer {
-  /** It answered, in clear or encrypted with our key, as the request was. */
+  /** The peer answered, either in cleartext or with our key, matching the request. */
   record Answered(Message message) implements StreamAnswer {}
 
-  /** It answered with a message that is encrypted with another key than ours. */
+  /** The peer's answer is encrypted with a key that we do not have. */
   record UnknownKey() implements StreamAnswer {}
 
   /**
-   * It refused the request.
+   * The peer rejected the request.
    *
    * @param underOurKey whether the error was encrypted with one of our keys
    */
   record Rejected(String error, boolean underOurKey) implements StreamAnswer {}
 
-  /** It accepted the request and closed the connection without an answer. */
+  /** The peer accepted the connection and closed it without an answer. */
   record Closed() implements StreamAnswer {}
 
-  /** It sent something that is not a memberlist message. */
+  /** The peer sent something that is not a memberlist message. */
   record NotMemberlist(String why) implements StreamAnswer {}
 
-  /** No process listens at the port. */
+  /** No process listens on the port. */
   record Refused() implements StreamAnswer {}
 
-  /** There was no connection within the time. */
+  /** The connection attempt timed out. */
   record Silent() implements StreamAnswer {}
 
-  /** It accepted the connection, and sent nothing within the time. */
+  /** The peer accepted the connection but sent nothing before the timeout. */
   record Hung() implements StreamAnswer {}
 
   /** The connection failed in another way. */

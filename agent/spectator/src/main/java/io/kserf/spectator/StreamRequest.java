@@ -10,18 +10,16 @@ import io.kserf.swim.wire.StreamFrameDecoder;
 import io.kserf.swim.wire.StreamRole;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends a member one message over TCP, and reads its answer, as members do. Blocks, and leaves no
- * trace in the cluster unless the message does. Thread-safe.
+ * Sends one message to a member over TCP and reads the answer, as members do. The call blocks, and
+ * changes nothing in the cluster unless the message does. This class is thread-safe.
  */
 public final class StreamRequest {
   private static final int CHUNK_BYTES = 64 << 10;
@@ -32,8 +30,8 @@ public final class StreamRequest {
   private final RandomGenerator random;
 
   /**
-   * @param timeout for the connection, and as long for each part of the answer
-   * @param random cryptographically strong
+   * @param timeout applies to the connection attempt and to each read
+   * @param random must be cryptographically strong
    */
   public StreamRequest(GossipCredentials credentials, Duration timeout, RandomGenerator random) {
 
@@ -43,14 +41,14 @@ public final class StreamRequest {
   }
 
   /**
-   * @param request with a type that members answer
+   * @param request a message of a type that members answer
    */
   public StreamAnswer send(Message request, InetSocketAddress peer) {
     return send(new byte[0], request, peer);
   }
 
   StreamAnswer send(byte[] prefix, Message request, InetSocketAddress peer) {
-    // Before the connection: a member waits for the request as little as a second.
+    // Encode before connecting, because a member may wait only one second for the request.
 
     byte[] message = codec(credentials.keyring()).encode(request, StreamRole.CLIENT);
     byte[] bytes = Arrays.copyOf(prefix, prefix.length + message.length);
@@ -63,24 +61,15 @@ public final class StreamRequest {
       socket.setSoTimeout(millis);
       socket.getOutputStream().write(bytes);
       return answer(socket.getInputStream());
-    } catch (SocketTimeoutException e) {
-      return connected ? new StreamAnswer.Hung() : new StreamAnswer.Silent();
-    } catch (ConnectException e) {
-      return connectFailure(e);
     } catch (IOException e) {
-      // A peer that closes before it has read all resets the connection.
-      return connected
-          ? new StreamAnswer.Closed()
-          : new StreamAnswer.Broken(String.valueOf(e.getMessage()));
+      // A peer that closes the connection without reading the whole request resets it.
+      return switch (SocketError.of(e)) {
+        case TIMED_OUT -> connected ? new StreamAnswer.Hung() : new StreamAnswer.Silent();
+        case REFUSED -> new StreamAnswer.Refused();
+        default ->
+            connected ? new StreamAnswer.Closed() : new StreamAnswer.Broken(SocketError.text(e));
+      };
     }
-  }
-
-  private static StreamAnswer connectFailure(ConnectException e) {
-    return switch (SocketError.of(e)) {
-      case REFUSED -> new StreamAnswer.Refused();
-      case TIMED_OUT -> new StreamAnswer.Silent();
-      default -> new StreamAnswer.Broken(String.valueOf(e.getMessage()));
-    };
   }
 
   private StreamCodec codec(Keyring keyring) {
@@ -96,7 +85,7 @@ public final class StreamRequest {
         if (length < 0) {
           return frame.size() == 0
               ? new StreamAnswer.Closed()
-              : new StreamAnswer.NotMemberlist("an answer that breaks off");
+              : new StreamAnswer.NotMemberlist("the answer is truncated");
         }
         frame.offer(ByteBuffer.wrap(chunk, 0, length));
       }

@@ -19,16 +19,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /**
- * Compares how the members of a cluster see it, without joining it: asks every member that any
- * member lists. Thread-safe.
+ * Compares how the members of a cluster see it, without joining. It queries every member that any
+ * other member lists. This class is thread-safe.
  */
 public final class ViewCollector {
-  /** Connections at the same time, one for each member. */
+  /** The maximum number of members that are queried concurrently. */
   private static final int MAX_CONNECTIONS = 32;
 
   /**
-   * News needs a second or two to reach all members, and in rare cases until the next push/pull.
-   * Only a difference that lasts for so long is one.
+   * Differences shorter than this are ignored, because updates may still be propagating. That
+   * normally takes a second or two, but occasionally lasts until the next push/pull.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -43,7 +43,7 @@ public final class ViewCollector {
   }
 
   /**
-   * Blocks until all members agree, or some have disagreed for 20 seconds.
+   * Blocks until all members agree, or until a difference has lasted for 20 seconds.
    *
    * @throws SerfException if no member answers, with the reason for each seed
    */
@@ -57,15 +57,16 @@ public final class ViewCollector {
       comparison = askAll(peers);
       disputed.retainAll(comparison.disputed());
     }
-    // In a large cluster there may always be some news on its way.
+    // In a large cluster, some update may always be in flight.
     return comparison.limitedTo(disputed);
   }
 
   /**
-   * Asks each member once.
+   * Queries each member once.
    *
-   * @param peers the names of those that have answered before, by address: members soon forget the
-   *     addresses of others that failed for them. Gets those that answer now
+   * @param peers the names of the members that answered in the previous round, by address. They are
+   *     kept because members soon forget the addresses of failed members. The map is updated to the
+   *     members that answer in this round
    */
   private ViewComparison askAll(Map<Address, String> peers) {
     List<ResolvedSeeds> resolved =
@@ -104,7 +105,7 @@ public final class ViewCollector {
     return new ViewComparison(comparison.groups(), silent, comparison.notes());
   }
 
-  /** Whether members say what to expect of a seed: by name that it is gone, or that it is alive. */
+  /** Returns whether the members account for a seed, either as a live member or by name as gone. */
   private static boolean isListed(JoinTarget seed, List<ViewComparison.Group> groups) {
     return groups.stream()
         .anyMatch(
@@ -123,7 +124,7 @@ public final class ViewCollector {
   private void ask(
       Set<Address> peers, Map<Address, PeerView> views, Map<Address, String> failures) {
 
-    // Most views are equal, and a thousand copies of a large one would fill the memory.
+    // Equal views are shared, because a thousand copies of a large view would exhaust the heap.
     var distinctViews = new ConcurrentHashMap<PeerView, PeerView>();
     var connections = new Semaphore(MAX_CONNECTIONS);
     try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -22,28 +22,29 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Members of a cluster, grouped by which members each of them sees alive, and where.
+ * The members of a cluster, grouped by which members they see alive and at which addresses.
  *
- * @param groups the largest first. There is one if all agree
- * @param silent why alive members have not answered, by name
- * @param notes what else is wrong, by the name that it is about
+ * @param groups the groups, largest first. There is only one if all members agree
+ * @param silent the reason why each live member did not answer, by name
+ * @param notes other problems, by the name of the affected member
  */
 public record ViewComparison(
     List<Group> groups, SortedMap<String, String> silent, SortedMap<String, String> notes) {
   private static final int MAX_NAMES = 3;
 
   /**
-   * Members that agree.
+   * A group of members that agree with each other.
    *
-   * @param views of each of them, by its name; with its address if another member has that name
-   * @param alive what they agree on: the addresses of alive members, by name
+   * @param views each member's view, by name. The address is appended if two members have the same
+   *     name
+   * @param alive the live members that the group agrees on, as addresses by name
    */
   public record Group(SortedMap<String, PeerView> views, SortedMap<String, Address> alive) {}
 
   /**
-   * @param views by the address that has answered
-   * @param failures why other addresses have not
-   * @param peers under which names these addresses were found; empty for none
+   * @param views the views, by the address that answered
+   * @param failures the reasons why other addresses did not answer
+   * @param peers the name under which each address was found, or an empty string
    */
   public static ViewComparison of(
       Map<Address, PeerView> views, Map<Address, String> failures, Map<Address, String> peers) {
@@ -53,7 +54,7 @@ public record ViewComparison(
   }
 
   /**
-   * A member that not all see may be in another cluster, which was given an address of this one.
+   * A disputed member may belong to another cluster that has taken over an address of this cluster.
    */
   private static SortedMap<String, String> movedAddresses(
       List<Group> groups, Map<Address, String> peers) {
@@ -85,7 +86,7 @@ public record ViewComparison(
         .toList();
   }
 
-  /** The members that not all see alive at the same address, and what the notes are about. */
+  /** Returns the members that have a note, or that not everyone sees alive at the same address. */
   public Set<String> disputed() {
     Set<String> names = disputed(groups);
     names.addAll(notes.keySet());
@@ -100,7 +101,7 @@ public record ViewComparison(
     return names;
   }
 
-  /** As if all saw what the largest group does, except for these members. */
+  /** Returns a comparison that ignores all differences except those about the given members. */
   public ViewComparison limitedTo(Set<String> disputed) {
     SortedMap<String, Address> most = groups.getFirst().alive;
     var views = new TreeMap<String, PeerView>();
@@ -128,8 +129,8 @@ public record ViewComparison(
   }
 
   /**
-   * An answer does not say whose it is, but members list their own addresses. If all answers came
-   * through a tunnel, from addresses that no member lists, these stand for names.
+   * An answer does not identify its sender, but each member lists its own address. If all answers
+   * came through a tunnel, from addresses that no member lists, the addresses serve as names.
    */
   private static Map<Address, String> names(Map<Address, PeerView> views) {
     var names = new HashMap<Address, String>();
@@ -173,7 +174,8 @@ public record ViewComparison(
   }
 
   /**
-   * What the largest group sees, how each other group differs from it, and the notes; a line each.
+   * Returns a report: one line for the largest group, one for how each other group differs from it,
+   * and one for each note.
    */
   public List<String> lines() {
     var lines = new ArrayList<String>();
@@ -231,7 +233,7 @@ public record ViewComparison(
     return String.join(", ", differences);
   }
 
-  /** A member's status for a group that does not see it alive. */
+  /** Returns a member's status according to a group that does not see it alive. */
   private static String statusFor(Group group, String name) {
     MemberStatus status = group.views.firstEntry().getValue().gone().get(name);
     return status == null ? "unknown" : status.text();

@@ -131,7 +131,7 @@ class SpectatedClusterTest {
     cluster.advance(Duration.ofSeconds(20));
     nodes.get(2).crash();
     ask(nodes.get(0), nodes.get(1));
-    // Memberlist has forgotten it, and accepts any incarnation.
+    // Memberlist has forgotten the member, and accepts any incarnation.
     cluster.advance(Duration.ofMinutes(2));
     ask(nodes.get(0), nodes.get(1));
     Node again = cluster.startAt(nodes.get(2).address, "c", settings -> settings);
@@ -328,7 +328,7 @@ class SpectatedClusterTest {
     assertThat(events).containsExactly("member-update a", "deploy=");
   }
 
-  /** A member that has received the events of these Lamport times answers. */
+  /** Simulates an answer from a member that has received the events with these Lamport times. */
   private void onEventsOf(long... times) {
     List<PastEvents> past =
         LongStream.of(times)

@@ -63,7 +63,7 @@ class SpectatorTest {
     }
   }
 
-  /** Awaitility fails if an exception ends any thread meanwhile. */
+  /** Awaitility fails the test if any thread dies of an exception in the meantime. */
   @Test
   void aSpectatorThatIsClosedDuringItsFirstAttemptReportsNoError() {
     var config = SpectatorConfig.of(List.of(ADDRESS));
@@ -96,9 +96,9 @@ class SpectatorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "SSH-2.0-OpenSSH, no valid answer (does it gossip on this port?)",
-    // A push/pull with five members, of which none follows.
-    "'\u0006\u0083\u00a5Nodes\u0005', an answer that breaks off",
+    "SSH-2.0-OpenSSH, no valid answer (is this the gossip port?)",
+    // A push/pull whose header announces five members, but that ends after the header.
+    "'\u0006\u0083\u00a5Nodes\u0005', the answer is truncated",
   })
   void anAnswerThatIsNoStateIsOneLine(String answer, String reason) throws IOException {
     var seeds = List.of(cluster.fakePeer("127.84.30.2", _ -> answer.getBytes(ISO_8859_1)));

@@ -76,7 +76,7 @@ class ViewComparisonTest {
             "a at 10.0.0.122:7946 sees only itself");
   }
 
-  /** As through a tunnel. */
+  /** This happens when a member is reached through a tunnel. */
   @Test
   void aMemberThatAnswersAtAnAddressThatNobodyListsIsNamedByIt() {
     see("a", "ab");
@@ -127,7 +127,7 @@ class ViewComparisonTest {
     see(observers, alive, Map.of());
   }
 
-  /** Names have one letter. */
+  /** Each letter is the name of one member. */
   private void see(String observers, String alive, Map<String, MemberStatus> gone) {
     var addresses = new TreeMap<String, Address>();
     alive.chars().forEach(c -> addresses.put("" + (char) c, address(c)));

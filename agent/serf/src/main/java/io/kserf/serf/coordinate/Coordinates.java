@@ -13,9 +13,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Network coordinates. Each ack that this member sends contains its own coordinate, and each ack
- * that it receives moves that coordinate. Each member that has answered a ping has a row with the
- * numbers of its latest coordinate and its last round trips.
+ * Maintains network coordinates. Each ack that this member sends carries its coordinate, and each
+ * ack that it receives moves that coordinate. To save memory, the latest coordinate and round-trip
+ * times of each other member are packed into one array, called a row.
  */
 public final class Coordinates {
   private static final long MAX_RTT_NANOS = 10_000_000_000L;
@@ -44,12 +44,12 @@ public final class Coordinates {
     return vivaldi.resets();
   }
 
-  /** The payload of this member's acks: its coordinate. */
+  /** Returns this member's coordinate, encoded as the payload of an ack. */
   public byte[] ackPayload() {
     return enabled ? vivaldi.own().toAckPayload() : new byte[0];
   }
 
-  /** A member answered a ping after {@code rttNanos}, with this payload. */
+  /** Updates the coordinates with an ack that arrived {@code rttNanos} after its ping. */
   public void onRoundTrip(String name, long rttNanos, byte[] payload) {
     if (!enabled || payload.length == 0) {
       return;
@@ -119,7 +119,7 @@ public final class Coordinates {
     }
   }
 
-  /** The latest known coordinate of a member. */
+  /** Returns the latest known coordinate of a member, or null if there is none. */
   public @Nullable Coordinate find(String name) {
     if (!enabled) {
       return null;
@@ -132,7 +132,7 @@ public final class Coordinates {
     return row == null ? null : toCoordinate(row, row[ERROR], row[ADJUSTMENT], row[HEIGHT]);
   }
 
-  /** The member was removed from the table. */
+  /** Drops the coordinate of a member that was removed from the table. */
   public void forget(String name) {
     rows.remove(name);
   }

@@ -2,9 +2,8 @@ package io.kserf.serf.coordinate;
 
 import java.util.Arrays;
 
-/** A moving median of round trips: a single slow packet changes nothing. */
+/** A moving median of round-trip times, so that a single slow packet has no effect. */
 final class LatencyFilter {
-  /** How many round trips it looks at. */
   static final int SAMPLES = 3;
 
   private LatencyFilter() {}
@@ -15,9 +14,9 @@ final class LatencyFilter {
   }
 
   /**
-   * Adds a round trip and returns the filtered one; both in seconds.
+   * Adds a round-trip time and returns the median, both in seconds.
    *
-   * @param row holds the latest samples at {@code offset}, the newest first
+   * @param row holds the latest samples at {@code offset}, newest first
    */
   static double filter(double[] row, int offset, double seconds) {
     System.arraycopy(row, offset, row, offset + 1, SAMPLES - 1);

@@ -46,7 +46,7 @@ final class Vivaldi {
     return own;
   }
 
-  /** How often the own coordinate became infinite or NaN, and was reset. */
+  /** Returns how often the local coordinate was reset because it became infinite or NaN. */
   int resets() {
     return resets;
   }
@@ -59,9 +59,9 @@ final class Vivaldi {
   }
 
   /**
-   * Moves towards or away from {@code other}, so that the distance approaches the round-trip time.
+   * Moves toward or away from {@code other}, so that the distance approaches the round-trip time.
    *
-   * @param seconds of the round trip, already filtered
+   * @param seconds the filtered round-trip time
    */
   void update(WireCoordinate other, double seconds) {
     own = attract(other, seconds);
@@ -103,7 +103,7 @@ final class Vivaldi {
     return push(own, -1.0 * (ratio * ratio), ORIGIN);
   }
 
-  /** {@code from}, pushed away from {@code other} by {@code force} seconds. */
+  /** Returns {@code from} after pushing it away from {@code other} by {@code force} seconds. */
   private WireCoordinate push(WireCoordinate from, double force, WireCoordinate other) {
     double[] direction = difference(from.vec(), other.vec());
     double magnitude = magnitude(direction);
@@ -138,7 +138,7 @@ final class Vivaldi {
     return firstAxis;
   }
 
-  /** The estimated round trip between two coordinates, cut to whole nanoseconds. */
+  /** Returns the estimated round-trip time between two coordinates, truncated to nanoseconds. */
   static long distanceNanos(WireCoordinate a, WireCoordinate b) {
     double distance = rawDistance(a, b);
     double adjusted = distance + a.adjustment() + b.adjustment();

@@ -6,7 +6,7 @@ import io.kserf.serf.runtime.SerfListener;
 import io.kserf.serf.snapshot.SnapshotRecorder;
 
 /**
- * Passes events to the snapshot, to listeners that need them at once, and through the coalescers to
+ * Passes each event to the snapshot, to the listener for raw events, and through the coalescers to
  * the application.
  */
 public final class EventPipeline {
@@ -30,8 +30,8 @@ public final class EventPipeline {
   }
 
   /**
-   * Publishes an event that arrived as a query. The snapshot has recorded its time already. That
-   * time is of the clock of queries, even for a user event.
+   * Publishes an event that arrived as a query, without recording it. Its time comes from the query
+   * clock, even for a user event, and the snapshot already has that time.
    */
   public void publishRecorded(ClusterEvent event) {
     ClusterEvent raw = withOwnPayload(event);
@@ -55,7 +55,7 @@ public final class EventPipeline {
     context.guard("an event", () -> listener.onEvent(event));
   }
 
-  /** A copy that shares no array with {@code event}, so that receivers may modify it. */
+  /** Returns a copy with its own payload, so that one receiver cannot affect another. */
   private static ClusterEvent withOwnPayload(ClusterEvent event) {
     return switch (event) {
       case ClusterEvent.Members members -> members;

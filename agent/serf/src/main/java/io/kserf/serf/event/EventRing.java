@@ -9,28 +9,30 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user events of the last Lamport times. They are not delivered again, and push/pull replays
- * them.
+ * The user events of the most recent Lamport times. The ring detects duplicates and supplies the
+ * events that a push/pull replays.
  */
 public final class EventRing {
-  /** The most events of one Lamport time. A large cluster never sends that many at once. */
+  /**
+   * The maximum number of events with one Lamport time. Even a large cluster stays far below it.
+   */
   static final int MAX_EVENTS_PER_TIME = 16_384;
 
   /**
-   * The most bytes of all events: enough for 512 of the largest size. Each push/pull contains them,
-   * and may have 20 MiB.
+   * The maximum total size, which allows 512 events of the largest size. Every push/pull carries
+   * all events and is limited to 20 MiB.
    */
   static final int MAX_BYTES = 5 << 20;
 
   private final LamportWindow<Slot> window = new LamportWindow<>();
   private int bytes;
 
-  /** Whether the events of this time are forgotten, so that any may have been delivered already. */
+  /** Returns whether this time has left the ring, so that duplicates can no longer be detected. */
   public boolean isForgotten(long lamportTime) {
     return window.isForgotten(lamportTime);
   }
 
-  /** Returns false if the event is known already, or if there are too many events of its time. */
+  /** Returns false if the event is a duplicate, or if too many events have the same time. */
   public boolean remember(long lamportTime, String name, byte @Nullable [] payload) {
     var event = new PastEvent(name, payload);
     if (!window.at(lamportTime, () -> new Slot(lamportTime)).add(event)) {
@@ -43,12 +45,12 @@ public final class EventRing {
     return true;
   }
 
-  /** The events by their times, the oldest first. */
+  /** Returns the events grouped by time, oldest first. */
   public List<PastEvents> past() {
     return window.all().stream().map(Slot::toPastEvents).toList();
   }
 
-  /** The events of one time, nearly always a single one. */
+  /** The events with one Lamport time. There is almost always only one. */
   private static final class Slot {
     private final long lamportTime;
     private final SequencedSet<PastEvent> events = LinkedHashSet.newLinkedHashSet(1);

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which events are wanted, as in handler specifications and in the type of an RPC stream.
+ * Selects events, in the syntax of event handler specifications and RPC stream types.
  *
- * @param event an event's text, or {@code *} for all events that Serf has. Handlers and clients
- *     that were written for Serf do not expect others
- * @param name the name that a user event or query must have; empty for any
+ * @param event an event type, or {@code *} for all types that Serf has. Kserf's additional types
+ *     must be named, because handlers and clients written for Serf do not expect them
+ * @param name the required name of a user event or query; empty for any name
  */
 public record HandlerFilter(String event, String name) {
   private static final String ALL = "*";
@@ -28,8 +28,8 @@ public record HandlerFilter(String event, String name) {
           .collect(Collectors.toUnmodifiableSet());
 
   /**
-   * A list separated by commas; empty means all events. Blanks count, as in Serf. Check with {@link
-   * #isValid()} whether an element is an existing event.
+   * Parses a comma-separated list. An empty text selects all events. As in Serf, spaces are
+   * significant. Use {@link #isValid()} to check that each element names an event type.
    */
   public static List<HandlerFilter> parseList(String text) {
     if (text.isEmpty()) {
@@ -78,7 +78,7 @@ public record HandlerFilter(String event, String name) {
         || (event.equals(candidateEvent) && (name.isEmpty() || name.equals(candidateName)));
   }
 
-  /** As a user writes it: {@code member-join}, {@code user:deploy}. */
+  /** Returns the filter as a user writes it, such as {@code member-join} or {@code user:deploy}. */
   @Override
   public String toString() {
     return name.isEmpty() ? event : event + ":" + name;

@@ -8,14 +8,15 @@ import io.kserf.serf.runtime.SerfContext;
 import io.kserf.serf.wire.PastEvents;
 import io.kserf.serf.wire.UserEventMessage;
 import io.kserf.swim.msgpack.GoString;
+import java.util.Objects;
 
 /**
- * User events. Each is delivered once, however often it arrives, in no particular order. Two with
- * the same Lamport time, name and payload are the same event. Events from before the times that are
- * remembered are dropped, as they may have been delivered already; see {@link EventRing}.
+ * Sends and receives user events. Each event is delivered once, however often it arrives, and in no
+ * particular order. Events with the same Lamport time, name and payload are duplicates. An event
+ * that is older than the {@link EventRing} is dropped, because it may already have been delivered.
  */
 public final class UserEvents {
-  /** Serf's limit for every configuration. */
+  /** Serf's upper bound for the configurable size limit. */
   private static final int HARD_SIZE_LIMIT = 9216;
 
   private final SerfContext context;
@@ -45,15 +46,15 @@ public final class UserEvents {
     return ring;
   }
 
-  /** From now on, drops events from before {@code lamportTime}. */
+  /** Drops events older than {@code lamportTime} from now on. */
   public void ignoreBefore(long lamportTime) {
     minTime = Math.max(minTime, lamportTime);
   }
 
   /**
-   * Returns the Lamport time of the event.
+   * Sends an event and returns its Lamport time.
    *
-   * @throws SerfException if it is too large
+   * @throws SerfException if the event is too large
    */
   public long send(String name, byte[] payload, boolean coalesce) {
     requireWithinLimit(name, payload);
@@ -72,7 +73,7 @@ public final class UserEvents {
   }
 
   /**
-   * @throws SerfException if name and payload are too large
+   * @throws SerfException if the name and payload together exceed the size limit
    */
   public void requireWithinLimit(String name, byte[] payload) {
     int size = GoString.encode(name).length + payload.length;
@@ -82,7 +83,7 @@ public final class UserEvents {
     }
   }
 
-  /** Handles an event. If it is new, delivers it and returns true: it should be gossiped on. */
+  /** Delivers an event if it is new. Returns whether it should be rebroadcast. */
   public boolean receive(UserEventMessage event) {
     clock.witness(event.lamportTime());
     if (event.lamportTime() < minTime) {
@@ -95,8 +96,9 @@ public final class UserEvents {
                   .formatted(event.name(), event.lamportTime(), clock.time()));
       return false;
     }
-    if (lengthOf(event) > HARD_SIZE_LIMIT) {
-      context.reject(() -> "serf: refused an event larger than any member sends");
+    byte[] payload = Objects.requireNonNullElse(event.payload(), new byte[0]);
+    if (event.name().length() + payload.length > HARD_SIZE_LIMIT) {
+      context.reject(() -> "serf: Dropped a user event that exceeds the hard size limit");
       return false;
     }
     if (!ring.remember(event.lamportTime(), event.name(), event.payload())) {
@@ -105,19 +107,11 @@ public final class UserEvents {
     context.countNamed("serf.events", event.name());
     events.publish(
         new ClusterEvent.User(
-            event.lamportTime(),
-            event.name(),
-            event.payload() == null ? new byte[0] : event.payload().clone(),
-            event.coalesce()));
+            event.lamportTime(), event.name(), payload.clone(), event.coalesce()));
     return true;
   }
 
-  private static int lengthOf(UserEventMessage event) {
-    byte[] payload = event.payload();
-    return event.name().length() + (payload == null ? 0 : payload.length);
-  }
-
-  /** Handles the events of a push/pull, without gossiping them. */
+  /** Delivers the new events of a push/pull without rebroadcasting them. */
   public void replay(PastEvents past) {
     for (PastEvents.PastEvent event : past.events()) {
       receive(new UserEventMessage(past.lamportTime(), event.name(), event.payload(), false));

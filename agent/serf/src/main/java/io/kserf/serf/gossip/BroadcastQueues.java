@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.IntSupplier;
 
 /**
- * Queues of messages to be gossiped. Intents are sent first, then queries, then events, unless the
- * kinds take turns. Each kind has its own queue, so that a burst of one kind drops no messages of
- * another.
+ * The queues of messages that are waiting to be gossiped. Without fair queueing, intents are sent
+ * first, then queries, then events. Each kind has its own queue, so that a burst of one kind cannot
+ * push out messages of another.
  */
 public final class BroadcastQueues {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
@@ -30,17 +30,17 @@ public final class BroadcastQueues {
   private final NamedQueue events;
   private int firstQueue;
 
-  /** True if all queues are empty. Cached, because it is checked for every packet sent. */
+  /** Whether all queues are empty. It is cached because every outgoing packet checks it. */
   private boolean isIdle = true;
 
   /** A queue, with its name in Serf's metrics and logs. */
   private record NamedQueue(String name, BroadcastQueue<byte[]> queue) {}
 
   /**
-   * @param retransmits how often a message is sent
-   * @param fairQueueing whether the kinds take turns at going first, so that none starves another
-   * @param onQueued called when a message was queued
-   * @param maxMessageBytes how many bytes fit into a packet
+   * @param retransmits how many times each message is sent
+   * @param fairQueueing whether the queues take turns to go first, so that none is starved
+   * @param onQueued called after a message is queued
+   * @param maxMessageBytes the size of the largest message that fits into a packet
    */
   public BroadcastQueues(
       SerfContext context,
@@ -65,17 +65,15 @@ public final class BroadcastQueues {
     context.every(CHECK_INTERVAL, () -> queues().forEach(this::reportDepth));
   }
 
-  /** Queues an encoded intent. */
   public void addIntent(byte[] message) {
     add(intents, message, () -> {});
   }
 
   /**
-   * @param finished runs once, after the current call has returned, when the intent was sent often
-   *     enough
+   * @param finished runs once, asynchronously, after the last transmission of the intent
    */
   public void addIntent(SerfMessage intent, Runnable finished) {
-    // The queue reports this during a gossip tick, when the callback must not change the queues.
+    // The queue calls back during a gossip tick, when the queues must not be changed.
     add(intents, intent.encode(), () -> context.runLater(finished));
   }
 
@@ -87,18 +85,17 @@ public final class BroadcastQueues {
     add(events, message, () -> {});
   }
 
-  /** The depths of all queues; {@code membership} is that of membership's own queue. */
+  /** Returns the depths of all queues, given the depth of the SWIM layer's queue. */
   public QueueDepths depths(int membership) {
     return new QueueDepths(
         membership, intents.queue.size(), events.queue.size(), queries.queue.size());
   }
 
-  /** Whether anything waits to be gossiped. */
   public boolean hasBroadcasts() {
     return !isIdle;
   }
 
-  /** Takes what fits into {@code limit} bytes; see {@link BroadcastQueue#take}. */
+  /** Returns the messages that fit into {@code limit} bytes; see {@link BroadcastQueue#take}. */
   public List<byte[]> take(TransmitRound round, int overhead, int limit) {
     if (isIdle) {
       return List.of();
@@ -119,7 +116,7 @@ public final class BroadcastQueues {
     return taken;
   }
 
-  /** By priority, except that the leading queue goes first. */
+  /** Returns the queues by priority, except that the queue whose turn it is comes first. */
   private List<NamedQueue> queuesInTurn() {
     if (firstQueue == 0) {
       return queues();
@@ -134,9 +131,10 @@ public final class BroadcastQueues {
   }
 
   /**
-   * Checks a message of this member before it takes effect.
+   * Checks the size of a local message before it takes effect.
    *
-   * @throws SerfException if no packet has room for it, so that no other member would receive it
+   * @throws SerfException if the message does not fit into a packet, so that no other member would
+   *     receive it
    */
   public void requireFitsPacket(String what, byte[] message) {
     if (message.length > maxMessageBytes.getAsInt()) {
@@ -148,7 +146,7 @@ public final class BroadcastQueues {
 
   private void add(NamedQueue named, byte[] message, Runnable finished) {
     if (message.length > maxMessageBytes.getAsInt()) {
-      // Another member's message that fits into no packet would stay for ever.
+      // A received message that is too large for a packet would stay in the queue forever.
       finished.run();
       return;
     }

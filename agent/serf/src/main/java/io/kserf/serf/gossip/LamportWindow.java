@@ -6,15 +6,14 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The messages of the last 512 Lamport times that had any, so that none is processed twice. The
- * oldest time is forgotten to make room. From then on, all messages of that time or before count as
- * old.
+ * Remembers the messages of the last 512 Lamport times that had any, so that no message is
+ * processed twice. When the oldest time is evicted, all messages up to that time count as old.
  *
- * <p>Serf instead drops messages that are 512 behind the clock. That is the same if each time has a
- * message. But after a forged message, the clocks of members are far apart for a while, and
- * messages of a member whose clock is behind would be dropped.
+ * <p>Serf instead drops messages that are more than 512 behind the clock, which is equivalent if
+ * every time has a message. However, a forged message leaves the members' clocks far apart for a
+ * while, and Serf's rule would then drop the messages of members that are behind.
  *
- * @param <T> the messages of one time
+ * @param <T> the messages with one Lamport time
  */
 public final class LamportWindow<T> {
   public static final int MAX_TIMES = 512;
@@ -22,33 +21,33 @@ public final class LamportWindow<T> {
   private final NavigableMap<Long, T> byTime = new TreeMap<>();
   private long newestForgotten = -1;
 
-  /** Whether this time is forgotten: its messages may have arrived before. */
+  /** Returns whether this time has been evicted, so that duplicates can no longer be detected. */
   public boolean isForgotten(long lamportTime) {
     return lamportTime <= newestForgotten;
   }
 
   /**
-   * The messages of a time that is not forgotten.
+   * Returns the messages with this time, which must not be forgotten.
    *
-   * @param empty creates the value of a time that has no messages yet
+   * @param empty creates the value for a time that has no messages yet
    */
   public T at(long lamportTime, Supplier<T> empty) {
     return byTime.computeIfAbsent(lamportTime, time -> empty.get());
   }
 
-  /** Whether a time has to be forgotten. */
+  /** Returns whether the caller must evict the oldest time. */
   public boolean isOverfull() {
     return byTime.size() > MAX_TIMES;
   }
 
-  /** Forgets the oldest time and returns its messages. The window must not be empty. */
+  /** Evicts the oldest time and returns its messages. The window must not be empty. */
   public T forgetOldest() {
     var oldest = byTime.pollFirstEntry();
     newestForgotten = oldest.getKey();
     return oldest.getValue();
   }
 
-  /** The messages of all times, the oldest first. */
+  /** Returns the messages of all times, oldest first. */
   public Collection<T> all() {
     return byTime.values();
   }

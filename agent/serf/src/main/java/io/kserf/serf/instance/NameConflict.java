@@ -21,8 +21,9 @@ import io.kserf.swim.table.Member;
 import java.util.Arrays;
 
 /**
- * Two members claim one name. If it is this member's, the cluster votes: each member responds with
- * the one that it lists under that name, and without a majority this member shuts down.
+ * Resolves a conflict between two members that claim the same name. If the name is this member's,
+ * it holds a vote: every other member responds with the member that it lists under the name.
+ * Without a majority, this member shuts down.
  */
 final class NameConflict {
   static final String QUERY = Queries.PREFIX + "conflict";
@@ -56,7 +57,7 @@ final class NameConflict {
             "serf: Node name conflicts with another node at %s. Names must be unique! (Resolution enabled: %s)"
                 .formatted(claimant, context.settings().nameConflictResolution()));
     if (context.settings().nameConflictResolution()) {
-      // Membership reports this while it handles a message, and must not be called to send now.
+      // The SWIM layer is still handling a message, so the query must be sent later.
       isVoting = true;
       context.runLater(() -> vote(claimant));
     }
@@ -93,7 +94,7 @@ final class NameConflict {
     }
   }
 
-  /** Counts how many of the other members list this one under its name. */
+  /** Counts the members that list this member's address under its name. */
   private final class Vote implements QueryListener {
     private final Address claimant;
     private int votes;
@@ -135,8 +136,8 @@ final class NameConflict {
         context.info(() -> "serf: majority in name conflict resolution " + result);
         return;
       }
-      // After a forged message, the others may list another member under this name, or none at all.
-      // That alone must not stop an agent.
+      // A forged message can make the others list a different member, or none, under this name. The
+      // agent therefore stops only if the claimant really exists.
       swim.verifyName(
           claimant,
           context.self(),

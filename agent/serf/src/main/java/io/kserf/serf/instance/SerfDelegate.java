@@ -22,14 +22,15 @@ import io.kserf.swim.wire.PortState;
 import java.util.List;
 
 /**
- * Called by membership: passes members, messages and push/pull state to the part of Serf that
- * handles them.
+ * Receives members, messages and push/pull state from the SWIM layer, and passes each to the
+ * responsible part of the engine.
  */
 final class SerfDelegate implements Delegate {
   private final SerfInstance serf;
 
   /**
-   * @param serf still under construction: membership calls nothing before it is started
+   * @param serf may still be under construction, because the SWIM layer makes no calls before it
+   *     starts
    */
   SerfDelegate(SerfInstance serf) {
     this.serf = serf;
@@ -41,8 +42,8 @@ final class SerfDelegate implements Delegate {
   }
 
   /**
-   * Passes a message to the part of Serf that handles it. A new message is gossiped on with
-   * unchanged bytes, so that fields that this version does not know are kept.
+   * A new message is rebroadcast byte for byte, which preserves fields that this version does not
+   * know.
    */
   @Override
   public void onUserMessage(byte[] message) {

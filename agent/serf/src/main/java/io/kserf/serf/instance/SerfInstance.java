@@ -61,11 +61,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a Serf cluster: membership with tags, user events, queries, keys and coordinates, as
- * a state machine without I/O. It owns a {@link Swim} and implements its delegate.
+ * A member of a Serf cluster, as a state machine without I/O. It adds tags, user events, queries,
+ * keys and coordinates to a {@link Swim}.
  *
- * <p>Use it on one thread, the instance's. It calls the interfaces that it was given on the same
- * thread. No call blocks, and input from the network never makes a call throw.
+ * <p>All calls must come from one thread, and the instance calls its collaborators on that thread.
+ * No call blocks, and input from the network never causes an exception.
  */
 public final class SerfInstance {
   private static final String STOPPED = "this member has stopped";
@@ -85,7 +85,7 @@ public final class SerfInstance {
   private final Reaper reaper;
   private final Reconnector reconnector;
 
-  // Used by SerfDelegate, too.
+  // SerfDelegate also uses these fields.
   final SerfContext context;
   final Intents intents;
   final UserEvents userEvents;
@@ -100,10 +100,11 @@ public final class SerfInstance {
   final SnapshotRecorder recorder;
 
   /**
-   * @param snapshot the state of an earlier run, and where this run records its own
-   * @param identities shares equal identities between the instances of a process
-   * @param random for choices of the protocol
-   * @param nonces for encryption: cryptographically strong outside of simulations
+   * @param snapshot the state of an earlier run, and the store for this run
+   * @param identities shares equal identities between the instances in a process
+   * @param random the source of the protocol's random choices
+   * @param nonces the source of encryption nonces; must be cryptographically strong outside of
+   *     simulations
    * @throws SerfException if the settings are invalid
    */
   public SerfInstance(
@@ -127,7 +128,7 @@ public final class SerfInstance {
     this.table =
         new SerfMemberTable(
             SerfMemberTable.MAX_MEMBERS,
-            () -> context.guard("a change of members", listener::onMembersChanged));
+            () -> context.guard("a member list change", listener::onMembersChanged));
     this.tags = new LocalTags(swimConfig, settings.tags());
     this.swim =
         new Swim(
@@ -219,8 +220,7 @@ public final class SerfInstance {
   }
 
   /**
-   * Continues after an earlier run: events and queries that it has delivered are not delivered
-   * again.
+   * Restores the clocks of an earlier run, so that its events and queries are not delivered again.
    */
   private void resume(RecoveredState recoveredState) {
     memberClock.witness(recoveredState.clock());
@@ -230,7 +230,7 @@ public final class SerfInstance {
     queries.ignoreBefore(recoveredState.queryClock() + 1);
   }
 
-  /** Handles a datagram from the gossip socket. */
+  /** Handles a packet from the UDP socket. */
   public void onDatagram(Address from, byte[] datagram) {
     swim.onDatagram(from, datagram);
   }
@@ -244,9 +244,9 @@ public final class SerfInstance {
   }
 
   /**
-   * Joins a cluster through any of its members. Succeeds with the number of members that have
-   * answered, at most two seconds after the first answer. If none answers, it fails with all
-   * reasons.
+   * Joins a cluster through any of its members. The operation succeeds with the number of members
+   * that responded, at most two seconds after the first response. If no member responds, it fails
+   * with the reason for each.
    *
    * @param ignoreOld whether to drop user events from before the join
    */
@@ -273,16 +273,16 @@ public final class SerfInstance {
   }
 
   /**
-   * Replaces the seeds. From now on this member looks for a seed whenever no member is alive at its
-   * address; if this member is alone, it starts at once. Without {@link
-   * SerfEngineConfig#rejoinForever()} it stops when another member is known.
+   * Replaces the seeds. This member then contacts a seed whenever no member is alive at the seed's
+   * address, starting immediately if it is alone. Without {@link SerfEngineConfig#rejoinForever()},
+   * it stops once it knows another member.
    */
   public void setSeeds(SeedResolver seeds) {
     setSeeds(seeds, true);
   }
 
   /**
-   * As {@link #setSeeds(SeedResolver)}.
+   * Replaces the seeds, like {@link #setSeeds(SeedResolver)}.
    *
    * @param ignoreOld whether to drop user events from before the first contact
    */
@@ -290,23 +290,26 @@ public final class SerfInstance {
     reconnector.setSeeds(seeds, ignoreOld);
   }
 
-  /** Leaves gracefully. Succeeds when the leave had time to spread. The instance still answers. */
+  /**
+   * Leaves gracefully, and succeeds once the leave has had time to spread. The instance keeps
+   * responding.
+   */
   public void leave(CompletionHandler<Void> done) {
     gracefulLeave.leave(done);
   }
 
   /**
-   * Marks a failed member as left, in the whole cluster. Succeeds for unknown names, too.
+   * Marks a failed member as left in the whole cluster. An unknown name is not an error.
    *
-   * @param prune whether to forget the member at once, without a tombstone
+   * @param prune whether to remove the member immediately, without a tombstone
    */
   public void forceLeave(String name, boolean prune, CompletionHandler<Void> done) {
     ifRunning(done, () -> intents.broadcastLeave(name, prune, operations.register(done)));
   }
 
   /**
-   * Stops at once, without announcing a leave. Delivers events that were held back for coalescing
-   * and fails pending operations. Later calls have no effect.
+   * Stops immediately, without announcing a leave. Events that were held back for coalescing are
+   * delivered, and pending operations fail. Later calls have no effect.
    */
   public void shutdown() {
     if (isStopped()) {
@@ -325,11 +328,11 @@ public final class SerfInstance {
   }
 
   /**
-   * Sends a user event to every member, this one included.
+   * Sends a user event to every member, including this one.
    *
-   * @param coalesce whether receivers may coalesce it with others of the same name
+   * @param coalesce whether receivers may merge the event with others of the same name
    * @return the Lamport time of the event
-   * @throws SerfException if it is too large, or this member has stopped
+   * @throws SerfException if the event is too large, or this member has stopped
    */
   public long userEvent(String name, byte[] payload, boolean coalesce) {
     requireRunning();
@@ -337,23 +340,22 @@ public final class SerfInstance {
   }
 
   /**
-   * Sends a user event to some members only. Each acknowledges it, and gets it again until it does.
-   * The event travels as a query: Serf's own members receive a query with that name, and may answer
-   * it; Kserf's members receive a {@link ClusterEvent.User}, once, which is never coalesced.
-   * Members that join later do not receive it.
+   * Sends a targeted user event, and retransmits it to each target until the target acknowledges
+   * it. The event is sent as a query. HashiCorp's agents receive a query with this name and may
+   * respond to it. Kserf members receive one {@link ClusterEvent.User}, which is never coalesced.
+   * Members that join later do not receive the event.
    *
-   * @param target selects the members, and says how long to wait for acks; acks are always
-   *     requested
+   * @param target selects the members and sets the timeout. Acks are always requested
    * @param listener receives the acks until the deadline
    * @return the Lamport time of the event
-   * @throws SerfException if it is too large as a user event, or with its targets as a query; if
-   *     its name is reserved; or if this member has stopped
+   * @throws SerfException if the event exceeds the size limit of user events or, with its filters,
+   *     of queries; if its name is reserved; or if this member has stopped
    */
   public long userEvent(String name, byte[] payload, QueryParams target, QueryListener listener) {
     requireRunning();
     if (Queries.isInternal(name)) {
       throw new SerfException(
-          "User events for some members cannot contain the '%s' prefix".formatted(Queries.PREFIX));
+          "Targeted user events cannot contain the '%s' prefix".formatted(Queries.PREFIX));
     }
     userEvents.requireWithinLimit(name, payload);
     return queries.sendEvent(name, payload, target, listener);
@@ -386,24 +388,24 @@ public final class SerfInstance {
     swim.updateMeta(context.settings().broadcastTimeout(), operations.register(done));
   }
 
-  /** Adds a key to every keyring; {@code key} is base64 text as users type it. */
+  /** Adds a base64-encoded key to the keyring of every member. */
   public void installKey(String key, CompletionHandler<KeyResult> done) {
     ifRunning(done, () -> keyManager.run(KeyManager.INSTALL, key, done));
   }
 
-  /** Makes an installed key the primary one, which encrypts. */
+  /** Makes an installed key the primary key, which members use to encrypt. */
   public void useKey(String key, CompletionHandler<KeyResult> done) {
     ifRunning(done, () -> keyManager.run(KeyManager.USE, key, done));
   }
 
-  /** Removes a key other than the primary one. */
+  /** Removes a key from every member. The primary key cannot be removed. */
   public void removeKey(String key, CompletionHandler<KeyResult> done) {
     ifRunning(done, () -> keyManager.run(KeyManager.REMOVE, key, done));
   }
 
   /**
-   * Replaces the keys and cleartext settings of this member only, see {@link Keyring}. The first
-   * key is the primary; without keys encryption is off. If it fails, nothing changes.
+   * Replaces the keys and cleartext settings of this member only; see {@link Keyring}. The first
+   * key becomes the primary key, and an empty list turns encryption off. A failure changes nothing.
    */
   public void setEncryption(
       List<byte[]> keys, boolean acceptClear, boolean sendClear, CompletionHandler<Void> done) {
@@ -439,7 +441,7 @@ public final class SerfInstance {
   }
 
   /**
-   * This member as it sees itself.
+   * Returns this member as it sees itself.
    *
    * @throws IllegalStateException before {@link #start()}
    */
@@ -452,20 +454,20 @@ public final class SerfInstance {
   }
 
   /**
-   * All members in the order in which they became known, including failed and left ones that are
-   * not reaped yet.
+   * Returns all members in the order in which they became known, including members that failed or
+   * left and have not been reaped.
    */
   public List<SerfMember> members() {
     return table.all().stream().map(MemberRecord::member).toList();
   }
 
-  /** A member in any status, or null if the name is unknown. */
+  /** Returns the member with this name, whatever its status, or null if the name is unknown. */
   public @Nullable SerfMember member(String name) {
     MemberRecord record = table.find(name);
     return record == null ? null : record.member();
   }
 
-  /** Serf's {@code stats}, section {@code serf}. */
+  /** Returns the {@code serf} section of the statistics, with Serf's names and order. */
   public Map<String, String> stats() {
     QueueDepths depths = queueDepths();
     var stats = new LinkedHashMap<String, String>();
@@ -495,17 +497,18 @@ public final class SerfInstance {
     return swim.transportFailures();
   }
 
-  /** The numbers of queued broadcasts. */
   public QueueDepths queueDepths() {
     return broadcastQueues.depths(swim.queueDepth());
   }
 
-  /** Whether this member is alone, and still tries members that it knew before. */
+  /**
+   * Returns whether this member is alone and is still trying to reach members that it knew before.
+   */
   public boolean isRejoining() {
     return reconnector.isRejoining();
   }
 
-  /** The cached network coordinate of a member, or null. */
+  /** Returns the cached network coordinate of a member, or null. */
   public @Nullable Coordinate coordinate(String name) {
     return coordinates.find(name);
   }

@@ -38,7 +38,7 @@ public final class KeyManager {
   }
 
   /**
-   * @param key base64 text; not used by {@link #LIST}
+   * @param key the base64-encoded key; empty for {@link #LIST}
    */
   public void run(String query, String key, CompletionHandler<KeyResult> done) {
     CompletionHandler<KeyResult> operation = operations.register(done);
@@ -51,7 +51,7 @@ public final class KeyManager {
     }
   }
 
-  /** Counts answers until all members have given one, or the query's deadline is over. */
+  /** Counts responses until all members have responded or the deadline has passed. */
   private static final class Tally implements QueryListener {
     private final int nodes;
     private final CompletionHandler<KeyResult> done;

@@ -23,17 +23,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Changes this member's keyring as key queries request, and responds with Serf's messages.
+ * Applies key queries to this member's keyring, and responds with Serf's messages.
  *
- * <p>The shell saves the new keys before they take effect, and the response is sent after that. A
- * change that cannot be saved is refused and has no effect. Changes are made one at a time, in
- * their order.
+ * <p>The shell saves the new keys before they take effect and before the response is sent. A change
+ * that cannot be saved is refused and has no effect. Changes are applied one at a time, in order.
  */
 public final class KeyQueryHandler {
-  /** A lower bound of the bytes that a key takes in a response. */
+  /** The minimum size of a key in a response. */
   private static final int MIN_ENCODED_KEY_BYTES = 25;
 
-  /** The most waiting changes. The limit is reached only if the disk hangs. */
+  /** The maximum number of queued changes, which is reached only if the disk hangs. */
   static final int MAX_WAITING = 64;
 
   private final SerfContext context;
@@ -41,10 +40,7 @@ public final class KeyQueryHandler {
   private final Keyring keyring;
   private final SerfListener listener;
 
-  /**
-   * One log for each operation that can fail. Rate-limited, because any member can send such
-   * queries.
-   */
+  /** One log per operation. The logs are rate-limited, because any member can send key queries. */
   private final Map<String, RateLimitedLog> failures = new HashMap<>();
 
   private final Queue<Change> waiting = new ArrayDeque<>();
@@ -73,7 +69,7 @@ public final class KeyQueryHandler {
     return true;
   }
 
-  /** Replaces the keys and cleartext settings of this member only, see {@link Keyring}. */
+  /** Replaces the keys and cleartext settings of this member only; see {@link Keyring}. */
   public void setEncryption(
       List<byte[]> keys, boolean acceptClear, boolean sendClear, CompletionHandler<Void> done) {
     submit(new Change(ring -> ring.replaceWith(keys, acceptClear, sendClear), done));
@@ -164,15 +160,15 @@ public final class KeyQueryHandler {
     }
   }
 
-  /** For the log: keys appear as fingerprints. */
+  /** Describes the keyring for the log. Keys appear only as fingerprints. */
   private static String describe(Keyring keyring) {
     if (!keyring.isEnabled()) {
       return "off";
     }
     var clear =
         keyring.encrypts()
-            ? keyring.acceptsClear() ? ", clear messages are accepted" : ""
-            : ", messages are sent and accepted in clear";
+            ? keyring.acceptsClear() ? ", unencrypted messages are accepted" : ""
+            : ", messages are sent and accepted unencrypted";
     return "keys " + keyring + clear;
   }
 
@@ -183,7 +179,7 @@ public final class KeyQueryHandler {
     };
   }
 
-  /** The response to {@code query}, with as many keys as fit, the primary first. */
+  /** Lists as many keys as fit into the response, starting with the primary key. */
   private KeyResponse list(IncomingQuery query) {
     context.info(() -> "serf: Received list-keys query");
     if (!keyring.isEnabled()) {

@@ -3,7 +3,7 @@ package io.kserf.serf.keys;
 import io.kserf.serf.SerfException;
 import java.util.Base64;
 
-/** Keys as people type them: standard base64 with padding. */
+/** Decodes keys as users enter them: standard base64 with padding. */
 public final class KeyText {
   private KeyText() {}
 
@@ -19,7 +19,10 @@ public final class KeyText {
     return Base64.getMimeDecoder().decode(text);
   }
 
-  /** Where the text stops being base64, or -1. Line breaks are allowed anywhere. */
+  /**
+   * Returns the position that Go's decoder reports as invalid, or -1. Line breaks are allowed
+   * anywhere.
+   */
   private static int firstInvalid(String text) {
     int digits = 0;
     int groupStart = 0;

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves the cluster gracefully, in three steps: broadcasts a leave intent, so that the other
- * members do not report a failure; leaves membership; and waits until both have spread.
+ * Leaves the cluster gracefully. The member first broadcasts a leave intent, so that the others do
+ * not report a failure. It then leaves the SWIM layer, and waits until both messages have spread.
  */
 public final class GracefulLeave {
   private final SerfContext context;

@@ -7,7 +7,6 @@ import io.kserf.serf.runtime.SerfContext;
 import io.kserf.serf.wire.JoinIntent;
 import io.kserf.serf.wire.LeaveIntent;
 import io.kserf.swim.SwimException;
-import io.kserf.swim.membership.JoinTarget;
 import io.kserf.swim.runtime.CompletionHandler;
 import java.time.Duration;
 import java.util.HashSet;
@@ -15,12 +14,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Join and leave intents. A leave intent distinguishes a leave from a failure.
+ * Applies join and leave intents. A leave intent distinguishes a graceful leave from a failure.
  *
- * <p>The intent with the highest Lamport time counts, in whatever order they arrive. Of two with
- * the same time, the first to arrive counts. {@link RecentIntents} has the same rule for members
- * that are not known yet, and {@link MemberEventHandler#onJoin} applies the result. In a push/pull,
- * {@link PushPullMerger} gives leaves a time that is higher by one, so that they win against joins.
+ * <p>The intent with the highest Lamport time wins, regardless of the order of arrival. If the
+ * times are equal, the first to arrive wins. {@link RecentIntents} applies the same rule to members
+ * that are not known yet, and {@link MemberEventHandler#onJoin} uses the result. In a push/pull,
+ * {@link PushPullMerger} adds one to the time of each leave, so that it wins against the join.
  */
 public final class Intents {
   private static final Duration PRUNE_CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -39,8 +38,7 @@ public final class Intents {
   private final BroadcastQueues broadcastQueues;
 
   /**
-   * @param isAliveInSwim whether memberlist still considers a member with this name alive or
-   *     suspect
+   * @param isAliveInSwim whether the SWIM layer still considers the named member alive or suspect
    */
   public Intents(
       SerfContext context,
@@ -61,7 +59,7 @@ public final class Intents {
     this.isAliveInSwim = isAliveInSwim;
   }
 
-  /** Handles a leave intent. Returns whether it is new and should be gossiped on. */
+  /** Applies a leave intent. Returns whether it is new and should be rebroadcast. */
   public boolean onLeave(LeaveIntent intent) {
     clock.witness(intent.lamportTime());
     MemberRecord record = table.find(intent.node());
@@ -89,7 +87,7 @@ public final class Intents {
     return true;
   }
 
-  /** Handles a join intent. Returns whether it is new and should be gossiped on. */
+  /** Applies a join intent. Returns whether it is new and should be rebroadcast. */
   public boolean onJoin(JoinIntent intent) {
     clock.witness(intent.lamportTime());
     MemberRecord record = table.find(intent.node());
@@ -106,8 +104,8 @@ public final class Intents {
   }
 
   /**
-   * Broadcasts that this member has joined, with a later Lamport time than all intents it has
-   * received.
+   * Broadcasts a join intent for this member, with a later Lamport time than any intent received so
+   * far.
    */
   public void announceJoin() {
     if (!context.isAlive()) {
@@ -136,7 +134,7 @@ public final class Intents {
     broadcastQueues.addIntent(intent, () -> CompletionHandler.succeed(done));
   }
 
-  /** Creates a leave intent for {@code node} and applies it here. */
+  /** Creates a leave intent for {@code node} and applies it locally. */
   LeaveIntent declareLeave(String node, boolean prune) {
     var intent = new LeaveIntent(clock.time(), node, prune);
     onLeave(intent);
@@ -144,8 +142,8 @@ public final class Intents {
   }
 
   /**
-   * Prunes a member. If it is still leaving, its leave gets time to spread first. If the member
-   * refutes the leave meanwhile, it stays; Serf prunes it.
+   * Prunes a member. If the member is still leaving, its leave first gets time to spread. Unlike in
+   * Serf, a member that refutes the leave in the meantime is kept.
    */
   private void prune(String node) {
     if (!table.has(node, MemberStatus.LEAVING)) {
@@ -157,7 +155,7 @@ public final class Intents {
     }
   }
 
-  /** A forged intent can claim that a member leaves. While the member still answers, it is kept. */
+  /** A leave intent may be forged, so the member is kept for as long as it responds. */
   private void pruneWhenGone(String node) {
     if (table.has(node, MemberStatus.LEAVING) && isAliveInSwim.test(node)) {
       context.after(PRUNE_CHECK_INTERVAL, () -> pruneWhenGone(node));
@@ -171,7 +169,7 @@ public final class Intents {
     MemberRecord record = table.find(node);
     if (record != null && record.status() != MemberStatus.ALIVE) {
       memberEventHandler.prune(record);
-      reapedMembers.addLeft(new JoinTarget(node, record.identity().address()));
+      reapedMembers.addLeft(record.joinTarget());
     }
   }
 

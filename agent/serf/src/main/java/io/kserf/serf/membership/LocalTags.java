@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * This member's own tags, and their encoding as meta. They are sorted, so that equal tags give
- * equal bytes.
+ * The local member's tags and their encoding as metadata. The tags are sorted, so that equal tags
+ * have equal encodings.
  */
 public final class LocalTags {
-  /** The first protocol in which members have tags; before it they had a role. */
+  /** The first protocol version with tags. Earlier versions have only a role. */
   private static final int TAGS_PROTOCOL = 3;
 
   private final int protocol;
@@ -34,7 +34,7 @@ public final class LocalTags {
   }
 
   /**
-   * @throws SerfException if they are too large to be gossiped; the old ones stay then
+   * @throws SerfException if the new tags are too large to be gossiped. The old tags are then kept
    */
   public void set(Map<String, String> newTags) {
     Map<String, String> sorted = Collections.unmodifiableMap(new TreeMap<>(newTags));

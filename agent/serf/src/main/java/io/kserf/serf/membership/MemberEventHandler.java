@@ -15,9 +15,9 @@ import io.kserf.swim.wire.PortState;
 import java.time.Duration;
 import java.util.List;
 
-/** Keeps Serf's member table in step with membership, and publishes every change. */
+/** Keeps Serf's member table in sync with the SWIM layer, and publishes every change. */
 public final class MemberEventHandler {
-  /** A member that is back from a failure within this time was flapping. Serf's value. */
+  /** A member that recovers from a failure within this time counts as flapping, as in Serf. */
   private static final Duration FLAP_TIMEOUT = Duration.ofSeconds(60);
 
   private final SerfContext context;
@@ -40,7 +40,7 @@ public final class MemberEventHandler {
     this.events = events;
   }
 
-  /** A member became alive, for the first time or again. */
+  /** Handles a member that is new or has returned. */
   public void onJoin(Member member) {
     validateTags(member);
     MemberRecord known = table.find(member.name());
@@ -61,9 +61,8 @@ public final class MemberEventHandler {
   }
 
   /**
-   * Membership soon forgets members that failed or left, but this table keeps them for a day.
-   * Forged messages with made-up names could fill it, so the newest of these members are removed
-   * first.
+   * The SWIM layer soon forgets members that failed or left, but this table keeps them for a day.
+   * Forged names could fill the table, so the newest of these members is evicted first.
    */
   private void makeRoom() {
     MemberRecord newest = table.isFull() ? table.newestGone() : null;
@@ -72,7 +71,7 @@ public final class MemberEventHandler {
     }
   }
 
-  /** The record of a new member. Intents may have arrived before it. */
+  /** Creates the record of a new member, applying any intent that arrived before it. */
   private MemberRecord newRecord(Member member) {
     RecentIntents.Intent intent = recentIntents.find(member.name());
     boolean isLeaving = intent != null && intent.kind() == RecentIntents.Kind.LEAVE;
@@ -90,7 +89,9 @@ public final class MemberEventHandler {
         && context.nowNanos() - record.goneAtNanos() < FLAP_TIMEOUT.toNanos();
   }
 
-  /** A member is gone from membership. The intents show whether it failed or left. */
+  /**
+   * Handles a member that the SWIM layer has lost. Its intents determine whether it failed or left.
+   */
   public void onLeave(Member member, PortState port) {
     MemberRecord record = table.find(member.name());
     if (record == null) {
@@ -123,7 +124,7 @@ public final class MemberEventHandler {
     };
   }
 
-  /** A member became unreachable, or has answered again. */
+  /** Handles a member that became unreachable or has responded again. */
   public void onReachability(Member member, boolean isUnreachable) {
     MemberRecord known = table.find(member.name());
     if (known == null) {
@@ -141,7 +142,7 @@ public final class MemberEventHandler {
     }
   }
 
-  /** A member changed its tags. */
+  /** Handles a member that changed its tags. */
   public void onUpdate(Member member) {
     MemberRecord known = table.find(member.name());
     if (known == null) {
@@ -155,7 +156,7 @@ public final class MemberEventHandler {
     events.publish(new ClusterEvent.Members(Kind.UPDATE, List.of(record.member())));
   }
 
-  /** A leave intent for a failed member arrived: marks it as left. */
+  /** Marks a failed member as left, because a leave intent for it arrived. */
   void onForcedLeave(MemberRecord record) {
     update("EventMemberLeave (forced)", Kind.LEAVE, record.with(MemberStatus.LEFT));
   }
@@ -169,7 +170,7 @@ public final class MemberEventHandler {
     }
   }
 
-  /** As {@link #forget}, because an intent requests it. */
+  /** Removes a member like {@link #forget}, but at the request of an intent. */
   void prune(MemberRecord record) {
     if (!record.name().equals(context.self())) {
       remove(record.name());

@@ -4,16 +4,17 @@ import io.kserf.serf.FailureCause;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfMember;
 import io.kserf.serf.membership.TagDecoder.DecodedTags;
+import io.kserf.swim.membership.JoinTarget;
 import io.kserf.swim.table.Identity;
 
 /**
- * What this instance stores about a member at one moment: its public data, and the times that later
- * intents and the reaper are compared with.
+ * An immutable entry of the member table: the member's public data, and the times that intents and
+ * the reaper need.
  *
- * @param statusTime Lamport time of the newest intent that was applied; older ones are ignored
- * @param goneAtNanos when it failed or left; meaningful in these two states only
- * @param failureCause of its last failure
- * @param isUnreachable as membership has reported; false once the member is gone
+ * @param statusTime the Lamport time of the newest applied intent. Older intents are ignored
+ * @param goneAtNanos when the member failed or left; meaningless in any other status
+ * @param failureCause the cause of the last failure
+ * @param isUnreachable as reported by the SWIM layer; false once the member has failed or left
  */
 public record MemberRecord(
     Identity identity,
@@ -25,6 +26,10 @@ public record MemberRecord(
 
   String name() {
     return identity.name();
+  }
+
+  JoinTarget joinTarget() {
+    return new JoinTarget(name(), identity.address());
   }
 
   public SerfMember member() {
@@ -58,7 +63,7 @@ public record MemberRecord(
     return new MemberRecord(identity, status, statusTime, goneAtNanos, failureCause, unreachable);
   }
 
-  /** It has failed or left just now. */
+  /** Returns the record of this member after it has failed or left. */
   MemberRecord gone(MemberStatus newStatus, long nowNanos, FailureCause cause) {
     return new MemberRecord(identity, newStatus, statusTime, nowNanos, cause, false);
   }

@@ -15,7 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Serf's part of a push/pull, in both directions: clocks, intents and recent user events. */
+/**
+ * Writes and merges Serf's part of a push/pull: the clocks, the intents and the recent user events.
+ */
 public final class PushPullMerger {
   private final SerfContext context;
   private final SerfMemberTable table;
@@ -55,10 +57,10 @@ public final class PushPullMerger {
   }
 
   /**
-   * From now on, push/pulls of joins set the oldest event that is delivered: the next one on the
-   * remote clock, or the oldest one that a member of the remote cluster may still know. Call {@link
-   * #endJoin} when the last address of the join has answered or failed, even if the join was
-   * reported earlier.
+   * Marks the start of a join. During a join, each push/pull sets the oldest event that will be
+   * delivered: with {@code ignoreOld} the next event of the remote cluster, and otherwise the
+   * oldest event that the remote cluster may still remember. Call {@link #endJoin} when the last
+   * address has responded or failed, even if the join was reported as complete earlier.
    */
   public void beginJoin(boolean ignoreOld) {
     joinsThatIgnoreOld += ignoreOld ? 1 : 0;
@@ -104,8 +106,8 @@ public final class PushPullMerger {
   }
 
   /**
-   * Logs the time if it is too high. Only the part with that time is ignored, as the peer may have
-   * received it in a forged message.
+   * Logs a time that is too high. Only the affected part of the state is ignored, because the peer
+   * may have received the time in a forged message.
    */
   private boolean isPlausible(long lamportTime) {
     boolean isPlausible = LamportClock.isPlausible(lamportTime, context);
@@ -118,19 +120,19 @@ public final class PushPullMerger {
     return isPlausible;
   }
 
-  /** A remote clock shows the next time to be used, so the last one used is before that. */
+  /** A remote clock holds the next time to use, so the last used time is one less. */
   private void witness(LamportClock clock, long nextTime) {
     if (nextTime > 0 && isPlausible(nextTime - 1)) {
       clock.witness(nextTime - 1);
     }
   }
 
-  /** The results are not gossiped: a member that lacks them will have a push/pull of its own. */
+  /** The merged intents are not rebroadcast. Other members get them from their own push/pulls. */
   private void mergeIntents(PushPullState remote) {
     var left = new HashSet<>(remote.leftMembers());
     for (String name : remote.leftMembers()) {
       long statusTime = remote.statusTimes().getOrDefault(name, 0L);
-      // One past the status time, as in Serf: the leave is newer than a join that has set it.
+      // Adding one, as Serf does, makes the leave newer than the join that set the status time.
       intents.onLeave(new LeaveIntent(isPlausible(statusTime) ? statusTime + 1 : 1, name, false));
     }
     remote

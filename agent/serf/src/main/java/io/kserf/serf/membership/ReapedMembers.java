@@ -10,10 +10,10 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * Members that are no longer in the table, to decide whether to reconnect to them. Members that
- * <i>failed</i> may still run behind a network partition, so they are looked for. Members that
- * <i>left</i>, or were pruned, are not contacted until a living member is seen at their address.
- * Both are bounded; the oldest are dropped first.
+ * Remembers members that were removed from the table, to decide whether to reconnect to them. A
+ * <i>failed</i> member may still be running behind a network partition, so it is searched for. The
+ * address of a member that <i>left</i> or was pruned is not contacted until a live member appears
+ * there. Both collections are bounded and drop their oldest entries first.
  */
 public final class ReapedMembers {
   /** After a partition, finding one member of the other side is enough to find all of them. */
@@ -30,9 +30,9 @@ public final class ReapedMembers {
   private record Failed(Address address, long statusTime, long sinceNanos) {}
 
   /**
-   * A member was reaped as failed.
+   * Records a member that was reaped as failed.
    *
-   * @param statusTime Lamport time of the newest intent that was known of it
+   * @param statusTime the Lamport time of its newest known intent
    */
   void addFailed(JoinTarget member, long statusTime, long nowNanos) {
     failed.putLast(member.name(), new Failed(member.address(), statusTime, nowNanos));
@@ -42,7 +42,7 @@ public final class ReapedMembers {
     }
   }
 
-  /** A member left, or was pruned, and is no longer in the table. */
+  /** Records a member that was removed from the table after it left or was pruned. */
   void addLeft(JoinTarget member) {
     failed.remove(member.name());
     left.addLast(member.address().unmapped());
@@ -51,7 +51,7 @@ public final class ReapedMembers {
     }
   }
 
-  /** A leave intent with this Lamport time arrived for a member that is not in the table. */
+  /** Handles a leave intent for a member that is not in the table. */
   void onLeaveIntent(String name, long lamportTime) {
     Failed member = failed.get(name);
     if (member != null && lamportTime > member.statusTime()) {
@@ -59,12 +59,15 @@ public final class ReapedMembers {
     }
   }
 
-  /** A living member was seen at this address. */
+  /** Allows an address to be contacted again, because a live member has it. */
   void onAlive(Address address) {
     left.remove(address.unmapped());
   }
 
-  /** A member is in the table again, or another one has its address. */
+  /**
+   * Ends the search for a member that is back in the table, or whose address now belongs to another
+   * member.
+   */
   void stopLooking(String name) {
     failed.remove(name);
   }
@@ -77,12 +80,11 @@ public final class ReapedMembers {
     return !failed.isEmpty();
   }
 
-  /** Whether there are neither failed nor left members. */
   boolean isEmpty() {
     return failed.isEmpty() && left.isEmpty();
   }
 
-  /** The failed members that are still looked for. Drops the others. */
+  /** Returns the failed members whose search time has not expired, and drops the rest. */
   List<JoinTarget> recentlyFailed(long nowNanos) {
     failed.values().removeIf(member -> nowNanos - member.sinceNanos() > SEARCH_TIME.toNanos());
     return failed.entrySet().stream()

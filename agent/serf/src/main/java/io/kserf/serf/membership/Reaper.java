@@ -2,13 +2,12 @@ package io.kserf.serf.membership;
 
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.runtime.SerfContext;
-import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import java.util.List;
 
 /** Removes members that failed or left long ago, and intents whose member never appeared. */
 public final class Reaper {
-  // Serf's values. Its agent has no settings for them either.
+  // Serf uses the same values, and its agent has no settings for them either.
   private static final Duration REAP_INTERVAL = Duration.ofSeconds(15);
   private static final Duration RECENT_INTENT_TIMEOUT = Duration.ofMinutes(5);
 
@@ -40,11 +39,11 @@ public final class Reaper {
     for (MemberRecord record :
         expired(MemberStatus.FAILED, context.settings().reconnectTimeout())) {
       memberEventHandler.forget(record);
-      reapedMembers.addFailed(targetOf(record), record.statusTime(), now);
+      reapedMembers.addFailed(record.joinTarget(), record.statusTime(), now);
     }
     for (MemberRecord record : expired(MemberStatus.LEFT, context.settings().tombstoneTimeout())) {
       memberEventHandler.forget(record);
-      reapedMembers.addLeft(targetOf(record));
+      reapedMembers.addLeft(record.joinTarget());
     }
     recentIntents.dropOlderThan(now - RECENT_INTENT_TIMEOUT.toNanos());
   }
@@ -54,9 +53,5 @@ public final class Reaper {
     return table.withStatus(status).stream()
         .filter(record -> now - record.goneAtNanos() > timeout.toNanos())
         .toList();
-  }
-
-  private static JoinTarget targetOf(MemberRecord record) {
-    return new JoinTarget(record.name(), record.identity().address());
   }
 }

@@ -6,25 +6,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Intents that arrived before their member was known. The newest one of each name is kept for a
- * while, and applied when the member appears. Which one is the newest: see {@link Intents}.
+ * Holds intents that arrived before their member was known. The newest intent for each name is kept
+ * for a while and applied when the member appears. {@link Intents} defines which intent is newest.
  */
 public final class RecentIntents {
-  /** The most names. It bounds the memory for intents with made-up names. */
+  /** Bounds the memory that intents with forged names can use. */
   static final int MAX_NAMES = 65_536;
 
   private Map<String, Intent> byName = new HashMap<>();
 
-  /** Whether the member joins or leaves. */
   enum Kind {
     JOIN,
     LEAVE
   }
 
-  /** An intent, and when it arrived. */
   record Intent(Kind kind, long lamportTime, long arrivedNanos) {}
 
-  /** Keeps the intent and returns true, if it is newer than the one that is kept for that name. */
+  /** Stores the intent and returns true if it is newer than the stored intent for this name. */
   boolean keep(String name, Intent intent) {
     if (name.length() > Identity.MAX_NAME_CHARS) {
       return false;
@@ -45,7 +43,7 @@ public final class RecentIntents {
   void dropOlderThan(long nanos) {
     byName.values().removeIf(intent -> intent.arrivedNanos() < nanos);
     if (byName.isEmpty()) {
-      // After a flood of names, the old map would keep its size.
+      // The old map would keep its capacity after a flood of names.
       byName = new HashMap<>();
     }
   }

@@ -1,7 +1,6 @@
 package io.kserf.serf.membership;
 
 import io.kserf.serf.MemberStatus;
-import io.kserf.serf.SerfMember;
 import io.kserf.serf.runtime.SerfContext;
 import io.kserf.swim.Address;
 import io.kserf.swim.Log;
@@ -20,40 +19,39 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reconnects to members that this one has lost or never met, by push/pull:
+ * Reconnects by push/pull to members that the local member has lost or never met:
  *
  * <ol>
- *   <li>When this member starts: to those that its snapshot lists as alive, each once, until one
- *       answers. As in Serf.
- *   <li>Failed members in the table: a random one every reconnect interval. As in Serf.
- *   <li>The search, which Serf does not have: for seeds at whose address no member is alive,
- *       without a time limit, and for a week for members that were reaped as failed, or did not
- *       answer when this one started ({@link ReapedMembers}).
+ *   <li>At startup, it tries each member that the snapshot lists as alive until one responds, as
+ *       Serf does.
+ *   <li>Every reconnect interval, it tries a random failed member from the table, as Serf does.
+ *   <li>Unlike Serf, it also searches for missing peers: indefinitely for seeds at whose address no
+ *       member is alive, and for a week for members that were reaped as failed or did not respond
+ *       at startup ({@link ReapedMembers}).
  * </ol>
  *
- * <p>If nothing is missing, the search only reads the table every reconnect interval. Otherwise it
- * tries one address, and doubles the pause between attempts up to ten minutes. In a large cluster
- * each member skips most attempts, as the others try as well. A member that is alone tries several
- * addresses until one answers: first after a second, later every minute.
+ * <p>If nothing is missing, the search only reads the table once per reconnect interval. Otherwise
+ * it tries one address at a time, and doubles the pause between attempts up to ten minutes. In a
+ * large cluster, each member skips most attempts because the others are also trying. A member that
+ * is alone tries several addresses until one responds, first after a second and eventually once per
+ * minute.
  *
- * <p>A seed whose address is never a member's, such as a load balancer's, is always missing. The
- * limits above also bound the cost of that: every 5 to 10 minutes, ten members or a tenth of them
- * do a push/pull.
+ * <p>A seed whose address never belongs to a member, such as a load balancer, is always missing.
+ * The same limits bound that cost: every 5 to 10 minutes, ten members or a tenth of the cluster do
+ * a push/pull.
  */
 public final class Reconnector {
   private static final long LONGEST_PAUSE_NANOS = Duration.ofMinutes(10).toNanos();
 
-  /**
-   * Members that start at the same time may need a second try: DNS may not have their names yet.
-   */
+  /** Members that start together may need a second attempt, because DNS may not list them yet. */
   private static final long FIRST_PAUSE_ALONE_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** About this many members of a small cluster make each attempt. */
   private static final double MIN_TRYING_MEMBERS = 10;
 
   /**
-   * In a large cluster each member still tries with at least this probability: it may be the only
-   * one that misses the peer.
+   * In a large cluster, each member still tries with at least this probability, because it may be
+   * the only member that has lost the peer.
    */
   private static final double MIN_PROBABILITY = 0.1;
 
@@ -73,7 +71,7 @@ public final class Reconnector {
   private long nextLookUpNanos;
   private long lookUpPauseNanos;
 
-  /** Whether members of the snapshot are being tried, and none has answered yet. */
+  /** Whether the members in the snapshot are being contacted and none has responded yet. */
   private boolean isTryingSnapshot;
 
   private Timers.@Nullable ScheduledTask nextSearch;
@@ -108,7 +106,9 @@ public final class Reconnector {
     }
   }
 
-  /** Whether this member is alone, and still tries members that it knew before. */
+  /**
+   * Returns whether this member is alone and is still trying to reach members that it knew before.
+   */
   public boolean isRejoining() {
     return isTryingSnapshot || isAlone() && !findMissing().failed().isEmpty();
   }
@@ -128,14 +128,18 @@ public final class Reconnector {
     if (members.isEmpty()) {
       return;
     }
-    // The search continues with them if none answers, or if the cluster has forgotten them.
+    // The search takes over if none of these members responds, or if the cluster has forgotten
+    // them.
     members.forEach(member -> reapedMembers.addFailed(member, 0, context.nowNanos()));
     Collections.shuffle(members, context.random());
     isTryingSnapshot = true;
     context.runLater(() -> swim.joinEach(members, new SnapshotAttempt()));
   }
 
-  /** Sends no join intent, because the other members still know this one. */
+  /**
+   * Contacts the members in the snapshot. No join intent is needed, because they still know this
+   * member.
+   */
   private final class SnapshotAttempt implements JoinListener {
     @Override
     public boolean shouldTry(JoinTarget target) {
@@ -167,8 +171,8 @@ public final class Reconnector {
   }
 
   /**
-   * The probability of an attempt is the share of failed members: together, the members try often
-   * enough.
+   * The probability of an attempt is the ratio of failed to live members, so the cluster as a whole
+   * tries each failed member about once per interval.
    */
   private void reconnect() {
     List<MemberRecord> failed = table.withStatus(MemberStatus.FAILED);
@@ -181,14 +185,13 @@ public final class Reconnector {
       context.debug(() -> "serf: forgoing reconnect for random throttling");
       return;
     }
-    SerfMember chosen = failed.get(context.random().nextInt(failed.size())).member();
+    JoinTarget chosen = failed.get(context.random().nextInt(failed.size())).joinTarget();
     context.info(() -> "serf: attempting reconnect to " + chosen.name() + " " + chosen.address());
-    swim.joinEach(
-        List.of(new JoinTarget(chosen.name(), chosen.address())), target -> context.isAlive());
+    swim.joinEach(List.of(chosen), target -> context.isAlive());
   }
 
   /**
-   * Replaces the seeds, and looks for them at once if this member is alone.
+   * Replaces the seeds, and contacts them immediately if this member is alone.
    *
    * @param ignoreOldEvents whether to drop user events from before the first contact
    */
@@ -198,7 +201,8 @@ public final class Reconnector {
     seeds = List.of();
     nextLookUpNanos = context.nowNanos();
     lookUpPauseNanos = intervalNanos();
-    // Without a timer, the search has not started, or is running and restarts when it ends.
+    // Without a timer, the search either has not started or is running and will restart when it
+    // ends.
     if (nextSearch != null) {
       nextSearch.cancel();
       startSearch();
@@ -218,9 +222,9 @@ public final class Reconnector {
   }
 
   /**
-   * Looks up the seeds' names again before it searches, as their addresses may have changed. This
-   * is needed even if a member is alive at each old address: the name may have led to this member
-   * only, or to one part of a split cluster.
+   * Resolves the seed names again before searching, because their addresses may have changed. This
+   * is needed even if a member is alive at every old address: a name may have resolved only to this
+   * member, or to one side of a split cluster.
    */
   private void lookUpAndSearch() {
     nextSearch = null;
@@ -246,7 +250,10 @@ public final class Reconnector {
         });
   }
 
-  /** Whether to look up the seeds' names now. Regular lookups also set the time of the next. */
+  /**
+   * Returns whether to resolve the seed names now. A periodic lookup also schedules the next
+   * lookup.
+   */
   private boolean takeLookUpTurn() {
     if (isAlone() || !findMissing().seeds().isEmpty()) {
       return true;
@@ -283,8 +290,8 @@ public final class Reconnector {
   }
 
   /**
-   * Doubles the pause before the next search. Half of it is random, so that members do not search
-   * in step.
+   * Doubles the pause before the next search. Half of the pause is random, so that members do not
+   * search simultaneously.
    */
   private void searchAgainLater() {
     long maxPauseNanos = isAlone() ? 2 * intervalNanos() : longestPauseNanos();
@@ -338,7 +345,7 @@ public final class Reconnector {
 
     @Override
     public void answered(JoinTarget target) {
-      // If this were the failed member, the table would have it by now: another one has its
+      // The failed member would be in the table by now, so a different member must have its
       // address.
       reapedMembers.stopLooking(target.name());
       int met = table.count(MemberStatus.ALIVE) - alive;
@@ -372,8 +379,8 @@ public final class Reconnector {
   }
 
   /**
-   * Finds the seeds and the reaped members that are missing from the table. Those that it finds in
-   * the table are no longer kept as reaped.
+   * Finds the seeds and reaped members that are missing from the table. Reaped members that are
+   * back in the table are removed from the search.
    */
   private Missing findMissing() {
     if (seeds.isEmpty() && reapedMembers.isEmpty()) {
@@ -408,8 +415,8 @@ public final class Reconnector {
   }
 
   /**
-   * Seeds at whose address no member is alive, and members that were reaped as failed. Members that
-   * have left are not missing, and neither is this one.
+   * The seeds at whose address no member is alive, and the members that were reaped as failed. The
+   * local member and members that left are never missing.
    */
   private record Missing(List<JoinTarget> seeds, List<JoinTarget> failed) {
     int size() {
@@ -417,7 +424,8 @@ public final class Reconnector {
     }
 
     /**
-     * At most {@code limit} of them in random order, alternating between seeds and failed members.
+     * Returns at most {@code limit} targets in random order, alternating between seeds and failed
+     * members.
      */
     List<JoinTarget> draw(int limit, RandomGenerator random) {
       Iterator<JoinTarget> remainingSeeds = shuffled(seeds, random);

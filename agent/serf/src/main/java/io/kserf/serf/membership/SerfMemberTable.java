@@ -7,11 +7,11 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All members in Serf's layer, in the order in which they were first seen. Members that failed or
- * left stay until they are reaped, longer than in membership's own table.
+ * All members that Serf knows, in the order in which they were first seen. Members that failed or
+ * left stay until they are reaped, which is much longer than in the SWIM layer's table.
  */
 public final class SerfMemberTable {
-  /** The same limit as in membership. */
+  /** The SWIM layer has the same limit. */
   public static final int MAX_MEMBERS = 1 << 20;
 
   private final SequencedMap<String, MemberRecord> members = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ public final class SerfMemberTable {
     return record != null && record.status() == status;
   }
 
-  /** A copy of the whole table at this moment. */
+  /** Returns a copy of all records. */
   public List<MemberRecord> all() {
     return List.copyOf(members.values());
   }
@@ -62,7 +62,7 @@ public final class SerfMemberTable {
     return counts[status.ordinal()];
   }
 
-  /** Of the members that failed or left, the one that was added last. */
+  /** Returns the most recently added member that has failed or left, or null. */
   @Nullable MemberRecord newestGone() {
     return members.reversed().values().stream()
         .filter(record -> record.status().isGone())
@@ -70,7 +70,6 @@ public final class SerfMemberTable {
         .orElse(null);
   }
 
-  /** Whether there are living members beside {@code self}. */
   boolean hasAliveOtherThan(String self) {
     return count(MemberStatus.ALIVE) > (has(self, MemberStatus.ALIVE) ? 1 : 0);
   }
@@ -78,7 +77,7 @@ public final class SerfMemberTable {
   /** Adds a member that is not known yet. */
   public void add(MemberRecord record) {
     if (members.putIfAbsent(record.name(), record) != null) {
-      throw new IllegalStateException("broken invariant: " + record.name() + " is added once");
+      throw new IllegalStateException("broken invariant: " + record.name() + " was added twice");
     }
     counts[record.status().ordinal()]++;
     onChange.run();
@@ -88,7 +87,8 @@ public final class SerfMemberTable {
   void update(MemberRecord record) {
     MemberRecord replaced = members.replace(record.name(), record);
     if (replaced == null) {
-      throw new IllegalStateException("broken invariant: " + record.name() + " is known");
+      throw new IllegalStateException(
+          "broken invariant: " + record.name() + " is not in the table");
     }
     counts[replaced.status().ordinal()]--;
     counts[record.status().ordinal()]++;
@@ -99,7 +99,7 @@ public final class SerfMemberTable {
     }
   }
 
-  /** Without effect if no member has the name. */
+  /** Does nothing if no member has the name. */
   public void remove(String name) {
     MemberRecord removed = members.remove(name);
     if (removed != null) {

@@ -9,13 +9,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the tags in identities. The members of a cluster have similar tags, so equal texts that
- * were decoded shortly before are reused.
+ * Decodes the tags in identities. Members of a cluster have similar tags, so recently decoded
+ * strings are reused to save memory.
  */
 public final class TagDecoder {
   private static final int RECENT_TEXTS = 256;
 
-  /** Indexed by hash. A newer text replaces an older one. */
+  /** A cache indexed by hash, in which a newer string replaces an older one. */
   private final @Nullable String[] recentTexts = new String[RECENT_TEXTS];
 
   private byte[] recentVersionBytes = {};
@@ -58,10 +58,10 @@ public final class TagDecoder {
   }
 
   /**
-   * The tags and protocol versions in an identity. Cached with the identity and shared.
+   * The tags and protocol versions of an identity. The value is cached in the identity and shared.
    *
-   * @param tags immutable; empty if they are malformed
-   * @param problem what is wrong with the tags
+   * @param tags immutable; empty if the tags are malformed
+   * @param problem the decoding error, or null
    */
   public record DecodedTags(
       Map<String, String> tags, Versions versions, @Nullable MalformedMessageException problem) {

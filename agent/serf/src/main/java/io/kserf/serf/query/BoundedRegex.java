@@ -4,18 +4,19 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
 /**
- * A regular expression that was received from the network, in RE2 syntax as in Serf: the search
- * time is linear in the input. The library does not limit the size of the compiled program, so this
- * class does: twenty characters such as {@code ((a{1000}){1000}){1000}} would take all memory.
+ * Compiles regular expressions that arrive from the network. As in Serf, the syntax is RE2, so the
+ * search time is linear in the input. RE2/J does not limit the size of the compiled program, so
+ * this class does: a short expression such as {@code ((a{1000}){1000}){1000}} would exhaust the
+ * heap.
  */
 public final class BoundedRegex {
-  /** Estimated steps of the compiled program. Go's library allows some millions. */
+  /** The maximum estimated size of the compiled program, in steps. Go allows several million. */
   static final int MAX_SIZE = 10_000;
 
-  /** Depth of nested groups. Go's library allows 1000. */
+  /** The maximum depth of nested groups. Go allows 1000. */
   static final int MAX_DEPTH = 100;
 
-  /** Estimated steps of a class such as {@code \pL}, which has many ranges. */
+  /** The estimated size of a class such as {@code \pL}, which has many ranges. */
   private static final int UNICODE_CLASS_SIZE = 200;
 
   private final String text;
@@ -29,10 +30,11 @@ public final class BoundedRegex {
   }
 
   /**
-   * Estimates the steps of the compiled program. A search takes at most this many steps for each
+   * Estimates the size of the compiled program. A search takes at most this many steps per
    * character.
    *
-   * @throws PatternSyntaxException with Go's message if it is too large or nests too deeply
+   * @throws PatternSyntaxException with Go's message if the expression is too large or nests too
+   *     deeply
    */
   static long size(String expression) {
     var measured = new BoundedRegex(expression);
@@ -41,8 +43,8 @@ public final class BoundedRegex {
   }
 
   /**
-   * @throws PatternSyntaxException with Go's message if it is malformed, too large or nests too
-   *     deeply
+   * @throws PatternSyntaxException with Go's message if the expression is malformed, is too large
+   *     or nests too deeply
    */
   public static Pattern compile(String expression) {
     new BoundedRegex(expression).measure();
@@ -86,7 +88,7 @@ public final class BoundedRegex {
     }
   }
 
-  /** The size of a character class, from behind its opening bracket. */
+  /** Returns the size of a character class. The opening bracket has already been read. */
   private long characterClass() {
     long size = 1;
     if (isNext('^')) {
@@ -106,7 +108,7 @@ public final class BoundedRegex {
     return size;
   }
 
-  /** The size of an escape, from behind its backslash. */
+  /** Returns the size of an escape sequence. The backslash has already been read. */
   private long escape() {
     if (position >= text.length()) {
       return 1;
@@ -146,8 +148,8 @@ public final class BoundedRegex {
   }
 
   /**
-   * Reads a repetition from behind its opening brace: {@code n}, {@code n,} or {@code n,m}, and a
-   * closing brace. Otherwise the opening brace stands for itself.
+   * Reads a repetition after its opening brace: {@code n}, {@code n,} or {@code n,m}, followed by a
+   * closing brace. If anything else follows, the opening brace is a literal.
    */
   private void repeat() {
     int from = position;

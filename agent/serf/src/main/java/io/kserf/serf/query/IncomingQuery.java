@@ -9,7 +9,7 @@ import io.kserf.serf.wire.SerfMessage;
 import io.kserf.swim.SwimException;
 import org.jspecify.annotations.Nullable;
 
-/** A query for this member. It can be answered once, until its deadline. */
+/** A query that targets this member. It can be answered once, before its deadline. */
 public final class IncomingQuery implements ClusterEvent.Responder {
   private final QueryMessage query;
   private final SerfContext context;
@@ -35,12 +35,12 @@ public final class IncomingQuery implements ClusterEvent.Responder {
     return query.lamportTime();
   }
 
-  /** Never null: a nil payload is returned as an empty one. */
+  /** Returns the payload, or an empty array if the payload is nil. */
   public byte[] payload() {
     return query.payload() == null ? new byte[0] : query.payload();
   }
 
-  /** The event for the application: a query, or the user event that the query carries. */
+  /** Returns the event for the application: the query, or the user event that the query carries. */
   public ClusterEvent toEvent() {
     if (query.isEvent()) {
       return new ClusterEvent.User(query.lamportTime(), query.name(), payload().clone(), false);
@@ -49,7 +49,6 @@ public final class IncomingQuery implements ClusterEvent.Responder {
         query.lamportTime(), query.name(), payload().clone(), deadlineNanos, this);
   }
 
-  /** Sends an ack to the sender of the query. */
   void acknowledge() {
     try {
       queryResponder.send(
@@ -90,7 +89,7 @@ public final class IncomingQuery implements ClusterEvent.Responder {
     }
   }
 
-  /** Whether a response with this payload is small enough to be sent. */
+  /** Returns whether a response with this payload is within the size limit. */
   public boolean fits(byte[] payload) {
     return responseWith(payload).encode().length <= context.settings().queryResponseSizeLimit();
   }

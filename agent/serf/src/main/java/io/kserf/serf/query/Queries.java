@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queries. This member's own queries collect responses until their deadline. Queries of other
- * members are gossiped on once; if this member is a target, they are acknowledged and delivered.
- * User events for some members travel as queries, too.
+ * Sends and receives queries. A local query collects responses until its deadline. A query from
+ * another member is rebroadcast once and, if it targets this member, is acknowledged and delivered.
+ * Targeted user events are also sent as queries.
  */
 public final class Queries {
   /** Serf's own queries start with this prefix. They never reach the application. */
@@ -37,7 +37,7 @@ public final class Queries {
   private static final int MIN_PROTOCOL = 4;
   private static final int MAX_RELAY_FACTOR = 255;
 
-  /** How many delivered events are remembered, to repeat a lost ack. */
+  /** How many delivered events are remembered, so that a lost ack can be repeated. */
   private static final int MAX_DELIVERED_EVENTS = 512;
 
   private final SerfContext context;
@@ -54,11 +54,10 @@ public final class Queries {
   private final SequencedSet<DeliveredEvent> deliveredEvents = new LinkedHashSet<>();
   private long minTime;
 
-  /** An event that was delivered here. */
   private record DeliveredEvent(long lamportTime, long id) {}
 
   /**
-   * @param table the members that may get a targeted event again
+   * @param table the members to which a targeted event may be retransmitted
    * @param receiver receives the queries that target this member
    */
   public Queries(
@@ -93,14 +92,14 @@ public final class Queries {
     return collectors;
   }
 
-  /** Drops queries from before {@code lamportTime} from now on. */
+  /** Drops queries older than {@code lamportTime} from now on. */
   public void ignoreBefore(long lamportTime) {
     minTime = Math.max(minTime, lamportTime);
   }
 
   /**
-   * Sends a query to the cluster. {@code listener} receives the responses, the first possibly
-   * during this call.
+   * Sends a query to the cluster. {@code listener} receives the responses, possibly starting during
+   * this call.
    *
    * @throws SerfException if the query is too large or its parameters are invalid
    */
@@ -112,7 +111,7 @@ public final class Queries {
    * Sends a user event to the members that {@code target} selects. {@code listener} receives their
    * acks.
    *
-   * @throws SerfException as {@link #sendQuery}
+   * @throws SerfException for the same reasons as {@link #sendQuery}
    */
   public long sendEvent(String name, byte[] payload, QueryParams target, QueryListener listener) {
     return send(name, payload, target, QueryMessage.EVENT | QueryMessage.ACK, listener);
@@ -183,13 +182,13 @@ public final class Queries {
     return filters.isEmpty() ? null : filters;
   }
 
-  /** Long enough for gossip to reach all members, and for the responses to come back. */
+  /** The default allows gossip to reach all members and the responses to come back. */
   private Duration defaultTimeout() {
     int powersOfTen = (int) Math.ceil(Math.log10(swim.livingCount() + 1.0));
     return swimConfig.timing().gossipInterval().multipliedBy((long) TIMEOUT_MULT * powersOfTen);
   }
 
-  /** Handles a query. Returns whether it is new and should be gossiped on. */
+  /** Handles a query. Returns whether it is new and should be rebroadcast. */
   public boolean receive(QueryMessage query) {
     clock.witness(query.lamportTime());
     if (query.lamportTime() < minTime) {
@@ -229,8 +228,8 @@ public final class Queries {
   }
 
   /**
-   * If the sender directly repeats an event that was delivered here, the ack was lost. Copies that
-   * arrive by gossip are not acknowledged again: there are always several.
+   * If the sender retransmits an event that was already delivered, the ack must have been lost.
+   * Copies that arrive by gossip are normal and are not acknowledged again.
    */
   private void acknowledgeAgain(QueryMessage query) {
     if (query.isEvent()

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Collects the responses to this member's queries until their deadlines. */
 public final class QueryCollectors {
-  /** The most members whose responses to one query are accepted: a bound against made-up names. */
+  /** Bounds the memory that responses with forged names can use for one query. */
   static final int MAX_RESPONDERS = 65_536;
 
   private final SerfContext context;
@@ -48,7 +48,7 @@ public final class QueryCollectors {
     }
   }
 
-  /** Ends all queries early, because this member stops. */
+  /** Ends all queries early, because this member is stopping. */
   public void closeAll() {
     List.copyOf(open).forEach(this::close);
   }
@@ -56,7 +56,7 @@ public final class QueryCollectors {
   private void close(ResponseCollector collector) {
     if (open.remove(collector)) {
       byTime.remove(collector.lamportTime, collector);
-      context.guard("a response to a query", collector.listener::onDone);
+      context.guard("a query response", collector.listener::onDone);
     }
   }
 
@@ -81,12 +81,12 @@ public final class QueryCollectors {
       String from = response.from();
       if (response.isAck() && recordSender(acknowledged, from, "serf.query_duplicate_acks")) {
         context.count("serf.query_acks");
-        context.guard("a response to a query", () -> listener.onAck(from));
+        context.guard("a query response", () -> listener.onAck(from));
       } else if (!response.isAck()
           && recordSender(responded, from, "serf.query_duplicate_responses")) {
         context.count("serf.query_responses");
         byte[] payload = response.payload() == null ? new byte[0] : response.payload();
-        context.guard("a response to a query", () -> listener.onResponse(from, payload));
+        context.guard("a query response", () -> listener.onResponse(from, payload));
       }
     }
 

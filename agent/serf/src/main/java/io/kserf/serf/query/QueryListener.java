@@ -1,14 +1,14 @@
 package io.kserf.serf.query;
 
 /**
- * Receives the acks and responses to a query of this member, on the instance's thread, in the order
- * of arrival.
+ * Receives the acks and responses to a local query, on the instance's thread and in order of
+ * arrival.
  */
 public interface QueryListener {
   default void onAck(String from) {}
 
   void onResponse(String from, byte[] payload);
 
-  /** The deadline has passed. This is the last call. */
+  /** Called when the deadline has passed. No other call follows. */
   void onDone();
 }

@@ -10,19 +10,20 @@ import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.runtime.TokenBucket;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Checks whether a query is for a member: all its filters must match. */
+/** Checks whether a query targets a member, which requires all of its filters to match. */
 public final class QueryMatcher {
   /**
-   * Steps that the expressions of one query may take: enough for an expression of a thousand
-   * characters and a tag of eighty. More is an attempt to overload this member.
+   * The step budget for the expressions of one query. It is enough to match a 1,000-character
+   * expression against an 80-character tag. Anything larger is treated as an attack.
    */
   static final int MAX_STEPS = 100_000;
 
-  /** Steps that the expressions of all queries may take in a second. */
+  /** The step budget for the expressions of all queries together. */
   static final int STEPS_PER_SECOND = 1_000_000;
 
   /** Compiling an expression takes as long as searching this many characters. */
@@ -38,31 +39,35 @@ public final class QueryMatcher {
     this.budget = new TokenBucket(STEPS_PER_SECOND, context.nowNanos());
   }
 
+  /** A query with a malformed filter targets no member. */
   boolean isForThisMember(QueryMessage query) {
-    List<byte[]> filters = query.filters();
-    if (filters == null) {
-      return true;
-    }
     long stepsOfQuery = 0;
-    for (byte[] encoded : filters) {
-      Optional<QueryFilter> filter = decode(encoded);
-      if (filter.isEmpty()) {
+    for (byte[] encoded : filtersOf(query)) {
+      QueryFilter filter;
+      try {
+        filter = QueryFilter.decode(encoded);
+      } catch (MalformedMessageException e) {
+        context.malformed(Log.Level.WARN, e);
         return false;
       }
-      long steps = stepsOf(filter.get());
+      long steps = stepsOf(filter);
       stepsOfQuery += steps;
       if (stepsOfQuery > MAX_STEPS || !takeBudget(steps)) {
-        context.reject(() -> "serf: ignored a query: its regular expressions take too much time");
+        context.reject(() -> "serf: Ignored a query whose regular expressions take too much time");
         return false;
       }
-      if (!test(filter.get()).passes(context.self(), tags)) {
+      if (!compile(filter).test(context.self(), tags.get())) {
         return false;
       }
     }
     return true;
   }
 
-  /** The most steps that a filter takes. A malformed expression takes none. */
+  private static List<byte[]> filtersOf(QueryMessage query) {
+    return Objects.requireNonNullElse(query.filters(), List.of());
+  }
+
+  /** Returns an upper bound of the steps that a filter takes. A malformed expression takes none. */
   private long stepsOf(QueryFilter filter) {
     try {
       return filter instanceof QueryFilter.Tag(var tag, var expression)
@@ -83,52 +88,30 @@ public final class QueryMatcher {
     return true;
   }
 
-  /** Whether a query is for another member, by the tags that are known here. */
+  /** Returns a test of whether a local query targets a member, based on the member's known tags. */
   Predicate<SerfMember> forMembers(QueryMessage query) {
-    List<byte[]> filters = query.filters();
-    List<Test> tests =
-        filters == null ? List.of() : filters.stream().map(this::testOrNone).toList();
-    return member -> tests.stream().allMatch(test -> test.passes(member.name(), member::tags));
+    var tests = filtersOf(query).stream().map(QueryFilter::decode).map(this::compile).toList();
+    return member -> tests.stream().allMatch(test -> test.test(member.name(), member.tags()));
   }
 
-  /** One filter, which can be applied to many members. */
-  private interface Test {
-    boolean passes(String name, Supplier<Map<String, String>> tags);
-  }
-
-  /** Logs a malformed filter and returns empty for it. */
-  private Optional<QueryFilter> decode(byte[] filter) {
-    try {
-      return Optional.of(QueryFilter.decode(filter));
-    } catch (MalformedMessageException e) {
-      context.malformed(Log.Level.WARN, e);
-      return Optional.empty();
-    }
-  }
-
-  /** A malformed filter matches no member. */
-  private Test testOrNone(byte[] filter) {
-    return decode(filter).map(this::test).orElse((name, memberTags) -> false);
-  }
-
-  private Test test(QueryFilter filter) {
+  /** Returns a test of a member's name and tags. */
+  private BiPredicate<String, Map<String, String>> compile(QueryFilter filter) {
     return switch (filter) {
-      case QueryFilter.Nodes(var names) -> (name, memberTags) -> names.contains(name);
-      case QueryFilter.Tag(var tag, var expression) -> test(tag, expression);
+      case QueryFilter.Nodes(var names) -> (name, _) -> names.contains(name);
+      case QueryFilter.Tag(var tag, var expression) -> compile(tag, expression);
     };
   }
 
-  /** Uses RE2, as Serf does: the search time is linear in the input for every expression. */
-  private Test test(String tag, String expression) {
+  private BiPredicate<String, Map<String, String>> compile(String tag, String expression) {
     try {
       var pattern = BoundedRegex.compile(expression);
-      return (name, memberTags) -> pattern.matcher(memberTags.get().getOrDefault(tag, "")).find();
+      return (_, memberTags) -> pattern.matcher(memberTags.getOrDefault(tag, "")).find();
     } catch (PatternSyntaxException e) {
       context.reject(
           () ->
               "serf: failed to compile filter regex (%s): %s"
                   .formatted(expression, e.getMessage()));
-      return (name, memberTags) -> false;
+      return (_, _) -> false;
     }
   }
 }

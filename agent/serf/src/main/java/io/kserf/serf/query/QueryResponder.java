@@ -15,13 +15,12 @@ import io.kserf.swim.runtime.RateLimitedLog;
 import io.kserf.swim.table.Member;
 
 /**
- * Sends acks and responses to the sender of a query: directly, and through as many other members as
- * the query requests, in case the direct path is broken. The address is taken from the query or the
- * relay and may be that of a victim. Therefore an address that is no member's receives only a
- * limited amount.
+ * Sends acks and responses to the sender of a query. They go directly and, in case the direct path
+ * is broken, through as many relays as the query requests. The destination comes from the message
+ * and could be the victim of a reflection attack, so traffic to non-members is limited.
  */
 public final class QueryResponder {
-  /** The first version of memberlist's protocol whose members support relays. */
+  /** The first memberlist protocol version that supports relays. */
   private static final int MIN_RELAY_PROTOCOL = 5;
 
   private final SerfContext context;
@@ -37,9 +36,8 @@ public final class QueryResponder {
   }
 
   /**
-   * @throws SwimException if the query contains no usable address, or the response could not be
-   *     sent there
-   * @throws SerfException if it was sent, but is too large to be relayed
+   * @throws SwimException if the query contains no usable address, or sending fails
+   * @throws SerfException if the response was sent directly but is too large to be relayed
    */
   void send(QueryMessage query, QueryResponse response) {
     byte[] ip = query.addr() == null ? new byte[0] : query.addr();

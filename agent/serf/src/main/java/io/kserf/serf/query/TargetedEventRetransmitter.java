@@ -15,17 +15,19 @@ import java.util.SequencedSet;
 import java.util.function.Predicate;
 
 /**
- * Retransmits events for some members until they are acknowledged. Gossip may miss a member, and an
- * ack is a single packet that can be lost. Therefore a target that has been alive since the event
- * was sent, and has not acknowledged it, gets the same bytes again, directly and marked as not to
- * be gossiped on. Members recognize the event by its time and ID, so none delivers it twice.
- * Kserf's members acknowledge it again.
+ * Retransmits one targeted event until every target has acknowledged it. Gossip can miss a member,
+ * and an ack is a single packet that can be lost. A target that has stayed alive but has not
+ * acknowledged the event therefore gets a direct copy, marked so that it is not rebroadcast.
+ * Receivers recognize the copy by its time and ID and do not deliver it twice. Kserf members
+ * acknowledge it again.
  *
- * <p>The event is retransmitted after an eighth, three and seven eighths of the time that gossip
- * needs in a cluster of this size, and then at pauses that double, until the deadline for acks.
+ * <p>Copies are sent after 1/8, 3/8 and 7/8 of the time that gossip needs in a cluster of this
+ * size. The pause keeps doubling until the deadline.
  */
 final class TargetedEventRetransmitter implements QueryListener {
-  /** The most copies of one event at once, to avoid a flood if a whole cluster does not answer. */
+  /**
+   * The maximum number of copies per round, which prevents a flood if the whole cluster is silent.
+   */
   static final int MAX_COPIES = 256;
 
   private static final int FIRST_PAUSE_DIVISOR = 8;

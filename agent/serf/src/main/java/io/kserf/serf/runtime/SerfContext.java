@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The clock, randomness, log and telemetry that all parts of the instance use. All timers of the
- * instance are set here, so that {@link #stop()} cancels them together.
+ * The settings, life cycle, clock, randomness, log and telemetry that all parts of an instance
+ * share. Every timer is set through this class, so that {@link #stop()} can cancel them all.
  */
 public final class SerfContext {
   public static final String MALFORMED = "serf.msgs.malformed";
@@ -105,7 +105,7 @@ public final class SerfContext {
     malformed(Log.Level.ERR, cause);
   }
 
-  /** Runs {@code task} once; never, if the instance stops before. */
+  /** Runs {@code task} once after a delay, unless the instance stops first. */
   public Timers.ScheduledTask after(Duration delay, Runnable task) {
     return after(delay.toNanos(), task);
   }
@@ -119,7 +119,10 @@ public final class SerfContext {
     after(0, task);
   }
 
-  /** Runs {@code task} once every interval, first after one interval; never, if it is 0. */
+  /**
+   * Runs {@code task} periodically, starting after one interval. An interval of zero disables the
+   * task.
+   */
   public void every(Duration interval, Runnable task) {
     if (interval.isPositive()) {
       after(
@@ -152,7 +155,7 @@ public final class SerfContext {
     log.log(Log.Level.ERR, message);
   }
 
-  /** For errors that forged packets can cause. */
+  /** Creates a log for errors that forged packets can cause. */
   public RateLimitedLog rateLimitedLog(Log.Level level) {
     return new RateLimitedLog(log, level, timers);
   }

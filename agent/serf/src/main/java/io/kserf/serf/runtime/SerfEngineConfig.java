@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Settings of Serf in addition to those of membership, with Serf's names and defaults. Immutable:
- * each {@code with} method returns a changed copy. The caller must check ranges.
+ * The settings that Serf adds to those of the SWIM layer, with Serf's names and defaults. The class
+ * is immutable: each {@code with} method returns a modified copy. The caller validates ranges.
  */
 public final class SerfEngineConfig implements Cloneable {
-  // Changed only by `with`, on a copy that is not shared yet.
+  // These fields are assigned only on a new copy, before it is shared.
   private Map<String, String> tags;
   private Duration broadcastTimeout = Duration.ofSeconds(5);
   private Duration leavePropagateDelay = Duration.ofSeconds(1);
@@ -28,12 +28,12 @@ public final class SerfEngineConfig implements Cloneable {
     this.tags = tags;
   }
 
-  /** The defaults of Serf's library: events are not coalesced. */
+  /** Returns the defaults of Serf's library, which does not coalesce events. */
   public static SerfEngineConfig library(Map<String, String> tags) {
     return new SerfEngineConfig(tags);
   }
 
-  /** The defaults of Serf's agent: events are coalesced. */
+  /** Returns the defaults of Serf's agent, which coalesces events. */
   public static SerfEngineConfig agent(Map<String, String> tags) {
     return library(tags).withCoalesce(true);
   }
@@ -49,81 +49,81 @@ public final class SerfEngineConfig implements Cloneable {
     return copy;
   }
 
-  /** The tags that this member starts with. */
+  /** Sets the tags that this member starts with. */
   public SerfEngineConfig withTags(Map<String, String> tags) {
     return with(c -> c.tags = tags);
   }
 
-  /** How long a leave, a force-leave or a change of tags may take to spread. */
+  /** Sets how long a leave, a force-leave or a tag change may take to spread. */
   public SerfEngineConfig withBroadcastTimeout(Duration timeout) {
     return with(c -> c.broadcastTimeout = timeout);
   }
 
-  /** How long a member that leaves continues to answer; may be zero. */
+  /** Sets how long a member keeps responding after it has left. Zero is allowed. */
   public SerfEngineConfig withLeavePropagateDelay(Duration delay) {
     return with(c -> c.leavePropagateDelay = delay);
   }
 
-  /** How often a failed member is tried again. */
+  /** Sets the interval between attempts to reconnect to failed members. */
   public SerfEngineConfig withReconnectInterval(Duration interval) {
     return with(c -> c.reconnectInterval = interval);
   }
 
-  /** After how long a member that failed is forgotten. */
+  /** Sets how long a failed member is kept before it is reaped. */
   public SerfEngineConfig withReconnectTimeout(Duration timeout) {
     return with(c -> c.reconnectTimeout = timeout);
   }
 
-  /** After how long a member that left is forgotten. */
+  /** Sets how long a member that left is kept before it is reaped. */
   public SerfEngineConfig withTombstoneTimeout(Duration timeout) {
     return with(c -> c.tombstoneTimeout = timeout);
   }
 
   /**
-   * Whether member events, and user events that allow it, are collected and delivered together:
-   * after 1 s without such events, but at the latest after 3 s.
+   * Sets whether member events, and user events that allow it, are coalesced. They are delivered
+   * after a quiet period of 1 s, or after 3 s at the latest.
    */
   public SerfEngineConfig withCoalesce(boolean on) {
     return with(c -> c.coalesce = on);
   }
 
   /**
-   * The most bytes of a user event that this member sends, name and payload. Whatever the limit, an
-   * event must fit into one packet.
+   * Sets the maximum size of the name and payload of a user event that this member sends. An event
+   * must also fit into one packet.
    */
   public SerfEngineConfig withUserEventSizeLimit(int bytes) {
     return with(c -> c.userEventSizeLimit = bytes);
   }
 
   /**
-   * The most bytes of a query that this member sends, with its envelope. Whatever the limit, a
-   * query must fit into one packet.
+   * Sets the maximum size of a query that this member sends, including its envelope. A query must
+   * also fit into one packet.
    */
   public SerfEngineConfig withQuerySizeLimit(int bytes) {
     return with(c -> c.querySizeLimit = bytes);
   }
 
-  /** The most bytes of a response that this member sends, with its envelope. */
+  /** Sets the maximum size of a response that this member sends, including its envelope. */
   public SerfEngineConfig withQueryResponseSizeLimit(int bytes) {
     return with(c -> c.queryResponseSizeLimit = bytes);
   }
 
-  /** Whether the cluster votes when two members claim one name. */
+  /** Sets whether the cluster votes when two members claim the same name. */
   public SerfEngineConfig withNameConflictResolution(boolean on) {
     return with(c -> c.nameConflictResolution = on);
   }
 
   /**
-   * Whether to keep network coordinates. They take most of the memory that a member needs for the
-   * others.
+   * Sets whether network coordinates are maintained. They account for most of the memory per
+   * member.
    */
   public SerfEngineConfig withCoordinates(boolean on) {
     return with(c -> c.coordinates = on);
   }
 
   /**
-   * Whether seeds, and members that were reaped as failed, are looked for. Serf has no such
-   * setting.
+   * Sets whether this member keeps searching for seeds and for members that were reaped as failed.
+   * Serf has no such setting.
    */
   public SerfEngineConfig withRejoinForever(boolean on) {
     return with(c -> c.rejoinForever = on);

@@ -4,30 +4,33 @@ import io.kserf.serf.ClusterEvent;
 import io.kserf.swim.runtime.CompletionHandler;
 import java.util.List;
 
-/** Receives the events of an instance, on the instance's thread. Implemented by the shell. */
+/**
+ * Receives the notifications of an instance, on the instance's thread. The shell implements this
+ * interface.
+ */
 public interface SerfListener {
-  /** An event for the application, coalesced as configured. */
+  /** Receives an event for the application, after any coalescing. */
   void onEvent(ClusterEvent event);
 
-  /** An event as it happens, before coalescing: for status that must not lag. */
+  /** Receives an event immediately, before coalescing. Use this for status that must not lag. */
   default void onRawEvent(ClusterEvent event) {}
 
   /**
-   * The member list has changed. Serf has an event for most of these changes, but none for some,
-   * such as when a member begins to leave or refutes its leave.
+   * Called when the member list has changed. Some changes have no event, such as a member that
+   * starts to leave or refutes its leave.
    */
   default void onMembersChanged() {}
 
   /**
-   * This member is about to use these keys, the primary first. A shell with a keyring file writes
-   * it without blocking and calls {@code done} when the file is on disk: only then do the keys
-   * change. If that fails, this member keeps its present keys. Not called again before {@code done}
-   * was called.
+   * Called before this member starts to use these keys, of which the first is the primary key. A
+   * shell with a keyring file writes the file without blocking, and completes {@code done} once the
+   * file is on disk. The keys change only if {@code done} succeeds. The method is not called again
+   * until {@code done} has completed.
    */
   default void saveKeys(List<byte[]> keys, CompletionHandler<Void> done) {
     CompletionHandler.succeed(done);
   }
 
-  /** This member lost the vote over its name and must shut down. */
+  /** Called when this member has lost the vote on its name and must shut down. */
   default void onNameConflictLost(String reason) {}
 }

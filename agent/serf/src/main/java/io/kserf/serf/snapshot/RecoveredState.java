@@ -7,14 +7,14 @@ import java.util.SequencedMap;
 import java.util.function.LongPredicate;
 
 /**
- * The state of the last run, as recovered from its snapshot.
+ * The state of the previous run, as recovered from its snapshot.
  *
- * @param alive the members that were alive when it ended, perhaps including this one, in the order
- *     recorded
- * @param clock the last Lamport time of members that was recorded, 0 for none; likewise {@code
- *     eventClock} and {@code queryClock}
- * @param incarnation the highest incarnation that the last run may have announced, 0 for none
- * @param size bytes from the start to the end of the last complete line: the bytes after it are
+ * @param alive the members that were alive when the run ended, in recorded order. This may include
+ *     the local member
+ * @param clock the last recorded Lamport time of intents, or 0. {@code eventClock} and {@code
+ *     queryClock} are the same for user events and queries
+ * @param incarnation the highest incarnation that the previous run may have announced, or 0
+ * @param size the number of bytes up to the end of the last complete line. Any further bytes come
  *     from an incomplete write
  */
 public record RecoveredState(
@@ -38,7 +38,7 @@ public record RecoveredState(
         size);
   }
 
-  /** The state of a member that has no snapshot yet. */
+  /** Returns the state of a member that has no snapshot yet. */
   public static RecoveredState nothing() {
     return new RecoveredState(new LinkedHashMap<>(), 0, 0, 0, 0, 0);
   }

@@ -10,14 +10,14 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * Reads a snapshot from start to end. Malformed lines are skipped. A last line without a line break
- * is ignored, as its write was incomplete.
+ * Parses a snapshot. Malformed lines are skipped. A last line without a line break comes from an
+ * incomplete write and is ignored.
  */
 public final class SnapshotParser {
-  /** Longer than any record: a name has to fit a packet of gossip. */
+  /** No valid line is this long, because a name must fit into a gossip packet. */
   static final int MAX_LINE_BYTES = 64 * 1024;
 
-  /** A file that is no snapshot at all must not fill the log. */
+  /** Keeps a file that is not a snapshot from flooding the log. */
   static final int MAX_WARNINGS = 10;
 
   private static final Pattern DIGITS = Pattern.compile("[0-9]+");
@@ -128,7 +128,7 @@ public final class SnapshotParser {
     }
   }
 
-  /** Keeps the incarnation, because the cluster remembers that of the member that left. */
+  /** The incarnation is kept, because the cluster still remembers it after the leave. */
   private void takeLeave() {
     if (rejoinAfterLeave) {
       log.log(Log.Level.INFO, () -> "serf: Ignoring previous leave in snapshot");
@@ -140,7 +140,7 @@ public final class SnapshotParser {
     queryClock = 0;
   }
 
-  /** Returns the recovered state. Call it when the whole snapshot was read. */
+  /** Returns the recovered state. Call this after the whole snapshot has been read. */
   public RecoveredState finish() {
     if (malformedLines > MAX_WARNINGS) {
       long more = malformedLines - MAX_WARNINGS;

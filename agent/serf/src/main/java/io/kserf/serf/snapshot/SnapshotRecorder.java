@@ -27,8 +27,9 @@ public final class SnapshotRecorder {
   static final int MIN_COMPACTION_BYTES = 128 * 1024;
 
   /**
-   * How far the recorded incarnation is ahead of the announced one. Records reach the disk later
-   * than announcements reach the network, so the record must cover those made meanwhile.
+   * How far the recorded incarnation is ahead of the announced incarnation. A record reaches the
+   * disk later than an announcement reaches the network, so it must cover announcements made in
+   * between.
    */
   static final int INCARNATION_STEP = 64;
 
@@ -105,7 +106,7 @@ public final class SnapshotRecorder {
       }
       case LEAVE, FAILED -> recordNotAlive(member);
       case REAP -> {
-        // Pruned while it was leaving: no LEAVE event follows.
+        // A member that is pruned while it is leaving causes no LEAVE event.
         if (member.status() == MemberStatus.LEAVING) {
           recordNotAlive(member);
         }
@@ -134,7 +135,7 @@ public final class SnapshotRecorder {
   }
 
   /**
-   * Raises the recorded limit well before it is reached, so that the new one is on disk in time.
+   * Raises the recorded limit well before it is reached, so that the new limit is on disk in time.
    */
   public void onIncarnation(long incarnation) {
     long neededLimit = Math.min(incarnation + INCARNATION_STEP / 2, Member.MAX_INCARNATION);
@@ -153,10 +154,7 @@ public final class SnapshotRecorder {
     }
   }
 
-  /**
-   * Stops recording events: what the cluster reports about this leave, and later events, must not
-   * make the member rejoin.
-   */
+  /** Stops recording events, so that later events cannot make the member rejoin after a restart. */
   public void onLeave() {
     leaving = true;
     if (!rejoinAfterLeave) {
@@ -199,15 +197,15 @@ public final class SnapshotRecorder {
   }
 
   /**
-   * Twice the expected size. Long names need more than Serf's estimate, so the size after the last
-   * compaction counts as well.
+   * The threshold is twice the expected size. Long names exceed Serf's estimate, so the size after
+   * the last compaction is also considered.
    */
   private long compactionThreshold() {
     return Math.max(
         MIN_COMPACTION_BYTES, 2 * Math.max(compactedSize, BYTES_PER_MEMBER * alive.size()));
   }
 
-  /** The shortest snapshot that has the same effect as all lines so far. */
+  /** Returns the shortest snapshot that has the same effect as all lines so far. */
   private byte[] compactedSnapshot() {
     var lines = new StringBuilder();
     alive.forEach((name, address) -> lines.append(SnapshotRecord.ALIVE.line(name + " " + address)));
@@ -215,7 +213,7 @@ public final class SnapshotRecorder {
     lines.append(SnapshotRecord.EVENT_CLOCK.line(eventClock));
     lines.append(SnapshotRecord.QUERY_CLOCK.line(queryClock));
     if (leaving) {
-      // It resets the clocks before it. Afterwards only the member clock is recorded.
+      // A leave resets the clocks. After it, only the member clock is recorded.
       lines.append(SnapshotRecord.LEAVE.line(""));
       lines.append(SnapshotRecord.CLOCK.line(clock));
     }

@@ -1,25 +1,25 @@
 package io.kserf.serf.snapshot;
 
 /**
- * Stores a snapshot, for an agent in a file. Called on the instance's thread. The methods return at
- * once, and take effect in the order of the calls.
+ * Stores a snapshot, typically in a file. The methods are called on the instance's thread. They
+ * must not block, and must take effect in the order of the calls.
  */
 public interface SnapshotStore {
-  /** Adds lines at the end, within half a second. */
+  /** Appends lines, which are written within half a second. */
   void append(byte[] lines);
 
   /**
-   * Replaces the whole content with {@code all}, atomically: a crash leaves either the old or the
-   * new content.
+   * Replaces the whole content atomically, so that a crash leaves either the old or the new
+   * content.
    */
   void compact(byte[] all);
 
-  /** Makes everything so far survive a power failure. */
+  /** Makes all earlier writes survive a power failure. */
   void sync();
 
   /**
-   * Whether an append or a compaction has failed since the last successful compaction. Lines may be
-   * missing from then on. To repair that, callers must retry {@link #compact} from time to time.
+   * Returns whether a write has failed since the last successful compaction. If so, lines may be
+   * missing, and the caller must periodically retry {@link #compact} to repair the snapshot.
    */
   boolean hasFailed();
 }

@@ -1,8 +1,8 @@
 /**
- * Serf's snapshot: the state that a member records while it runs, so that after a restart it finds
- * its cluster by itself and does not process old messages again. It is a text file with one record
- * a line, which HashiCorp's serf reads and writes as well. This package contains the records, the
- * recovered state, and the interface of the store, which the shell implements. It opens no file.
+ * Serf's snapshot: the state that a member records so that, after a restart, it can rejoin its
+ * cluster without processing old messages again. The snapshot is a text file with one record per
+ * line, compatible with HashiCorp's serf. This package opens no file; the shell implements the
+ * store.
  */
 @NullMarked
 package io.kserf.serf.snapshot;

@@ -7,10 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response to a query about a name that two members claim: the member that the responder lists
- * under that name.
+ * The response to a name conflict query.
  *
- * @param known {@code null} if it lists no member under that name
+ * @param known the member that the responder lists under the contested name, or null if there is
+ *     none
  */
 public record ConflictResponse(@Nullable Known known) implements SerfMessage {
   static final int TYPE = 6;
@@ -31,9 +31,8 @@ public record ConflictResponse(@Nullable Known known) implements SerfMessage {
   /**
    * A member in Serf's encoding.
    *
-   * @param status Serf's number
-   * @param versions six bytes in memberlist's order: {@code min, max, current} of memberlist and of
-   *     Serf
+   * @param status Serf's number for the status
+   * @param versions six bytes: the lowest, highest and current version of memberlist, then of Serf
    */
   public record Known(
       String name,

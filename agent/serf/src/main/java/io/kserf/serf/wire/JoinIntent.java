@@ -4,7 +4,7 @@ import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
 
-/** {@code node} has joined, or refutes an older leave intent. */
+/** Announces that {@code node} has joined, or refutes an older leave intent. */
 public record JoinIntent(long lamportTime, String node) implements SerfMessage {
   static final int TYPE = 1;
   private static final StructSchema FIELDS = StructSchema.of("LTime", "Node");

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The payload of a key query.
  *
- * @param key the key to install, use or remove; empty for a list
+ * @param key the key to install, use or remove; empty when keys are listed
  */
 public record KeyRequest(byte @Nullable [] key) implements SerfMessage {
   static final int TYPE = 7;
@@ -27,7 +27,7 @@ public record KeyRequest(byte @Nullable [] key) implements SerfMessage {
     out.mapHeader(1).field("Key").bytes(key);
   }
 
-  /** Contains no key, because the text may be logged. */
+  /** Omits the key, because the text may be logged. */
   @Override
   public String toString() {
     return "KeyRequest[key=" + (key == null ? 0 : key.length) + " bytes]";

@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response of a member to a key query.
+ * A member's response to a key query.
  *
  * @param result whether the operation succeeded
- * @param message the reason of a failure, or a remark; may be empty
- * @param keys in base64, the primary first; only for a list
- * @param primaryKey in base64; empty from Serf before 0.9
+ * @param message the reason for a failure, or a remark; may be empty
+ * @param keys the base64-encoded keys, primary key first; null unless keys are listed
+ * @param primaryKey the base64-encoded primary key; empty in responses from Serf before 0.9
  */
 public record KeyResponse(
     boolean result, String message, @Nullable List<String> keys, String primaryKey)
@@ -47,7 +47,7 @@ public record KeyResponse(
     out.field("Result").bool(result);
   }
 
-  /** Contains no key, because the text may be logged. */
+  /** Omits the keys, because the text may be logged. */
   @Override
   public String toString() {
     return "KeyResponse[result=%s, message=%s, %d keys]"

@@ -4,9 +4,9 @@ import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.msgpack.MsgpackReader;
 
 /**
- * Times of Lamport clocks on the wire: unsigned 64 bit. Clocks count from 1 and never get near 2^63
- * without forged messages. Higher times are rejected here, so that all other code can compare times
- * as signed numbers.
+ * Reads Lamport times, which are unsigned 64-bit integers on the wire. Clocks start at 1 and only
+ * forged messages come near 2^63. Higher times are rejected here, so that all other code can
+ * compare times as signed numbers.
  */
 final class LamportTime {
   private LamportTime() {}

@@ -5,9 +5,10 @@ import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
 
 /**
- * {@code node} leaves. Sent by the member itself, or by another one that forces it to leave.
+ * Announces that {@code node} leaves. It is sent by that member, or by another member in a
+ * force-leave.
  *
- * @param prune whether to remove it at once, without a tombstone
+ * @param prune whether to remove the member immediately, without a tombstone
  */
 public record LeaveIntent(long lamportTime, String node, boolean prune) implements SerfMessage {
   static final int TYPE = 0;

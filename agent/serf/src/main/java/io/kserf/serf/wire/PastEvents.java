@@ -12,17 +12,17 @@ public record PastEvents(long lamportTime, List<PastEvent> events) {
   private static final StructSchema FIELDS = StructSchema.of("LTime", "Events");
   private static final StructSchema EVENT_FIELDS = StructSchema.of("Name", "Payload");
 
-  /** A remembered user event, without its permission to be coalesced. */
+  /** A remembered user event. The coalesce flag is not kept. */
   public record PastEvent(String name, byte @Nullable [] payload) implements Comparable<PastEvent> {
     private static final byte[] EMPTY = {};
 
     /**
-     * The heap memory of an event in addition to name and payload. A push/pull needs less, for the
-     * field names.
+     * The heap overhead of an event, beyond its name and payload. The overhead in a push/pull is
+     * smaller.
      */
     private static final int OVERHEAD_BYTES = 128;
 
-    /** A nil payload and an empty one are equal. */
+    /** A nil payload equals an empty payload. */
     @Override
     public boolean equals(Object o) {
       return o instanceof PastEvent other
@@ -42,7 +42,7 @@ public record PastEvents(long lamportTime, List<PastEvent> events) {
       return byName != 0 ? byName : Arrays.compare(orEmpty(payload), orEmpty(other.payload));
     }
 
-    /** About how much memory this event takes, in bytes. */
+    /** Returns the approximate memory use of this event, in bytes. */
     public int size() {
       return OVERHEAD_BYTES + name.length() + orEmpty(payload).length;
     }

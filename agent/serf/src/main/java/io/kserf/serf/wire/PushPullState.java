@@ -11,13 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serf's part of a push/pull message: the sender's clocks, the latest intents, and the recent user
+ * Serf's part of a push/pull message: the sender's clocks, the latest intents and the recent user
  * events.
  *
- * @param statusTimes Lamport time of the last intent, by member name
- * @param leftMembers names of the members that left
- * @param eventSlots the length of the sender's ring of recent events; 512 unless it is configured
- *     otherwise
+ * @param statusTimes the Lamport time of the last intent, by member name
+ * @param leftMembers the names of the members that left
+ * @param eventSlots the length of the sender's ring of recent events, which is 512 by default
  * @param events the slots that are in use
  */
 public record PushPullState(
@@ -34,9 +33,9 @@ public record PushPullState(
       StructSchema.of("LTime", "StatusLTimes", "LeftMembers", "EventLTime", "Events", "QueryLTime");
 
   /**
-   * Reads Serf's part of a push/pull message.
+   * Decodes Serf's part of a push/pull message.
    *
-   * @throws MalformedMessageException if it is malformed, with Serf's text for the log
+   * @throws MalformedMessageException with Serf's log text if the state is malformed
    */
   public static PushPullState decodeRemote(byte[] state) {
     if (state[0] != TYPE) {
@@ -84,7 +83,7 @@ public record PushPullState(
     return times;
   }
 
-  /** Most slots are nil and cost nothing. */
+  /** Most slots are nil, and no memory is allocated for them. */
   private static List<PastEvents> readEvents(MsgpackReader in, int slots) {
     var events = new ArrayList<PastEvents>();
     for (int i = 0; i < slots; i++) {
@@ -115,7 +114,9 @@ public record PushPullState(
     statusTimes.forEach((name, time) -> out.string(name).unsigned(time));
   }
 
-  /** The ring as it is encoded: the slot of an event is its time modulo the number of slots. */
+  /**
+   * Returns the ring as it is encoded: the slot of an event is its time modulo the number of slots.
+   */
   private @Nullable PastEvents[] bySlot() {
     var slots = new @Nullable PastEvents[eventSlots];
     for (PastEvents past : events) {

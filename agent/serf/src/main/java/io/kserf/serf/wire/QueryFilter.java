@@ -6,15 +6,18 @@ import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
 import java.util.List;
 
-/** Selects the members that a query is for. */
+/** Selects the members that a query targets. */
 public sealed interface QueryFilter {
 
-  /** Members with one of these names. */
+  /** Matches members with one of these names. */
   record Nodes(List<String> names) implements QueryFilter {
     static final int TYPE = 0;
   }
 
-  /** Members whose tag contains a match of the RE2 expression. A missing tag counts as empty. */
+  /**
+   * Matches members whose tag contains a match of the RE2 expression. A missing tag counts as
+   * empty.
+   */
   record Tag(String tag, String expression) implements QueryFilter {
     static final int TYPE = 1;
   }
@@ -35,7 +38,7 @@ public sealed interface QueryFilter {
   }
 
   /**
-   * @throws MalformedMessageException if its type is unknown or its content is malformed
+   * @throws MalformedMessageException if the filter has an unknown type or malformed content
    */
   static QueryFilter decode(byte[] filter) {
     var in = new MsgpackReader(filter);

@@ -8,15 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query to the members that match all its filters.
+ * A query to the members that match all of its filters.
  *
- * @param id distinguishes queries of one Lamport time; unsigned 32 bit
+ * @param id distinguishes queries with the same Lamport time; an unsigned 32-bit integer
  * @param addr the IP address for responses, as raw bytes
- * @param sourceNode the sender's name; empty from Serf before 0.9
- * @param filters encoded, see {@link QueryFilter}
- * @param flags {@link #ACK}, {@link #NO_BROADCAST} and {@link #EVENT}; unsigned 32 bit. Unknown
- *     flags are ignored
- * @param relayFactor through how many other members each response is relayed as well, 0 to 255
+ * @param sourceNode the sender's name; empty in queries from Serf before 0.9
+ * @param filters the encoded {@link QueryFilter}s
+ * @param flags an unsigned 32-bit combination of {@link #ACK}, {@link #NO_BROADCAST} and {@link
+ *     #EVENT}. Unknown flags are ignored
+ * @param relayFactor the number of other members that relay each response, from 0 to 255
  */
 public record QueryMessage(
     long lamportTime,
@@ -34,12 +34,12 @@ public record QueryMessage(
   /** Every member that matches the filters acknowledges the query. */
   public static final int ACK = 1;
 
-  /** Receivers do not gossip the query on. */
+  /** Receivers do not rebroadcast the query. */
   public static final int NO_BROADCAST = 2;
 
   /**
-   * Kserf's own: members deliver it as a user event and not as a query. Serf looks at the two
-   * lowest bits only and gossips the bytes on as they are, so its members deliver a query.
+   * A Kserf extension that makes receivers deliver the query as a user event. Serf reads only the
+   * two lowest bits and rebroadcasts the bytes unchanged, so its members deliver a query.
    */
   public static final int EVENT = 1 << 30;
 
@@ -70,7 +70,7 @@ public record QueryMessage(
     return (flags & EVENT) != 0;
   }
 
-  /** The same query, which its receiver does not gossip on. */
+  /** Returns a copy that its receiver does not rebroadcast. */
   public QueryMessage withoutBroadcast() {
     return new QueryMessage(
         lamportTime,

@@ -6,16 +6,16 @@ import io.kserf.swim.msgpack.StructSchema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response to a query, or the acknowledgement that it arrived.
+ * A response to a query, or an acknowledgement that the query arrived.
  *
- * @param lamportTime of the query
- * @param id of the query
- * @param flags {@link #ACK}; unsigned 32 bit
+ * @param lamportTime the time of the query
+ * @param id the ID of the query
+ * @param flags {@link #ACK} or 0; an unsigned 32-bit integer
  */
 public record QueryResponse(
     long lamportTime, long id, String from, long flags, byte @Nullable [] payload)
     implements SerfMessage {
-  /** This is an acknowledgement. */
+  /** Marks an acknowledgement. */
   public static final int ACK = 1;
 
   static final int TYPE = 5;

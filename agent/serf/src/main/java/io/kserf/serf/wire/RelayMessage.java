@@ -7,12 +7,12 @@ import io.kserf.swim.msgpack.StructSchema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to forward {@code inner} to another member: a second path for the response to a query.
+ * A request to forward {@code inner} to another member, which gives a query response a second path.
  *
- * @param port signed on the wire
- * @param zone of an IPv6 address; empty from Serf
- * @param destName empty from Serf before 0.9
- * @param inner a complete Serf message, from its type byte on
+ * @param port a signed integer on the wire
+ * @param zone the zone of an IPv6 address; Serf leaves it empty
+ * @param destName the recipient's name; empty in messages from Serf before 0.9
+ * @param inner a complete Serf message, including its type byte
  */
 public record RelayMessage(
     byte @Nullable [] ip, long port, String zone, String destName, byte[] inner)

@@ -5,7 +5,7 @@ import io.kserf.swim.msgpack.IntegerEncoding;
 import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.msgpack.MsgpackWriter;
 
-/** One message of Serf: a type byte, and a struct after it. */
+/** A Serf message: a type byte followed by a msgpack struct. */
 public sealed interface SerfMessage
     permits LeaveIntent,
         JoinIntent,
@@ -18,7 +18,7 @@ public sealed interface SerfMessage
         KeyResponse,
         RelayMessage {
 
-  /** The first byte. */
+  /** Returns the type byte. */
   default int type() {
     return switch (this) {
       case LeaveIntent _ -> LeaveIntent.TYPE;
@@ -37,7 +37,7 @@ public sealed interface SerfMessage
   /** Writes everything after the type byte. */
   void writeBody(MsgpackWriter out);
 
-  /** The whole message, with the integer encoding that every version of Serf reads. */
+  /** Encodes the message with the integer encoding that every version of Serf can read. */
   default byte[] encode() {
     return encode(IntegerEncoding.UNSIGNED);
   }
@@ -49,13 +49,13 @@ public sealed interface SerfMessage
     return out.toByteArray();
   }
 
-  /** Whether these bytes begin with the type of one of these messages. */
+  /** Returns whether the bytes start with the type byte of a Serf message. */
   static boolean isKnownType(byte[] message) {
     return message.length > 0 && message[0] >= 0 && message[0] <= RelayMessage.TYPE;
   }
 
   /**
-   * Reads a whole message. Bytes after its struct are ignored, as Serf does.
+   * Decodes a message. As in Serf, bytes after the struct are ignored.
    *
    * @throws MalformedMessageException if the type is unknown or the struct is malformed
    */
@@ -77,13 +77,16 @@ public sealed interface SerfMessage
     };
   }
 
-  /** Serf's error for a message whose type is unknown, or is only used inside other messages. */
+  /** Returns Serf's error for a type that is unknown or is valid only inside other messages. */
   static MalformedMessageException unknownType(byte[] message) {
     return new MalformedMessageException(
         "Received message of unknown type: " + (message[0] & 0xff));
   }
 
-  /** The name of this type in Serf's log; empty if the type is only used inside other messages. */
+  /**
+   * Returns the name that Serf's log uses for the type, or an empty string if the type is not
+   * gossiped.
+   */
   static String nameOf(byte[] message) {
     return switch (message[0]) {
       case LeaveIntent.TYPE -> "leave message";

@@ -10,16 +10,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An unmodifiable map for the few tags of a member, which keeps their order. It uses one array,
- * because a hash map for each member would take several times as much memory as the texts. A
- * look-up compares with each key.
+ * An unmodifiable, ordered map for the few tags of a member. It uses a single array, because a hash
+ * map per member would take several times as much memory as the strings. Lookups are linear.
  */
 final class TagMap extends AbstractMap<String, String> {
-  /** Key, value, key, value and so on. */
+  /** Keys and values alternate. */
   private final String[] texts;
 
   /**
-   * @param intern returns an equal text, if possible one that is already in memory
+   * @param intern returns an equal string, preferably one that is already in memory
    */
   TagMap(Map<String, String> tags, UnaryOperator<String> intern) {
     texts = new String[2 * tags.size()];

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Encodes a member's tags as its meta: a marker byte and a map. */
+/** Encodes a member's tags as its metadata: a marker byte followed by a map. */
 public final class Tags {
   private static final int MARKER = 0xff;
 
@@ -23,18 +23,17 @@ public final class Tags {
     return out.toByteArray();
   }
 
-  /** Writes the form of Serf's protocol 2, which contains only the role. */
+  /** Writes the format of Serf's protocol version 2, which contains only the role. */
   public static byte[] encodeRole(Map<String, String> tags) {
     return GoString.encode(tags.getOrDefault("role", ""));
   }
 
   /**
-   * Reads a meta of either form. The result keeps the order of the wire, is unmodifiable, and takes
-   * little memory.
+   * Decodes metadata in either format into a compact, unmodifiable map that keeps the wire order.
    *
-   * @param intern returns an equal text, if possible one that is already in memory: most members of
-   *     a cluster have the same keys, and many the same values
-   * @throws MalformedMessageException if the marker is there, but no map of texts follows
+   * @param intern returns an equal string, preferably one that is already in memory. Most members
+   *     of a cluster have the same keys, and many have the same values
+   * @throws MalformedMessageException if the marker is not followed by a map of strings
    */
   public static Map<String, String> decode(byte[] meta, UnaryOperator<String> intern) {
     Map<String, String> tags =

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A user event.
  *
- * @param coalesce whether receivers may merge it with others of its name
+ * @param coalesce whether receivers may merge the event with others of the same name
  */
 public record UserEventMessage(
     long lamportTime, String name, byte @Nullable [] payload, boolean coalesce)

@@ -6,10 +6,10 @@ import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
 
 /**
- * A network coordinate as primitives, encoded as the payload of an ack. All values are in seconds,
- * except {@code error}, which has no unit.
+ * A network coordinate in primitive values, which is sent as the payload of an ack. All values are
+ * in seconds, except {@code error}, which has no unit.
  *
- * @param vec shared, not to be changed
+ * @param vec a shared array that must not be modified
  */
 public record WireCoordinate(double[] vec, double error, double adjustment, double height) {
   private static final int PING_VERSION = 1;
@@ -17,9 +17,9 @@ public record WireCoordinate(double[] vec, double error, double adjustment, doub
       StructSchema.of("Vec", "Error", "Adjustment", "Height");
 
   /**
-   * Reads the payload of an ack, which is not empty.
+   * Decodes the non-empty payload of an ack.
    *
-   * @throws MalformedMessageException if it has another version or is no coordinate
+   * @throws MalformedMessageException if the payload has an unknown version or is not a coordinate
    */
   public static WireCoordinate fromAckPayload(byte[] payload) {
     var in = new MsgpackReader(payload);

@@ -1,9 +1,9 @@
 /**
- * Serf's wire format on top of membership's: user messages, push/pull state, meta and ack payloads.
- * Each value encodes and decodes itself, in the same variant of msgpack as membership's messages.
+ * Serf's wire format on top of memberlist's: user messages, push/pull state, metadata and ack
+ * payloads. Each value encodes and decodes itself, in the same msgpack dialect as memberlist.
  *
- * <p>Byte arrays in these values are shared, not to be changed; {@code null} stands for msgpack's
- * nil where the wire distinguishes nil from empty.
+ * <p>The byte arrays in these values are shared and must not be modified. Where the wire
+ * distinguishes nil from empty, {@code null} represents nil.
  */
 @NullMarked
 package io.kserf.serf.wire;

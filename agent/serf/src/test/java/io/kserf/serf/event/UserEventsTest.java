@@ -108,7 +108,7 @@ class UserEventsTest {
         .endsWith(513L);
   }
 
-  /** Its sender has not received the forged message that advanced the clock here. */
+  /** The sender has not received the forged message that advanced the local clock. */
   @Test
   void anEventFarBehindTheClockIsDeliveredOnce() {
     layer.userEvents.receive(event(1_000_000_000_000L, "forged", ""));
@@ -138,7 +138,7 @@ class UserEventsTest {
         .hasMessage("encoded user event exceeds configured limit of 512 bytes after encoding");
   }
 
-  /** Serf reports success, but never gossips it. */
+  /** Serf reports success for such an event, but never gossips it. */
   @Test
   void anEventThatFitsIntoNoPacketIsRefused() {
     var raised = new Layer(new TestSettings().userEventSizeLimit(9216).build());

@@ -69,7 +69,7 @@ class BroadcastQueuesTest {
     }
   }
 
-  /** More intents than a packet of a hundred bytes holds. */
+  /** Queues more intents than fit into a packet of 100 bytes. */
   private static void flood(BroadcastQueues broadcastQueues) {
     for (int i = 0; i < 10; i++) {
       broadcastQueues.addIntent(new byte[20]);

@@ -30,7 +30,8 @@ class ForgedTimesInAClusterTest {
   private final Node a = nodes.getFirst();
 
   /**
-   * The highest time that is accepted at that moment, written as 0, and the highest time of all.
+   * The value 0 represents the highest time that is currently accepted. The other value is the
+   * highest possible time.
    */
   static LongStream times() {
     return LongStream.of(0, Long.MAX_VALUE);
@@ -122,7 +123,7 @@ class ForgedTimesInAClusterTest {
     assertThat(a.view()).contains(entry("b", "left"));
   }
 
-  /** Such a file may be from a version that accepted any time. */
+  /** Such a snapshot may come from a version that accepted any time. */
   @Test
   void afterARestartFromForgedTimesEventsArrive() {
     var store = new MemoryStore();

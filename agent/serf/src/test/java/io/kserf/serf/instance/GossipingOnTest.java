@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** New messages are gossiped on unchanged. */
+/** New messages are rebroadcast unchanged. */
 class GossipingOnTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
   private final Node node = cluster.start("node", settings -> settings.pacing(Pacing.SERF));

@@ -221,7 +221,10 @@ class NameConflictTest {
         .contains("minority in name conflict resolution, quiting [0 / 0]");
   }
 
-  /** As after a restart with another {@code -advertise} on a host that keeps the old address. */
+  /**
+   * This happens after a restart with a different {@code -advertise} on a host that keeps its old
+   * address.
+   */
   @Test
   void aMemberIsNotItsOwnRivalAtItsFormerAddress() {
     UnaryOperator<TestSettings> asSerf = settings -> settings.pacing(Pacing.SERF);

@@ -67,7 +67,7 @@ class SerfInstanceFuzzTest {
     }
     cluster.advance(Duration.ofSeconds(2));
 
-    // The log is not checked: it may contain any text, as the names of events are from the input.
+    // The log is not checked, because event names come from the input and may contain any text.
     assertThat(node.seen.counters)
         .doesNotContainKeys(SerfContext.INTERNAL_ERROR, "memberlist.internal_error");
     assertThat(node.view()).containsEntry("node", "alive");

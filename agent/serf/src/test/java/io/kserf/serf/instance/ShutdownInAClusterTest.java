@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a shutdown ends, reports and rejects. */
+/** Tests what a shutdown cancels, reports and rejects. */
 class ShutdownInAClusterTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
 

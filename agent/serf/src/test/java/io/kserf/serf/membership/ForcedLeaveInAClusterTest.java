@@ -109,7 +109,7 @@ class ForcedLeaveInAClusterTest {
   @Test
   void aMemberThatAnswersIsNotPruned() {
     List<Node> nodes = cluster.startJoined("a", "b", "c");
-    // It cannot refute the leave, as it does not receive it.
+    // The member cannot refute the leave, because it does not receive the intent.
     nodes.getFirst().lose(nodes.getLast().address);
     nodes.get(1).lose(nodes.getLast().address);
     Stranger.to(nodes.getFirst()).send(new LeaveIntent(1_000, "c", true));

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a member leaves gracefully. */
+/** Tests graceful leaves. */
 class LeavingInAClusterTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
 

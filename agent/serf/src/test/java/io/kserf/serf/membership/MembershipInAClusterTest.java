@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Two or three whole instances, connected in memory. */
+/** Tests membership with two or three complete instances that are connected in memory. */
 class MembershipInAClusterTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
 

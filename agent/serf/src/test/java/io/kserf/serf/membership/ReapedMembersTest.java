@@ -7,7 +7,7 @@ import io.kserf.swim.membership.JoinTarget;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Which members are looked for after they were reaped, and which are not. */
+/** Tests which reaped members are searched for. */
 class ReapedMembersTest {
   private static final long WEEK = Duration.ofDays(7).toNanos();
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How members that failed come back. */
+/** Tests how failed members return. */
 class ReconnectInAClusterTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
 

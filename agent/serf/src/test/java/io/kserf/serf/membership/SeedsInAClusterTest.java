@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** How members find each other again through seeds, and how often they try while they cannot. */
+/** Tests how members find each other again through seeds, and how often they retry. */
 class SeedsInAClusterTest {
   private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
   private static final Address NOT_A_MEMBER = Address.ipv4(10, 0, 9, 9, 7946);
@@ -120,7 +120,7 @@ class SeedsInAClusterTest {
     cluster.advance(Duration.ofHours(24));
 
     assertThat(connects(a)).isEqualTo(connected);
-    // One every 5 to 10 minutes.
+    // There is one attempt every 5 to 10 minutes.
     assertThat(lookUps).isBetween(144, 290);
     assertThat(tries(a)).isEmpty();
   }
@@ -143,13 +143,13 @@ class SeedsInAClusterTest {
     long before = connects(a);
     cluster.advance(Duration.ofMinutes(5));
     assertThat(connects(a) - before).isBetween(3L, 5L);
-    // Unlike a member that was reaped, a seed is never given up.
+    // The search for a seed never ends, unlike the search for a reaped member.
     cluster.advance(ReapedMembers.SEARCH_TIME.plusDays(1));
     long later = connects(a);
 
     cluster.advance(Duration.ofHours(10));
 
-    // One every 5 to 10 minutes.
+    // There is one attempt every 5 to 10 minutes.
     assertThat(connects(a) - later).isBetween(60L, 120L);
     assertThat(tries(a).getFirst()).startsWith("[INFO]");
     assertThat(tries(a).subList(1, tries(a).size())).allMatch(line -> line.startsWith("[DEBUG]"));
@@ -181,7 +181,7 @@ class SeedsInAClusterTest {
     assertThat(connects(a)).isEqualTo(16);
   }
 
-  /** As behind a load balancer: the member that answers has another address. */
+  /** The member that responds has a different address, as it would behind a load balancer. */
   @Test
   void anAddressThatIsNoMembersCostsAPushPullInTenMinutes() {
     List<Node> nodes = cluster.startJoined(TestSettings::silent, "a", "b");
@@ -228,7 +228,7 @@ class SeedsInAClusterTest {
     assertThat(a.view()).contains(entry("moved", "alive"));
   }
 
-  /** As when members start together: at first, DNS returns to each of them only its own address. */
+  /** When members start together, DNS initially returns only its own address to each of them. */
   @Test
   void membersWhoseSeedsWereAtFirstOnlyThemselvesFindEachOther() {
     var name = new ArrayList<JoinTarget>();
@@ -460,7 +460,7 @@ class SeedsInAClusterTest {
     assertThat(lookUps).isZero();
   }
 
-  /** As after a restart of all pods, which have new addresses then. */
+  /** This happens when all pods restart and get new addresses. */
   @Test
   void membersOfTheSnapshotDoNotEndTheSearchForSeeds() {
     var store = new MemoryStore();

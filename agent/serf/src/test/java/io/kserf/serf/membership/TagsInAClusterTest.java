@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** The tags of members. */
 class TagsInAClusterTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
 
@@ -50,7 +49,7 @@ class TagsInAClusterTest {
   @Test
   void tagsOfExactlyTheLimitAreAccepted() {
     Node a = cluster.start("a");
-    // A marker, a map, a key of 2 bytes, and a value with a header of 3.
+    // The encoding has a marker, a map header, a 2-byte key, and a value with a 3-byte header.
     a.serf.setTags(Map.of("r", "x".repeat(512 - 1 - 1 - 2 - 3)), new SerfOutcome<>());
     cluster.advance(Duration.ofSeconds(1));
 

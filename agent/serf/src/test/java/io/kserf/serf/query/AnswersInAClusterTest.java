@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Which responses to a query can be sent, and which are accepted. */
+/** Tests which query responses can be sent, and which are accepted. */
 class AnswersInAClusterTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
   private final Replies replies = new Replies();

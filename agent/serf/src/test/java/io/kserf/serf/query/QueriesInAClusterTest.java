@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Which members get a query, and for how long it is open. */
+/** Tests which members receive a query, and how long it stays open. */
 class QueriesInAClusterTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
   private final Replies replies = new Replies();

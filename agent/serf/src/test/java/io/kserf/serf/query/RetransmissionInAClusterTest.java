@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Retransmission of events for some members, when gossip or an ack is lost. */
+/** Tests the retransmission of targeted events when gossip or an ack is lost. */
 class RetransmissionInAClusterTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
@@ -85,7 +85,7 @@ class RetransmissionInAClusterTest {
 
     var retransmissions =
         stranger.received(QueryMessage.class).stream().filter(copy -> !copy.isBroadcast()).toList();
-    // After an eighth, three and seven eighths of 3.2 s, and then at pauses that double.
+    // Copies are sent after 1/8, 3/8 and 7/8 of 3.2 s, and then with pauses that keep doubling.
     assertThat(retransmissions).hasSize(4);
     var first = stranger.received(QueryMessage.class).getFirst();
     assertThat(retransmissions)

@@ -23,8 +23,8 @@ class StrangersInAClusterTest {
   private static final int FLOOD = 5_000;
 
   /**
-   * The limit for an IP address that is no member's, per second and at once: {@code
-   * AmplificationLimiter}.
+   * The per-second and burst limit of {@code AmplificationLimiter} for the IP address of a
+   * non-member.
    */
   private static final int BYTES_PER_SECOND = 4096;
 

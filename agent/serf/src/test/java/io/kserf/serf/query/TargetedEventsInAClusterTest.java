@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** User events for some members only: which members get them, and how they differ from queries. */
+/** Tests which members receive a targeted user event, and how such events differ from queries. */
 class TargetedEventsInAClusterTest {
   private static final QueryParams PROD = QueryParams.DEFAULT.tag("env", "^(?:prod)$");
   private static final int UNKNOWN_FLAG = 1 << 20;
@@ -194,7 +194,7 @@ class TargetedEventsInAClusterTest {
     assertThatThrownBy(
             () -> a.serf.userEvent("_serf_ping", new byte[0], QueryParams.DEFAULT, replies))
         .isInstanceOf(SerfException.class)
-        .hasMessage("User events for some members cannot contain the '_serf_' prefix");
+        .hasMessage("Targeted user events cannot contain the '_serf_' prefix");
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Whole instances that are killed and start again from their snapshots. */
+/** Tests complete instances that are killed and restart from their snapshots. */
 class SnapshotInAClusterTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
   private final MemoryStore store = new MemoryStore();
@@ -130,7 +130,7 @@ class SnapshotInAClusterTest {
       cluster.advance(Duration.ofSeconds(3));
       assertThat(rejoins(member)).anyMatch(line -> line.matches(".* Re-joined .*seed.*"));
       crash();
-      // The next start must not know from the snapshot that this member is down.
+      // The snapshot must not record that this member is down.
       store.append("alive: other 10.0.0.3:7946\n".getBytes(UTF_8));
     }
   }
@@ -350,8 +350,8 @@ class SnapshotInAClusterTest {
   }
 
   /**
-   * The refutations in the log. A restarted member needs none if its incarnation is higher than all
-   * of its former run.
+   * Returns the refutations in the log. A restarted member needs none if it starts with a higher
+   * incarnation than its previous run used.
    */
   private static List<String> refutations(Node node) {
     return node.seen.log.stream().filter(line -> line.contains("memberlist: Refuting")).toList();

@@ -361,7 +361,7 @@ class SnapshotRecorderTest {
     assertThat(store.recover(false).alive()).isEmpty();
   }
 
-  /** Each number stands for an event or a fault, such as a full disk. */
+  /** Each number represents an event or a fault, such as a full disk. */
   @Property
   void whatIsRecoveredDoesNotDependOnCompactions(
       @ForAll List<@IntRange(min = 0, max = 100) Integer> happenings) {
@@ -382,7 +382,7 @@ class SnapshotRecorderTest {
   private void happen(int what) {
     if (what == 100) {
       recorder.onLeave();
-      clock.witness(clock.time()); // by the leave intent
+      clock.witness(clock.time()); // The leave intent advances the clock.
       return;
     }
     String name = "m" + what % 7;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Messages that Serf has sent, extracted from the layers of membership. */
+/** Messages that Serf sent, extracted from memberlist's packets and streams. */
 final class GoldenVectors {
   private GoldenVectors() {}
 
@@ -42,7 +42,7 @@ final class GoldenVectors {
           .toList();
     }
 
-    /** The descriptions under one of these keys, in the order of the packet. */
+    /** Returns the descriptions under any of these keys, in packet order. */
     List<JsonNode> described(String... keys) {
       var found = new ArrayList<JsonNode>();
       collect(decoded, List.of(keys), found);
@@ -128,7 +128,7 @@ final class GoldenVectors {
     return messages;
   }
 
-  /** Streams of the agent; those of the bare library carry no state of Serf. */
+  /** Only the agent's streams are used, because streams of plain memberlist carry no Serf state. */
   private static List<Capture> streams() {
     JsonNode root = read("tcp-gossip.json");
     var captures = new ArrayList<Capture>();

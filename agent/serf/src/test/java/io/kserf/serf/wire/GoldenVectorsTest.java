@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Decodes and encodes again all recorded messages of HashiCorp's Serf. */
+/** Decodes and re-encodes all recorded messages of HashiCorp's Serf. */
 class GoldenVectorsTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 

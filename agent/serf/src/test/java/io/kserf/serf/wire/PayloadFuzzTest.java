@@ -11,7 +11,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The payloads of other messages: a member's tags, a query's filters, an ack's coordinate. */
+/**
+ * Fuzzes the payloads inside other messages: a member's tags, a query's filters and an ack's
+ * coordinate.
+ */
 class PayloadFuzzTest {
   static Stream<byte[]> seeds() {
     return Stream.of(

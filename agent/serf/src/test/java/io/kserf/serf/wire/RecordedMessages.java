@@ -4,7 +4,7 @@ import java.util.HexFormat;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Recorded packets and streams of HashiCorp's Serf, not encrypted and unchanged. */
+/** Unencrypted packets and streams, exactly as HashiCorp's Serf sent them. */
 public final class RecordedMessages {
   private RecordedMessages() {}
 
@@ -13,7 +13,7 @@ public final class RecordedMessages {
         .flatMap(file -> hex(file, "/hex"));
   }
 
-  /** What the clients of streams have sent. */
+  /** Returns the client side of each stream. */
   public static Stream<byte[]> dialled() {
     return hex("tcp-gossip.json", "/client_to_server/hex");
   }

@@ -225,7 +225,7 @@ class SpectateIT {
     assertFailure(members(encrypted, "-encrypt=" + OTHER_KEY), "encrypted with another key");
     assertFailure(members(encrypted, "-encrypt=secret"), "illegal base64");
     assertFailure(members(plain, "-encrypt=" + OTHER_KEY), "is not encrypted there");
-    assertFailure(members(plain, "-label=other"), "are port, label and system right?");
+    assertFailure(members(plain, "-label=other"), "check the port, label and system");
     assertFailure(members(plain, "-name=("), "Failed to compile regex");
     plain.kill();
     assertFailure(members(plain), "connection refused (does an agent run there?)");
