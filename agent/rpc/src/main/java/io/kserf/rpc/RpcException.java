@@ -1,5 +1,6 @@
 package io.kserf.rpc;
 
+import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +100,13 @@ public final class RpcException extends RuntimeException {
    */
   public boolean refused() {
     return kind == Kind.REFUSED;
+  }
+
+  /**
+   * Whether the agent does not know the command, as with Kserf's extensions and HashiCorp's agents.
+   */
+  public boolean unsupportedCommand() {
+    return refused() && reason.equals(RpcRequest.Unsupported.ERROR);
   }
 
   /** Whether the agent did not answer within the call timeout. */

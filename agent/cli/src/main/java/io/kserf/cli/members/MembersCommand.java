@@ -164,7 +164,7 @@ public final class MembersCommand implements Command {
   /** If an expression is invalid, Serf's agent closes the connection without an error message. */
   private CommandException failure(RpcException e, boolean filtered) {
     CommandException failure = CommandException.of("Error retrieving members", e);
-    if (compare && e.reason().contains("Unsupported command")) {
+    if (compare && e.unsupportedCommand()) {
       return failure.withAdvice("HashiCorp's agent cannot compare views: use -spectate=HOST");
     }
     return filtered && e.connectionClosed()

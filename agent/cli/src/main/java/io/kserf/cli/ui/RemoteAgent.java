@@ -97,7 +97,7 @@ public final class RemoteAgent implements AutoCloseable {
     try (RpcClient other = RpcClient.connect(patient)) {
       return other.compareViews();
     } catch (RpcException e) {
-      throw e.reason().contains("Unsupported command")
+      throw e.unsupportedCommand()
           ? new IllegalStateException(
               "HashiCorp's agent cannot compare views: use kserf members -compare -spectate=HOST",
               e)

@@ -147,14 +147,25 @@ public final class RpcServer implements AutoCloseable {
    * text names that limit.
    */
   static String describeFailure(Throwable failure) {
-    if (SocketError.of(failure) == SocketError.TOO_MANY_OPEN_FILES) {
-      return "too many open files (raise the agent's limit on file descriptors: ulimit -n)";
+    Throwable cause = rootCause(failure);
+    if (!isResourceExhaustion(cause)) {
+      return failure.toString();
     }
-    if (failure instanceof OutOfMemoryError) {
-      return "out of threads or memory (check the agent's limits: ulimit -u, pids.max, memory): "
-          + failure.getMessage();
-    }
-    return failure.toString();
+    return cause instanceof OutOfMemoryError
+        ? "out of threads or memory (check the agent's limits: ulimit -u, pids.max, memory): "
+            + cause.getMessage()
+        : "too many open files (raise the agent's limit on file descriptors: ulimit -n)";
+  }
+
+  /** Whether the process has run out of threads, memory or file descriptors. */
+  static boolean isResourceExhaustion(Throwable failure) {
+    Throwable cause = rootCause(failure);
+    return cause instanceof OutOfMemoryError
+        || SocketError.of(cause) == SocketError.TOO_MANY_OPEN_FILES;
+  }
+
+  private static Throwable rootCause(Throwable failure) {
+    return failure.getCause() == null ? failure : rootCause(failure.getCause());
   }
 
   private static void sleep(Duration duration) {

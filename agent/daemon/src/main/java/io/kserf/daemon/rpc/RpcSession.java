@@ -157,7 +157,7 @@ final class RpcSession implements AutoCloseable {
       case RpcRequest.LamportTime _ -> answer(seq, new RpcResponse.Sent(lastLamportTime));
       case RpcRequest.SyncHandlers r -> syncHandlers(seq, r);
       case RpcRequest.Unsupported r -> {
-        refuse(seq, "Unsupported command", false);
+        refuse(seq, RpcRequest.Unsupported.ERROR, false);
         throw new ConnectionRejectedException("command '" + r.command() + "' not recognized");
       }
     }

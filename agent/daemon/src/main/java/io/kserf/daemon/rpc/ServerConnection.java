@@ -10,7 +10,6 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -98,7 +97,10 @@ final class ServerConnection {
     try {
       telemetry.count("agent.ipc.command", 1);
       session.handle(call);
-    } catch (OutOfMemoryError | UncheckedIOException e) {
+    } catch (OutOfMemoryError | RuntimeException e) {
+      if (!RpcServer.isResourceExhaustion(e)) {
+        throw e;
+      }
       // The connection is closed as well, because Serf's client may wait for a body that does not
       // come.
       String reason = RpcServer.describeFailure(e);

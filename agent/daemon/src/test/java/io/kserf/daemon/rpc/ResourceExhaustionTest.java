@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 class ResourceExhaustionTest {
   private static final Runnable NO_THREADS =
       () -> {
-        throw new OutOfMemoryError("unable to create native thread");
+        throw new CompletionException(new OutOfMemoryError("unable to create native thread"));
       };
   private static final Runnable NO_FILES =
       () -> {

@@ -204,5 +204,7 @@ public sealed interface RpcRequest {
    * An unknown command. The server cannot know whether a body follows, so it responds with {@code
    * Unsupported command} and closes the connection.
    */
-  record Unsupported(String command) implements RpcRequest {}
+  record Unsupported(String command) implements RpcRequest {
+    public static final String ERROR = "Unsupported command";
+  }
 }

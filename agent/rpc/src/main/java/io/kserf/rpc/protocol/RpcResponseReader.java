@@ -16,7 +16,7 @@ import java.util.Set;
 public final class RpcResponseReader {
   /** An agent returns these errors before it looks at the command, so they never have a body. */
   private static final Set<String> ERRORS_WITHOUT_BODY =
-      Set.of("Authentication required", "Handshake required", "Unsupported command");
+      Set.of("Authentication required", "Handshake required", RpcRequest.Unsupported.ERROR);
 
   /** The first byte that a TLS server sends to a client without TLS (RFC 8446 §5.1). */
   private static final byte TLS_ALERT = 21;
