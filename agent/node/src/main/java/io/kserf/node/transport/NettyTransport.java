@@ -6,6 +6,7 @@ import io.kserf.swim.runtime.CompletionHandler;
 import io.kserf.swim.runtime.ErrorBoundary;
 import io.kserf.swim.runtime.Network;
 import io.netty.channel.EventLoop;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.time.Duration;
 
 /** A member's UDP and TCP sockets. This class may only be used on the member's event loop. */
@@ -29,7 +30,7 @@ public final class NettyTransport implements Network {
     var faults = new SendFaults(log, System::nanoTime);
     udpHandler = new UdpHandler(loop, boundSockets.udp(), inboundHandler, faults, log);
     tcpServer = new TcpServer(loop, boundSockets.tcp(), tcpTimeout, inboundHandler, log);
-    tcpClient = new TcpClient(loop, errorBoundary, faults);
+    tcpClient = new TcpClient(loop, errorBoundary, faults, NioSocketChannel::new);
   }
 
   /** Starts receiving packets and accepting connections. */

@@ -16,6 +16,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
@@ -35,9 +36,15 @@ final class TcpClient {
   private final EventLoop loop;
   private final ErrorBoundary errorBoundary;
   private final SendFaults faults;
+  private final ChannelFactory<NioSocketChannel> sockets;
   private final ChannelGroup streams;
 
-  TcpClient(EventLoop loop, ErrorBoundary errorBoundary, SendFaults faults) {
+  TcpClient(
+      EventLoop loop,
+      ErrorBoundary errorBoundary,
+      SendFaults faults,
+      ChannelFactory<NioSocketChannel> sockets) {
+    this.sockets = sockets;
     this.loop = loop;
     this.errorBoundary = errorBoundary;
     this.faults = faults;
@@ -82,13 +89,16 @@ final class TcpClient {
       ChannelFuture connecting =
           new Bootstrap()
               .group(loop)
-              .channelFactory(NioSocketChannel::new)
+              .channelFactory(sockets)
               // The deadline of the exchange also covers the connection attempt.
               .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
               .handler(this)
               .connect(remote);
-      channel = connecting.channel();
-      streams.add(channel);
+      // If no socket could be opened, Netty returns a placeholder that throws when it is closed.
+      if (connecting.channel().isOpen()) {
+        channel = connecting.channel();
+        streams.add(channel);
+      }
       connecting.addListener(
           done -> {
             if (done.cause() != null) {
