@@ -35,7 +35,7 @@ class ClassNamesTest {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             var name = file.getFileName().toString();
-            if (name.endsWith(".java") && !name.equals("package-info.java")) {
+            if (name.endsWith(".java") && !name.endsWith("-info.java")) {
               names.add(name);
             }
             return FileVisitResult.CONTINUE;
