@@ -140,7 +140,11 @@ final class CrdManifests {
       describe(properties.get("spec"), "The desired state.");
       describe(properties.get("status"), "The current state, written by the operator.");
       if (kind == SerfCluster.class) {
-        // Every field has a default, so no spec at all is a complete one.
+        // Only SerfMemberSlices have these fields of a member.
+        var listed =
+            properties.get("status").getProperties().get("memberList").getItems().getSchema();
+        listed.getProperties().keySet().removeAll(Set.of("zone", "rtt"));
+        // Every field has a default, so an omitted spec is complete.
         properties.get("spec").setDefault(JsonNodeFactory.instance.objectNode());
       } else if (REQUIRED_SPEC.contains(kind)) {
         root.setRequired(List.of("spec"));

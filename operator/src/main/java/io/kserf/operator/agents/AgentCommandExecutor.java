@@ -1,25 +1,25 @@
 package io.kserf.operator.agents;
 
 import io.kserf.rpc.RpcException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes each command on its own thread, and waits before it repeats one, so that the last
  * attempt can take effect. Thread-safe; no method blocks.
  */
-final class AgentCommandExecutor {
+public final class AgentCommandExecutor {
   /** Concurrent commands. A change for thousands of agents is carried out in batches. */
   static final int MAX_CONCURRENT = 64;
 
@@ -29,8 +29,9 @@ final class AgentCommandExecutor {
   private final Consumer<AgentCommand> sender;
   private final Runnable changed;
   private final LongSupplier nanoTime;
-  private final Clock clock = Clock.systemUTC();
-  private final Map<AgentCommand, Attempt> attempts = new HashMap<>(); // guarded by this
+
+  private final Set<AgentCommand> running = new HashSet<>(); // guarded by this
+  private final Map<AgentCommand, Attempt> lastAttempts = new HashMap<>(); // guarded by this
 
   /**
    * @param sender sends a command and waits for the response; throws {@link RpcException}
@@ -42,107 +43,77 @@ final class AgentCommandExecutor {
     this.nanoTime = nanoTime;
   }
 
-  private sealed interface Attempt {
-    /**
-     * @param previous the outcome of the previous attempt
-     */
-    record UnderWay(Optional<Ended> previous) implements Attempt {}
+  /** A finished attempt. Its failure is null if it succeeded. */
+  private record Attempt(Instant startedAt, @Nullable RuntimeException failure, long repeatAt) {}
 
-    record Ended(Optional<String> problem, long nextAttemptAt, Instant startedAt)
-        implements Attempt {}
-  }
-
-  /** Sets the commands to execute now. Outcomes of all other commands are forgotten. */
-  synchronized void submit(List<AgentCommand> commands) {
-    var wanted = Set.copyOf(commands);
-    attempts
-        .entrySet()
-        .removeIf(
-            attempt ->
-                attempt.getValue() instanceof Attempt.Ended && !wanted.contains(attempt.getKey()));
-    long underWay = attempts.values().stream().filter(Attempt.UnderWay.class::isInstance).count();
+  /** Sets the commands to execute now, and forgets the outcomes of all other commands. */
+  public synchronized void submit(List<AgentCommand> commands) {
+    lastAttempts.keySet().retainAll(Set.copyOf(commands));
     long now = nanoTime.getAsLong();
     commands.stream()
-        .filter(command -> nextAttemptIn(command, now) <= 0)
-        .sorted(Comparator.comparingLong(command -> nextAttemptIn(command, now)))
-        .limit(Math.max(0, MAX_CONCURRENT - underWay))
+        .filter(command -> !running.contains(command) && dueIn(command, now) <= 0)
+        .sorted(Comparator.comparingLong(command -> dueIn(command, now)))
+        .limit(Math.max(0, MAX_CONCURRENT - running.size()))
         .forEach(this::start);
   }
 
-  /** When the last attempt began, if it succeeded. */
-  synchronized Optional<Instant> succeededAt(AgentCommand command) {
-    return lastEnded(command)
-        .filter(last -> last.problem().isEmpty())
-        .map(Attempt.Ended::startedAt);
+  /** When the last attempt started, if it succeeded. */
+  public synchronized Optional<Instant> succeededAt(AgentCommand command) {
+    return Optional.ofNullable(lastAttempts.get(command))
+        .filter(last -> last.failure() == null)
+        .map(Attempt::startedAt);
   }
 
-  /** Why the last attempt failed; empty if it did not. */
-  synchronized Optional<String> failure(AgentCommand command) {
-    return lastEnded(command).flatMap(Attempt.Ended::problem);
+  /** The error of the last attempt, if it failed. */
+  public synchronized Optional<RuntimeException> failure(AgentCommand command) {
+    return Optional.ofNullable(lastAttempts.get(command)).map(Attempt::failure);
   }
 
-  private Optional<Attempt.Ended> lastEnded(AgentCommand command) {
-    return switch (attempts.get(command)) {
-      case null -> Optional.empty();
-      case Attempt.UnderWay underWay -> underWay.previous();
-      case Attempt.Ended ended -> Optional.of(ended);
-    };
+  /** One line for each command whose last attempt failed. */
+  public synchronized List<String> failures() {
+    return lastAttempts.keySet().stream()
+        .flatMap(command -> failure(command).map(e -> describe(command, e)).stream())
+        .sorted()
+        .toList();
   }
 
-  /** All commands that failed, a line each. */
-  synchronized List<String> failures() {
-    var problems = new ArrayList<String>();
-    attempts.forEach(
-        (command, attempt) -> {
-          if (attempt instanceof Attempt.Ended ended) {
-            ended
-                .problem()
-                .ifPresent(
-                    problem ->
-                        problems.add(
-                            command.agent() + " cannot " + command.description() + ": " + problem));
-          }
-        });
-    return problems.stream().sorted().toList();
+  private static String describe(AgentCommand command, RuntimeException failure) {
+    var cause =
+        failure instanceof RpcException ? failure.getMessage() : "internal error: " + failure;
+    return "%s cannot %s: %s".formatted(command.agent(), command.description(), cause);
   }
 
   /**
-   * When the next attempt is due, relative to now. Commands that were never tried come first, then
-   * those that wait longest: so a long list is executed to its end.
+   * The nanoseconds until the next attempt is due. Commands that were never tried sort first,
+   * followed by those that have waited longest, so every command of a long list gets its turn.
    */
-  private long nextAttemptIn(AgentCommand command, long now) {
-    return switch (attempts.get(command)) {
-      case null -> Long.MIN_VALUE;
-      case Attempt.UnderWay _ -> Long.MAX_VALUE;
-      case Attempt.Ended ended -> ended.nextAttemptAt() - now;
-    };
+  private long dueIn(AgentCommand command, long now) {
+    return lastAttempts.get(command) instanceof Attempt last
+        ? last.repeatAt() - now
+        : Long.MIN_VALUE;
   }
 
   private void start(AgentCommand command) {
-    attempts.put(command, new Attempt.UnderWay(lastEnded(command)));
-    // Rounded down to whole seconds, like all times that it is compared with.
-    var begun = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    running.add(command);
+    // Rounded down to whole seconds, like the times that it is compared with.
+    var startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     Thread.ofVirtual()
         .name("agent-command-" + command.agent())
-        .start(() -> finish(command, execute(command), begun));
+        .start(() -> execute(command, startedAt));
   }
 
-  private Optional<String> execute(AgentCommand command) {
+  private void execute(AgentCommand command, Instant startedAt) {
+    RuntimeException failure = null;
     try {
       sender.accept(command);
-      return Optional.empty();
-    } catch (RpcException e) {
-      return Optional.of(Optional.ofNullable(e.getMessage()).orElse("no answer"));
     } catch (RuntimeException e) {
-      return Optional.of("internal error: " + e);
+      failure = e;
     }
-  }
-
-  private void finish(AgentCommand command, Optional<String> problem, Instant begun) {
+    var pause = failure == null ? REPEAT_AFTER_SUCCESS : RETRY_AFTER_FAILURE;
     synchronized (this) {
-      var pause = problem.isPresent() ? RETRY_AFTER_FAILURE : REPEAT_AFTER_SUCCESS;
-      attempts.put(
-          command, new Attempt.Ended(problem, nanoTime.getAsLong() + pause.toNanos(), begun));
+      running.remove(command);
+      lastAttempts.put(
+          command, new Attempt(startedAt, failure, nanoTime.getAsLong() + pause.toNanos()));
     }
     changed.run();
   }

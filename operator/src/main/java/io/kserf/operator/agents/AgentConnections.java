@@ -9,6 +9,7 @@ import io.kserf.operator.agents.connection.ConnectionPolicy;
 import io.kserf.operator.agents.connection.HandlerStats;
 import io.kserf.operator.agents.connection.RpcCredentials;
 import io.kserf.operator.agents.connection.TlsFiles;
+import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.DisagreementTracker;
 import io.kserf.operator.membership.Partitions;
 import io.kserf.operator.membership.RttEstimates;
@@ -172,8 +173,14 @@ public final class AgentConnections implements AutoCloseable {
     controlPlaneNodes = List.copyOf(nodes);
   }
 
-  List<String> controlPlaneNodes() {
-    return controlPlaneNodes;
+  /** The control plane nodes that at least one observer cannot reach. */
+  List<String> suspectedControlPlaneNodes() {
+    return LostMachines.suspected(controlPlaneNodes, views());
+  }
+
+  /** The views of the observers. The cost does not depend on the number of agents. */
+  synchronized List<AgentView> views() {
+    return AgentReport.views(chosenObservers.stream().map(AgentConnection::report).toList());
   }
 
   /** Stops trying credentials. */
@@ -239,24 +246,9 @@ public final class AgentConnections implements AutoCloseable {
         .toList();
   }
 
-  /** Sets the commands to execute now, and returns at once. */
-  public void submit(List<AgentCommand> commands) {
-    agentCommandExecutor.submit(commands);
-  }
-
-  /** When the last attempt began, if it succeeded. */
-  public Optional<Instant> succeededAt(AgentCommand command) {
-    return agentCommandExecutor.succeededAt(command);
-  }
-
-  /** Why the last attempt failed; empty if it did not. */
-  public Optional<String> failure(AgentCommand command) {
-    return agentCommandExecutor.failure(command);
-  }
-
-  /** All commands that failed, a line each. */
-  public List<String> commandFailures() {
-    return agentCommandExecutor.failures();
+  /** Sends commands to the agents. */
+  public AgentCommandExecutor commands() {
+    return agentCommandExecutor;
   }
 
   /**
@@ -278,7 +270,7 @@ public final class AgentConnections implements AutoCloseable {
         () -> {
           while (!first.isDone() && untried.poll() instanceof AgentConnection agent) {
             try {
-              var session = AgentSession.open(agent);
+              var session = new AgentSession(agent);
               if (!first.complete(session)) {
                 session.close(); // Another agent was faster, or the time is over.
               }

@@ -1,6 +1,5 @@
 package io.kserf.operator.agents;
 
-import io.javaoperatorsdk.operator.processing.event.Event;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.agents.connection.AgentTimeouts;
@@ -89,7 +88,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
 
   /** Whether the agents of any cluster confirm that the machine of a node is gone. */
   public boolean isMachineGone(String node) {
-    return all().stream().anyMatch(connections -> LostMachines.isGone(node, connections.reports()));
+    return all().stream().anyMatch(connections -> LostMachines.isGone(node, connections.views()));
   }
 
   /** The agents of a cluster if it is known. */
@@ -126,10 +125,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
     var before = lostControlPlaneNodes;
     lostControlPlaneNodes =
         all().stream()
-            .flatMap(
-                connections ->
-                    LostMachines.suspected(connections.controlPlaneNodes(), connections.reports())
-                        .stream())
+            .flatMap(connections -> connections.suspectedControlPlaneNodes().stream())
             .collect(Collectors.toSet());
     lostControlPlaneNodes.stream()
         .filter(node -> !before.contains(node))
@@ -141,7 +137,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
     pending.remove(id);
     try {
       reportControlPlaneLosses();
-      getEventHandler().handleEvent(new Event(id));
+      reconcile(id);
       listeners.forEach(listener -> listener.accept(id));
     } catch (RuntimeException e) {
       // The next resync makes up for it.

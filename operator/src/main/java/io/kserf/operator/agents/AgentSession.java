@@ -1,6 +1,7 @@
 package io.kserf.operator.agents;
 
 import io.kserf.operator.agents.connection.AgentConnection;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.protocol.RpcMember;
@@ -14,20 +15,17 @@ import java.util.stream.Collectors;
  * thread-safe.
  */
 public final class AgentSession implements AutoCloseable {
+  /** The reason of the condition if no alive member matches the target of a message. */
+  public static final String NO_MATCHING_MEMBER = "NoMatchingMember";
+
   private final AgentConnection connection;
   private final RpcClient client;
   private boolean usedByQuery;
 
-  private AgentSession(AgentConnection connection, RpcClient client) {
+  /** Connects to the agent. Throws {@link RpcException} if the agent cannot be reached. */
+  AgentSession(AgentConnection connection) {
     this.connection = connection;
-    this.client = client;
-  }
-
-  /**
-   * @throws RpcException if the agent cannot be reached
-   */
-  static AgentSession open(AgentConnection connection) {
-    return new AgentSession(connection, connection.newClient());
+    this.client = connection.newClient();
   }
 
   /**
@@ -49,7 +47,7 @@ public final class AgentSession implements AutoCloseable {
   /**
    * Names of the alive members that match, as the agent sees them.
    *
-   * @throws NoMatchingMemberException if there are none
+   * @throws ProblemException if there are none
    * @throws RpcException if the agent does not answer
    */
   public Set<String> matchingMembers(QueryRequest request) {
@@ -59,7 +57,10 @@ public final class AgentSession implements AutoCloseable {
             .filter(request::targets)
             .collect(Collectors.toSet());
     if (names.isEmpty()) {
-      throw new NoMatchingMemberException(connection.agent().name());
+      throw ProblemException.temporary(
+          NO_MATCHING_MEMBER,
+          "agent %s sees no alive member that matches spec.target: the message is sent as soon as one matches"
+              .formatted(connection.agent().name()));
     }
     return names;
   }

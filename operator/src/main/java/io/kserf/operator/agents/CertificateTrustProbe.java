@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -30,8 +29,8 @@ final class CertificateTrustProbe implements AutoCloseable {
   private final TlsFiles files = new TlsFiles();
 
   // All guarded by this.
-  private Optional<RpcCredentials> credentials = Optional.empty();
-  private Set<AgentEndpoint> accepted = new HashSet<>();
+  private @Nullable RpcCredentials credentials;
+  private final Set<AgentEndpoint> accepted = new HashSet<>();
   private @Nullable Thread thread;
 
   /**
@@ -46,12 +45,11 @@ final class CertificateTrustProbe implements AutoCloseable {
   /** Names of the agents that have not accepted these credentials yet. */
   synchronized List<String> agentsNotAccepting(
       RpcCredentials wanted, Collection<AgentConnection> agents) {
-    if (!credentials.equals(Optional.of(wanted))) {
+    if (!wanted.equals(credentials)) {
       stop();
-      credentials = Optional.of(wanted);
-      var trying = RepeatedWork.thread("tls-trial", () -> probeAll(wanted));
-      thread = trying;
-      trying.start();
+      credentials = wanted;
+      thread = RepeatedWork.thread("tls-trial", () -> probeAll(wanted));
+      thread.start();
     }
     return agents.stream()
         .map(AgentConnection::agent)
@@ -68,8 +66,8 @@ final class CertificateTrustProbe implements AutoCloseable {
       thread.interrupt();
     }
     thread = null;
-    credentials = Optional.empty();
-    accepted = new HashSet<>();
+    credentials = null;
+    accepted.clear();
   }
 
   private void probeAll(RpcCredentials wanted) throws InterruptedException {
@@ -94,7 +92,7 @@ final class CertificateTrustProbe implements AutoCloseable {
       return; // Not yet.
     }
     synchronized (this) {
-      if (!credentials.equals(Optional.of(wanted)) || !accepted.add(connection.agent())) {
+      if (!wanted.equals(credentials) || !accepted.add(connection.agent())) {
         return;
       }
     }

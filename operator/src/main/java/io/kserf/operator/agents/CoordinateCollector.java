@@ -79,10 +79,8 @@ final class CoordinateCollector implements AutoCloseable {
 
   /** The first round is fast, so that estimates exist soon. */
   private Duration pause(int members) {
-    var even = ROUND_DURATION.dividedBy(Math.max(1, members));
-    return isFirstRound || even.compareTo(MIN_PAUSE) < 0
-        ? MIN_PAUSE
-        : even.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : even;
+    long even = isFirstRound ? 0 : ROUND_DURATION.toMillis() / Math.max(1, members);
+    return Duration.ofMillis(Math.clamp(even, MIN_PAUSE.toMillis(), MAX_PAUSE.toMillis()));
   }
 
   private Collection<String> aliveMembers() {

@@ -3,50 +3,33 @@ package io.kserf.operator.agents;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcKeys;
 
-/** An idempotent operation on the keys of all members of a cluster. */
-public sealed interface KeyOperation {
-  /** Base64. */
-  String key();
-
-  /** Executes it on the cluster of an agent, and waits for the members' responses. */
-  RpcKeys execute(RpcClient client);
-
-  /** Adds the key to all keyrings. */
-  record Install(String key) implements KeyOperation {
-    @Override
-    public RpcKeys execute(RpcClient client) {
-      return client.installKey(key);
-    }
-
-    @Override
-    public String toString() {
-      return "Install[key hidden]";
-    }
+/**
+ * An idempotent operation on the keys of all members of a cluster.
+ *
+ * @param key in base64
+ */
+public record KeyOperation(Type type, String key) {
+  /** What the members do with the key. */
+  public enum Type {
+    /** Adds the key to the keyring. */
+    INSTALL,
+    /** Makes the key primary. The members must already hold it. */
+    USE,
+    /** Removes the key. A member refuses to remove its primary key. */
+    REMOVE
   }
 
-  /** Makes the key primary. Members must hold it already. */
-  record Use(String key) implements KeyOperation {
-    @Override
-    public RpcKeys execute(RpcClient client) {
-      return client.useKey(key);
-    }
-
-    @Override
-    public String toString() {
-      return "Use[key hidden]";
-    }
+  /** Executes the operation through an agent, and waits for the responses of the members. */
+  RpcKeys execute(RpcClient client) {
+    return switch (type) {
+      case INSTALL -> client.installKey(key);
+      case USE -> client.useKey(key);
+      case REMOVE -> client.removeKey(key);
+    };
   }
 
-  /** Removes the key. A member refuses if it is its primary key. */
-  record Remove(String key) implements KeyOperation {
-    @Override
-    public RpcKeys execute(RpcClient client) {
-      return client.removeKey(key);
-    }
-
-    @Override
-    public String toString() {
-      return "Remove[key hidden]";
-    }
+  @Override
+  public String toString() {
+    return type + "[key hidden]";
   }
 }

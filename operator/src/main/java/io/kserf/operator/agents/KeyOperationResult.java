@@ -1,10 +1,10 @@
 package io.kserf.operator.agents;
 
+import io.kserf.operator.conditions.Listing;
 import io.kserf.rpc.RpcKeys;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -91,39 +91,19 @@ public record KeyOperationResult(
   }
 
   boolean isSameAs(KeyOperationResult other) {
-    return withoutTime().equals(other.withoutTime());
+    return other.equals(
+        new KeyOperationResult(other.askedAt, nodes, responses, errors, holders, users, messages));
   }
 
-  private KeyOperationResult withoutTime() {
-    return new KeyOperationResult(
-        Instant.EPOCH, nodes, responses, errors, holders, users, messages);
-  }
-
-  /** Which members failed and why, for users; empty if none did. */
+  /** Explains why the result is not unanimous. */
   public String errorSummary() {
-    if (isUnanimous()) {
-      return "";
-    }
+
     if (errors > 0 || !messages.isEmpty()) {
-      return firstMessages(messages);
+      var lines =
+          messages.entrySet().stream().map(it -> it.getKey() + " reports: " + it.getValue());
+      return Listing.ofFirst(5, lines.toList(), "; ");
     }
     return "%d of %d members did not answer".formatted(nodes - responses, nodes);
-  }
-
-  private static String firstMessages(Map<String, String> messages) {
-    int listed = 5;
-    var text = new StringBuilder();
-    messages.entrySet().stream()
-        .limit(listed)
-        .forEach(
-            message ->
-                text.append(text.isEmpty() ? "" : "; ")
-                    .append(message.getKey())
-                    .append(" says: ")
-                    .append(message.getValue()));
-    return messages.size() <= listed
-        ? text.toString()
-        : text.append(" and %d more".formatted(messages.size() - listed)).toString();
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Polls which keys the members of a cluster hold, and executes key operations, one at a time. A
@@ -54,8 +55,7 @@ public final class KeyringClient implements AutoCloseable {
   private final WakeSignal wakeSignal = new WakeSignal();
   private final Backoff backoff =
       new Backoff(MIN_SLOW_INTERVAL, MAX_INTERVAL, new SplittableRandom());
-  private final AtomicReference<Optional<KeyOperation>> nextOperation =
-      new AtomicReference<>(Optional.empty());
+  private final AtomicReference<@Nullable KeyOperation> nextOperation = new AtomicReference<>();
   private final Thread thread = RepeatedWork.thread("keyring", this::waitAndPoll);
 
   private volatile PollRate pollRate = PollRate.OFF;
@@ -96,7 +96,7 @@ public final class KeyringClient implements AutoCloseable {
 
   /** Sets the operation for the next tick. Replaces one that has not begun. */
   public void setNextOperation(Optional<KeyOperation> operation) {
-    nextOperation.set(operation);
+    nextOperation.set(operation.orElse(null));
   }
 
   @Override
@@ -106,9 +106,11 @@ public final class KeyringClient implements AutoCloseable {
 
   private void waitAndPoll() throws InterruptedException {
     var pause =
-        pollRate == PollRate.FAST
-            ? FAST_INTERVAL
-            : pollRate == PollRate.OFF ? MAX_INTERVAL : backoff.next();
+        switch (pollRate) {
+          case FAST -> FAST_INTERVAL;
+          case SLOW -> backoff.next();
+          case OFF -> MAX_INTERVAL;
+        };
     if (wakeSignal.await(pause)) {
       backoff.reset();
       if (pollRate == PollRate.SLOW && observation.keyUsage().isPresent()) {
@@ -122,14 +124,11 @@ public final class KeyringClient implements AutoCloseable {
 
   private void poll() {
     var previous = observation;
-    nextOperation
-        .getAndSet(Optional.empty())
-        .ifPresent(
-            operation ->
-                attempt(
-                    operation::execute,
-                    reply ->
-                        observation.withOutcome(new KeyringObservation.Outcome(operation, reply))));
+    if (nextOperation.getAndSet(null) instanceof KeyOperation operation) {
+      attempt(
+          operation::execute,
+          result -> observation.withOutcome(new KeyringObservation.Outcome(operation, result)));
+    }
     attempt(RpcClient::gatherKeys, observation::withKeyUsage);
     boolean isChanged = !observation.isSameAs(previous);
     if (isChanged) {

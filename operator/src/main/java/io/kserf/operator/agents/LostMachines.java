@@ -2,7 +2,7 @@ package io.kserf.operator.agents;
 
 import io.kserf.api.v1alpha1.members.ObservedFailureCause;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.MemberObservation;
 import java.util.Collection;
 import java.util.List;
@@ -15,8 +15,8 @@ final class LostMachines {
   private LostMachines() {}
 
   /** Those of the nodes whose machines at least one observer cannot reach. */
-  static List<String> suspected(Collection<String> nodes, List<AgentReport> reports) {
-    var views = AgentReport.views(reports);
+  static List<String> suspected(Collection<String> nodes, List<AgentView> views) {
+
     return nodes.stream()
         .filter(
             node ->
@@ -27,9 +27,9 @@ final class LostMachines {
   }
 
   /** Whether all other observers report the member as failed, and none reaches its machine. */
-  static boolean isGone(String node, List<AgentReport> reports) {
+  static boolean isGone(String node, List<AgentView> views) {
     var observations =
-        AgentReport.views(reports).stream()
+        views.stream()
             .filter(view -> !view.agent().equals(node))
             .flatMap(view -> view.of(node).stream())
             .toList();

@@ -120,17 +120,11 @@ public final class NodePortProber implements AutoCloseable {
     var probers =
         agents.get().stream().filter(agent -> !nodes.contains(agent.agent().name())).toList();
     var proberNames = probers.stream().map(agent -> agent.agent().name()).toList();
-    var requests =
-        probers.stream()
-            .map(
-                agent ->
-                    (Callable<RpcPortProbe>)
-                        () ->
-                            ask(
-                                agent,
-                                target,
-                                PortProbeResult.targets(nodes, proberNames, agent.agent().name())))
-            .toList();
+    var requests = new ArrayList<Callable<RpcPortProbe>>();
+    for (var agent : probers) {
+      var targets = PortProbeResult.targets(nodes, proberNames, agent.agent().name());
+      requests.add(() -> ask(agent, target, targets));
+    }
     try {
       return threads.invokeAll(requests, PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).stream()
           .filter(answer -> answer.state() == Future.State.SUCCESS)

@@ -1,7 +1,6 @@
 package io.kserf.operator.agents;
 
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -53,9 +52,9 @@ public record QueryProgress(
   }
 
   private SortedSet<String> without(Set<String> responded) {
-    var rest = new HashSet<>(expected);
+    var rest = new TreeSet<>(expected);
     rest.removeAll(responded);
-    return new TreeSet<>(rest);
+    return rest;
   }
 
   private static SortedSet<String> copy(SortedSet<String> names) {

@@ -9,6 +9,7 @@ import io.kserf.api.v1alpha1.cluster.IssuerRef;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.SecretCache;
 import io.kserf.operator.kubernetes.Secrets;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,51 +71,47 @@ final class CertManagerClient {
    */
   private record Request(Instant startedAt, CompletableFuture<Optional<Problem>> refusal) {}
 
-  /** Where a cluster's certificates come from. */
-  sealed interface Answer {}
-
-  /** The operator makes them. */
-  record SelfSigned() implements Answer {}
-
-  /** The contents of two TLS Secrets. */
-  record Issued(Map<String, String> agents, Map<String, String> operator) implements Answer {}
-
-  /** Nothing was issued yet. */
-  record Waiting(Problem problem) implements Answer {}
-
   CertManagerClient(SecretCache secrets, Clock clock) {
     this.secrets = secrets;
     this.clock = clock;
   }
 
-  /** Reads what was issued. */
-  Answer read(SerfCluster cluster, KubernetesClient client) {
-    var tls = cluster.getSpec().agent().tls();
-    if (tls == null) {
-      return new SelfSigned();
-    }
+  /**
+   * Reads the certificates that the SerfCluster's issuer has issued.
+   *
+   * @param current the certificates in use, from which the result continues
+   * @throws ProblemException if no usable certificates have been issued yet
+   */
+  ClusterCertificates read(
+      SerfCluster cluster, Optional<ClusterCertificates> current, KubernetesClient client) {
+    var issuer = Objects.requireNonNull(cluster.getSpec().agent().tls()).issuerRef();
     var refusal =
-        Optional.ofNullable(requests.get(key(cluster, tls.issuerRef())))
+        Optional.ofNullable(requests.get(key(cluster, issuer)))
             .flatMap(last -> last.refusal().getNow(Optional.of(REQUEST_PENDING)));
     if (refusal.filter(problem -> problem != REQUEST_PENDING).isPresent()) {
-      return new Waiting(refusal.get());
+      throw new ProblemException(refusal.get());
     }
-    var agents = ResourceNames.agentTls(cluster);
-    var operator = ResourceNames.operatorTls(cluster);
-    var agentsSecret = tlsSecret(cluster, agents, client);
-    var operatorSecret = tlsSecret(cluster, operator, client);
-    return agentsSecret.isPresent() && operatorSecret.isPresent()
-        ? new Issued(agentsSecret.get(), operatorSecret.get())
-        : new Waiting(
-            refusal.orElseGet(
-                () ->
-                    Problem.temporary(
-                        "CertificatesPending",
-                        "%s %s has not issued Certificate %s yet (kubectl describe certificate shows why)"
-                            .formatted(
-                                tls.issuerRef().kind(),
-                                tls.issuerRef().name(),
-                                agentsSecret.isPresent() ? operator : agents))));
+    var agentsName = ResourceNames.agentTls(cluster);
+    var operatorName = ResourceNames.operatorTls(cluster);
+    var agents = tlsSecret(cluster, agentsName, client);
+    var operator = tlsSecret(cluster, operatorName, client);
+    if (agents.isEmpty() || operator.isEmpty()) {
+      var message =
+          "%s %s has not issued Certificate %s yet: the status of that Certificate shows why"
+              .formatted(
+                  issuer.kind(), issuer.name(), agents.isEmpty() ? agentsName : operatorName);
+      throw new ProblemException(refusal.orElse(Problem.temporary("CertificatesPending", message)));
+    }
+    var unusable =
+        "the certificates in Secrets %s and %s cannot be used together: both need tls.crt, tls.key in PKCS#8, and the ca.crt of the same authority; the previous certificates stay in use"
+            .formatted(agentsName, operatorName);
+    return ClusterCertificates.externallyIssued(
+            current,
+            agents.get(),
+            operator.get(),
+            CertificateRotation.serverName(cluster),
+            clock.instant())
+        .orElseThrow(() -> ProblemException.temporary("CertificatesUnusable", unusable));
   }
 
   /**
@@ -159,23 +157,13 @@ final class CertManagerClient {
 
   private static Optional<Problem> requestCertificates(
       SerfCluster cluster, IssuerRef issuer, KubernetesClient client) {
-    var name = ResourceNames.nameOf(cluster);
-    var namespace = cluster.getMetadata().getNamespace();
+    var serverName = CertificateRotation.serverName(cluster);
+    var clientName = IssuedCertificates.operatorName(serverName);
     try {
       applyCertificate(
-          cluster,
-          ResourceNames.agentTls(cluster),
-          IssuedCertificates.serverName(name, namespace),
-          "server auth",
-          issuer,
-          client);
+          cluster, ResourceNames.agentTls(cluster), serverName, "server auth", issuer, client);
       applyCertificate(
-          cluster,
-          ResourceNames.operatorTls(cluster),
-          IssuedCertificates.operatorName(name, namespace),
-          "client auth",
-          issuer,
-          client);
+          cluster, ResourceNames.operatorTls(cluster), clientName, "client auth", issuer, client);
       return Optional.empty();
     } catch (KubernetesClientException e) {
       return Optional.of(
@@ -208,15 +196,6 @@ final class CertManagerClient {
           ApiServerErrors.of(e));
     }
     return Optional.empty();
-  }
-
-  static Problem unusable(SerfCluster cluster) {
-    return Problem.temporary(
-        "CertificatesUnusable",
-        "what cert-manager put into Secrets %s and %s cannot be used together: both need tls.crt,"
-                .formatted(ResourceNames.agentTls(cluster), ResourceNames.operatorTls(cluster))
-            + " tls.key in PKCS#8, and the ca.crt of one authority; the certificates from before"
-            + " stay in use");
   }
 
   private Optional<Map<String, String>> tlsSecret(
@@ -253,10 +232,7 @@ final class CertManagerClient {
         new GenericKubernetesResourceBuilder()
             .withApiVersion("cert-manager.io/v1")
             .withKind("Certificate")
-            .withMetadata(ResourceNames.meta(cluster, name))
-            .editMetadata()
-            .withOwnerReferences(ResourceNames.ownerReferenceTo(cluster))
-            .endMetadata()
+            .withMetadata(ResourceNames.ownedMeta(cluster, name))
             .addToAdditionalProperties("spec", spec)
             .build();
     client

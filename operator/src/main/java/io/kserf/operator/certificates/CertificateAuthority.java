@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -40,18 +41,6 @@ final class CertificateAuthority {
   private final CertificateWithKey identity;
   private final SecureRandom random;
 
-  /** What a certificate is for. */
-  enum Purpose {
-    SERVER(KeyPurposeId.id_kp_serverAuth),
-    CLIENT(KeyPurposeId.id_kp_clientAuth);
-
-    private final KeyPurposeId id;
-
-    Purpose(KeyPurposeId id) {
-      this.id = id;
-    }
-  }
-
   CertificateAuthority(CertificateWithKey identity, SecureRandom random) {
     this.identity = identity;
     this.random = random;
@@ -68,7 +57,8 @@ final class CertificateAuthority {
       builder.addExtension(
           Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
       return new CertificateAuthority(
-          new CertificateWithKey(List.of(signed(builder, keys)), keys.getPrivate()), random);
+          new CertificateWithKey(List.of(signed(builder, keys.getPrivate())), keys.getPrivate()),
+          random);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -84,7 +74,7 @@ final class CertificateAuthority {
    * @param dnsName the name that peers verify
    */
   CertificateWithKey issue(
-      String name, String dnsName, Purpose purpose, Instant now, Duration lifetime) {
+      String name, String dnsName, KeyPurposeId purpose, Instant now, Duration lifetime) {
     var keys = generateKeys(random);
     var issuer =
         X500Name.getInstance(identity.certificate().getSubjectX500Principal().getEncoded());
@@ -93,14 +83,12 @@ final class CertificateAuthority {
           builder(issuer, new X500Name("CN=" + name), keys.getPublic(), now, lifetime, random);
       builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
       builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-      builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purpose.id));
+      builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purpose));
       builder.addExtension(
           Extension.subjectAlternativeName,
           false,
           new GeneralNames(new GeneralName(GeneralName.dNSName, dnsName)));
-      var certificate =
-          signed(builder, new KeyPair(identity.certificate().getPublicKey(), identity.key()));
-      return new CertificateWithKey(List.of(certificate), keys.getPrivate());
+      return new CertificateWithKey(List.of(signed(builder, identity.key())), keys.getPrivate());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -132,9 +120,9 @@ final class CertificateAuthority {
         key);
   }
 
-  private static X509Certificate signed(JcaX509v3CertificateBuilder builder, KeyPair signer) {
+  private static X509Certificate signed(JcaX509v3CertificateBuilder builder, PrivateKey signer) {
     try {
-      var content = new JcaContentSignerBuilder("SHA256withECDSA").build(signer.getPrivate());
+      var content = new JcaContentSignerBuilder("SHA256withECDSA").build(signer);
       return new JcaX509CertificateConverter().getCertificate(builder.build(content));
     } catch (OperatorCreationException | GeneralSecurityException e) {
       throw new IllegalStateException("cannot sign a certificate", e);

@@ -1,12 +1,12 @@
 package io.kserf.operator.certificates;
 
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.connection.RpcCredentials;
 import io.kserf.operator.conditions.Listing;
 import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.kubernetes.ClusterCache;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.SecretCache;
@@ -16,7 +16,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,9 +95,9 @@ public final class CertificateRotation {
     var now = clock.instant();
     var secret = secrets.find(cluster, ResourceNames.certificates(cluster), client);
     var version = secret.map(it -> it.getMetadata().getResourceVersion()).orElse("");
-    var issuer = certManagerClient.read(cluster, client);
+    boolean hasIssuer = cluster.getSpec().agent().tls() != null;
     var cached = lastRead.get(cluster).filter(it -> it.isCurrent(version, request(cluster), now));
-    if (issuer instanceof CertManagerClient.SelfSigned && cached.isPresent()) {
+    if (!hasIssuer && cached.isPresent()) {
       return cached.get().certificateState();
     }
     var current =
@@ -106,35 +105,21 @@ public final class CertificateRotation {
             .flatMap(it -> ClusterCertificates.read(Secrets.texts(it), now))
             .or(() -> lastWritten.get(cluster));
     var name = serverName(cluster);
-    return switch (issuer) {
-      case CertManagerClient.SelfSigned() -> {
-        var own = ClusterCertificates.selfIssued(current, name, request(cluster), now, random);
-        var certificateState = new CertificateState(own, version, Optional.empty());
-        lastRead.put(cluster, new CachedState(version, request(cluster), now, certificateState));
-        yield certificateState;
-      }
-      case CertManagerClient.Issued(Map<String, String> agents, Map<String, String> operator) -> {
-        var issued = ClusterCertificates.externallyIssued(current, agents, operator, name, now);
-        yield new CertificateState(
-            issued.orElseGet(() -> currentOrSelfIssued(current, name, now)),
-            version,
-            issued.isPresent()
-                ? Optional.empty()
-                : Optional.of(CertManagerClient.unusable(cluster)));
-      }
-      case CertManagerClient.Waiting(Problem problem) ->
-          new CertificateState(
-              currentOrSelfIssued(current, name, now), version, Optional.of(problem));
-    };
-  }
-
-  /**
-   * Until the issuer answers, the cluster uses its own authority. The issuer's replaces it later,
-   * like any new authority.
-   */
-  private ClusterCertificates currentOrSelfIssued(
-      Optional<ClusterCertificates> current, String name, Instant now) {
-    return current.orElseGet(() -> ClusterCertificates.selfIssued(current, name, "", now, random));
+    if (!hasIssuer) {
+      var own = ClusterCertificates.selfIssued(current, name, request(cluster), now, random);
+      var state = new CertificateState(own, version, Optional.empty());
+      lastRead.put(cluster, new CachedState(version, request(cluster), now, state));
+      return state;
+    }
+    try {
+      return new CertificateState(
+          certManagerClient.read(cluster, current, client), version, Optional.empty());
+    } catch (ProblemException e) {
+      // Until the issuer answers, the cluster uses its own authority, which is replaced later.
+      var interim =
+          current.orElseGet(() -> ClusterCertificates.selfIssued(current, name, "", now, random));
+      return new CertificateState(interim, version, Optional.of(e.problem()));
+    }
   }
 
   /**
@@ -169,31 +154,21 @@ public final class CertificateRotation {
 
   private Optional<Problem> overdueStep(CertificateState current, List<String> waitingFor) {
     var since = current.certificates().since();
-    return waitingFor.isEmpty() || clock.instant().isBefore(since.plus(STEP_TIMEOUT))
-        ? Optional.empty()
-        : Optional.of(
-            Problem.temporary(
-                "AuthorityChangePending",
-                "a new certificate authority waits for %d agents: %s (each has to be reached, with"
-                        .formatted(
-                            waitingFor.size(), Listing.ofFirst(LISTED_NAMES, waitingFor, ", "))
-                    + " the files that its kubelet brings); until then the old one is trusted, too"));
+    if (waitingFor.isEmpty() || clock.instant().isBefore(since.plus(STEP_TIMEOUT))) {
+      return Optional.empty();
+    }
+    var message =
+        "a new certificate authority waits for %d agents: %s (each must be reachable and have the updated Secret); until then the old authority is also trusted"
+            .formatted(waitingFor.size(), Listing.ofFirst(LISTED_NAMES, waitingFor, ", "));
+    return Optional.of(Problem.temporary("AuthorityChangePending", message));
   }
 
   public void write(SerfCluster cluster, CertificateState next, KubernetesClient client) {
-    secrets.write(
-        cluster,
-        new SecretBuilder()
-            .withMetadata(ResourceNames.meta(cluster, ResourceNames.certificates(cluster)))
-            .editMetadata()
-            .withOwnerReferences(ResourceNames.ownerReferenceTo(cluster))
-            // If two operators write, one fails, and reads what the other has written.
-            .withResourceVersion(next.version().isEmpty() ? null : next.version())
-            .endMetadata()
-            .withType("Opaque")
-            .withData(Secrets.data(next.certificates().toData()))
-            .build(),
-        client);
+    var secret =
+        Secrets.owned(cluster, ResourceNames.certificates(cluster), next.certificates().toData());
+    // If two operators write at once, one of them fails and reads what the other has written.
+    secret.getMetadata().setResourceVersion(next.version().isEmpty() ? null : next.version());
+    secrets.write(cluster, secret, client);
     lastWritten.put(cluster, next.certificates());
   }
 
@@ -205,14 +180,12 @@ public final class CertificateRotation {
 
   /** The DNS name in the certificates of a cluster's agents. */
   public static String serverName(SerfCluster cluster) {
-    return IssuedCertificates.serverName(
-        ResourceNames.nameOf(cluster), cluster.getMetadata().getNamespace());
+    return "agents.%s.%s.kserf.io"
+        .formatted(ResourceNames.nameOf(cluster), cluster.getMetadata().getNamespace());
   }
 
   private static String request(SerfCluster cluster) {
-    return Optional.ofNullable(cluster.getMetadata().getAnnotations())
-        .flatMap(all -> Optional.ofNullable(all.get(RENEW_ANNOTATION)))
-        .orElse("");
+    return ResourceNames.annotation(cluster, RENEW_ANNOTATION);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.kserf.operator.certificates;
 
+import io.kserf.operator.agents.connection.RpcCredentials;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.DateTimeException;
@@ -47,16 +48,14 @@ public record ClusterCertificates(
 
   /** Reads the result of {@link #toData}; empty if it is damaged. */
   public static Optional<ClusterCertificates> read(Map<String, String> data, Instant now) {
+    var next = IssuedCertificates.read(data, NEXT_PREFIX);
+    var previous =
+        CertificateWithKey.parseCertificates(data.get(PREVIOUS_AUTHORITY)).stream().findFirst();
+    var request = data.getOrDefault(REQUEST, "");
     return IssuedCertificates.read(data, "")
         .map(
-            shown ->
-                new ClusterCertificates(
-                    shown,
-                    IssuedCertificates.read(data, NEXT_PREFIX),
-                    CertificateWithKey.parseCertificates(data.get(PREVIOUS_AUTHORITY)).stream()
-                        .findFirst(),
-                    data.getOrDefault(REQUEST, ""),
-                    since(data, now)));
+            presented ->
+                new ClusterCertificates(presented, next, previous, request, since(data, now)));
   }
 
   private static Instant since(Map<String, String> data, Instant now) {
@@ -121,14 +120,14 @@ public record ClusterCertificates(
     if (authority.isEmpty() || agentsPair.isEmpty() || operatorPair.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
-            new IssuedCertificates(authority.get(), null, agentsPair.get(), operatorPair.get()))
-        .filter(certificates -> certificates.areValid(serverName, now, Duration.ZERO))
-        .map(
-            certificates ->
-                current
-                    .map(previous -> previous.changeTo(certificates, serverName, now))
-                    .orElseGet(() -> first(certificates, "", now)));
+    var issued =
+        new IssuedCertificates(authority.get(), null, agentsPair.get(), operatorPair.get());
+    if (!issued.areValid(serverName, now, Duration.ZERO)) {
+      return Optional.empty();
+    }
+    return current
+        .map(previous -> previous.changeTo(issued, serverName, now))
+        .or(() -> Optional.of(first(issued, "", now)));
   }
 
   private ClusterCertificates withRequest(String value) {
@@ -177,18 +176,9 @@ public record ClusterCertificates(
 
   /** The next step, after all agents have given the {@link #proof}. */
   public ClusterCertificates nextStep(Instant now) {
-    return next.map(
-            certificates ->
-                new ClusterCertificates(
-                    certificates,
-                    Optional.empty(),
-                    Optional.of(presented.authority()),
-                    request,
-                    now))
-        .orElseGet(
-            () ->
-                new ClusterCertificates(
-                    presented, Optional.empty(), Optional.empty(), request, now));
+    var replaced = next.map(_ -> presented.authority());
+    return new ClusterCertificates(
+        next.orElse(presented), Optional.empty(), replaced, request, now);
   }
 
   /** In words, for a log. */
@@ -239,5 +229,10 @@ public record ClusterCertificates(
 
   public String operatorKey() {
     return presented.operator().keyPem();
+  }
+
+  /** The credentials with which the operator connects to the agents. */
+  public RpcCredentials credentials(String token, String serverName) {
+    return new RpcCredentials(token, trusted(), operatorCertificate(), operatorKey(), serverName);
   }
 }

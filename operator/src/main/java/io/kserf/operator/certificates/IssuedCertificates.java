@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,14 +40,9 @@ public record IssuedCertificates(
 
   private static final int NAME_BYTES = 4;
 
-  /** The DNS name in the certificates of a cluster's agents. */
-  public static String serverName(String cluster, String namespace) {
-    return "agents.%s.%s.kserf.io".formatted(cluster, namespace);
-  }
-
   /** The name in the operator's certificate for a cluster. */
-  public static String operatorName(String cluster, String namespace) {
-    return "operator." + serverName(cluster, namespace);
+  static String operatorName(String serverName) {
+    return "operator." + serverName;
   }
 
   /** Certificates of a new authority. */
@@ -73,7 +68,8 @@ public record IssuedCertificates(
 
   /** Whether both certificates are valid now and stay valid for this long. */
   boolean areValid(String serverName, Instant now, Duration atLeast) {
-    return agentsAreValid(serverName, now, atLeast) && operatorIsValid(serverName, now, atLeast);
+    return isValid(agents, serverName, now, atLeast)
+        && isValid(operator, operatorName(serverName), now, atLeast);
   }
 
   /** The same authority, with new certificates in place of those that expire soon. */
@@ -87,10 +83,10 @@ public record IssuedCertificates(
     return new IssuedCertificates(
         authority,
         signer,
-        agentsAreValid(serverName, now, minLifetime)
+        isValid(agents, serverName, now, minLifetime)
             ? agents
             : issueForAgents(issuer, serverName, now),
-        operatorIsValid(serverName, now, minLifetime)
+        isValid(operator, operatorName(serverName), now, minLifetime)
             ? operator
             : issueForOperator(issuer, serverName, now));
   }
@@ -106,14 +102,6 @@ public record IssuedCertificates(
     return authority.equals(other.authority);
   }
 
-  private boolean agentsAreValid(String serverName, Instant now, Duration atLeast) {
-    return isValid(agents, serverName, now, atLeast);
-  }
-
-  private boolean operatorIsValid(String serverName, Instant now, Duration atLeast) {
-    return isValid(operator, "operator." + serverName, now, atLeast);
-  }
-
   private boolean isValid(
       CertificateWithKey certificate, String dnsName, Instant now, Duration atLeast) {
     return certificate.isValidFor(now, atLeast)
@@ -124,17 +112,13 @@ public record IssuedCertificates(
   private static CertificateWithKey issueForAgents(
       CertificateAuthority authority, String serverName, Instant now) {
     return authority.issue(
-        "kserf agents", serverName, CertificateAuthority.Purpose.SERVER, now, LIFETIME);
+        "kserf agents", serverName, KeyPurposeId.id_kp_serverAuth, now, LIFETIME);
   }
 
   private static CertificateWithKey issueForOperator(
       CertificateAuthority authority, String serverName, Instant now) {
     return authority.issue(
-        "kserf operator",
-        "operator." + serverName,
-        CertificateAuthority.Purpose.CLIENT,
-        now,
-        LIFETIME);
+        "kserf operator", operatorName(serverName), KeyPurposeId.id_kp_clientAuth, now, LIFETIME);
   }
 
   /** Empty if a part of it is missing or damaged. */
@@ -162,9 +146,7 @@ public record IssuedCertificates(
   void write(Map<String, String> data, String prefix) {
     data.put(prefix + "ca.crt", CertificateWithKey.toPem(List.of(authority)));
     if (signer != null) {
-      data.put(
-          prefix + AUTHORITY_KEY,
-          new CertificateWithKey(List.of(authority), Objects.requireNonNull(signer)).keyPem());
+      data.put(prefix + AUTHORITY_KEY, new CertificateWithKey(List.of(authority), signer).keyPem());
     }
     put(data, prefix + "agents", agents);
     put(data, prefix + "operator", operator);

@@ -1,5 +1,8 @@
 package io.kserf.operator.cluster;
 
+import static io.kserf.operator.cluster.status.ClusterStatusFactory.CONVERGED;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
@@ -14,7 +17,7 @@ import io.kserf.operator.cluster.status.DegradedReasons;
 import io.kserf.operator.cluster.status.StatusWriter;
 import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.conditions.Problem;
-import io.kserf.operator.encryption.GossipKeyring;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.encryption.UserKeyring;
 import io.kserf.operator.external.ClusterSpectator;
 import io.kserf.operator.external.SpectatorEventSource;
@@ -54,18 +57,18 @@ final class ExternalClusterReconciler {
 
   UpdateControl<SerfCluster> reconcile(
       SerfCluster cluster, ExternalCluster external, Context<SerfCluster> context) {
-    var followed = follow(cluster, external, context);
+    var keyringProblem = follow(cluster, external, context.getClient());
     if (EventSources.isDeleted(cluster, context)) {
       spectators.onResourceDeleted(cluster);
       return UpdateControl.noUpdate();
     }
-    var view = followed.spectator().map(ClusterSpectator::view).orElseGet(ClusterView::unknown);
+    var spectator = context.getSecondaryResource(ClusterSpectator.class);
+    var view = spectator.map(ClusterSpectator::view).orElseGet(ClusterView::unknown);
     var outage =
-        followed
-            .spectator()
+        spectator
             .flatMap(ClusterSpectator::outage)
             .map(why -> Problem.temporary("NoMemberAnswers", why));
-    var problem = followed.keyringProblem().or(() -> outage);
+    var problem = keyringProblem.or(() -> outage);
     if (view.isUnknown() && problem.isEmpty()) {
       // The first member has not answered yet.
       return UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(RECHECK_INTERVAL);
@@ -73,39 +76,24 @@ final class ExternalClusterReconciler {
     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     var memberList = MemberList.merge(MemberSliceStore.read(context), view, NO_NODES, now);
     boolean isAnswering = !view.isUnknown() && outage.isEmpty();
-    return statusWriter.write(
-        cluster,
-        memberList,
-        status(
-            cluster,
-            memberList,
-            isAnswering,
-            followed.spectator().flatMap(ClusterSpectator::comparison),
-            problem,
-            now),
-        RECHECK_INTERVAL,
-        context);
+    var comparison = spectator.flatMap(ClusterSpectator::comparison);
+    var status = status(cluster, memberList, isAnswering, comparison, problem, now);
+    return statusWriter.write(cluster, memberList, status, RECHECK_INTERVAL, context);
   }
 
-  private record Followed(Optional<ClusterSpectator> spectator, Optional<Problem> keyringProblem) {}
-
-  private Followed follow(
-      SerfCluster cluster, ExternalCluster external, Context<SerfCluster> context) {
-    var secret = external.secretRef();
-    if (secret == null) {
-      return new Followed(
-          Optional.of(spectators.follow(cluster, external, Optional.empty())), Optional.empty());
+  /** Starts or updates the spectator, and returns the problem with its keys, if there is one. */
+  private Optional<Problem> follow(
+      SerfCluster cluster, ExternalCluster external, KubernetesClient client) {
+    try {
+      var keyring =
+          Optional.ofNullable(external.secretRef())
+              .map(ref -> UserKeyring.read(cluster, "spec.external.secretRef", ref, client));
+      spectators.follow(cluster, external, keyring);
+      return Optional.empty();
+    } catch (ProblemException e) {
+      // A running spectator keeps its keys, which may still be valid.
+      return Optional.of(e.problem());
     }
-    return switch (UserKeyring.read(
-        cluster, "spec.external.secretRef", secret, context.getClient())) {
-      case UserKeyring.Keys(GossipKeyring keyring) ->
-          new Followed(
-              Optional.of(spectators.follow(cluster, external, Optional.of(keyring))),
-              Optional.empty());
-      // The previous keys may still be right.
-      case UserKeyring.Missing(Problem why) ->
-          new Followed(context.getSecondaryResource(ClusterSpectator.class), Optional.of(why));
-    };
   }
 
   private static SerfClusterStatus status(
@@ -125,23 +113,14 @@ final class ExternalClusterReconciler {
     } else {
       conditions.setNotReady(problem.orElseThrow());
     }
-    comparison.ifPresentOrElse(
-        views ->
-            conditions.set(
-                ClusterStatusFactory.CONVERGED,
-                views.isUnanimous(),
-                views.isUnanimous() ? "Converged" : "ViewsDiffer",
-                String.join("; ", views.lines())),
-        () ->
-            conditions.setUnknown(
-                ClusterStatusFactory.CONVERGED, "NotCompared", "not all members were asked yet"));
-    problem
-        .or(() -> DegradedReasons.failedExternalMembers(memberList))
-        .ifPresentOrElse(
-            why -> conditions.setTrue(ClusterStatusFactory.DEGRADED, why.reason(), why.message()),
-            () ->
-                conditions.setFalse(
-                    ClusterStatusFactory.DEGRADED, "AsExpected", "no problems were found"));
+    if (comparison.orElse(null) instanceof ViewComparison views) {
+      var reason = views.isUnanimous() ? "Converged" : "ViewsDiffer";
+      conditions.set(CONVERGED, views.isUnanimous(), reason, String.join("; ", views.lines()));
+    } else {
+      conditions.setUnknown(CONVERGED, "NotCompared", "the members have not been compared yet");
+    }
+    var degraded = problem.or(() -> DegradedReasons.failedExternalMembers(memberList));
+    ClusterStatusFactory.addDegraded(conditions, degraded.stream().toList());
     return ClusterStatusFactory.builder(memberList, conditions.list())
         .observedGeneration(generation)
         .build();

@@ -15,11 +15,9 @@ import io.kserf.api.v1alpha1.cluster.SerfClusterStatusBuilder;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.agents.connection.AgentReport;
-import io.kserf.operator.agents.connection.RpcCredentials;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.certificates.CertificateRotation;
 import io.kserf.operator.certificates.CertificateRotation.CertificateState;
-import io.kserf.operator.certificates.ClusterCertificates;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.members.MemberSliceStore;
 import io.kserf.operator.cluster.members.MembershipEventRecorder;
@@ -46,7 +44,7 @@ import io.kserf.operator.config.OperatorSettings;
 import io.kserf.operator.encryption.KeySecretPoller;
 import io.kserf.operator.encryption.KeyringResolver;
 import io.kserf.operator.encryption.KeyringState;
-import io.kserf.operator.kubernetes.CrdVersionCheck;
+import io.kserf.operator.kubernetes.EventRecorder;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.SecretCache;
 import io.kserf.operator.kubernetes.StatusPatcher;
@@ -66,7 +64,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 
 /**
  * Keeps a SerfCluster's agents running in one cluster, and reports their view in its status. Runs
@@ -98,7 +95,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final RejectedWrites rejectedWrites = new RejectedWrites(System::nanoTime);
   private final StatusWriter statusWriter;
   private final KeyringPlanExecutor keyringPlanExecutor;
-  private final CrdVersionCheck crdVersionCheck;
+
   private final ScriptFailures scriptFailures;
   private final ExternalClusterReconciler externalClusterReconciler;
 
@@ -114,11 +111,11 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     this.nodes = nodes;
     this.clock = clock;
     this.statusPatcher = new StatusPatcher<>(SerfCluster::new, clock);
-    var membershipEventRecorder = new MembershipEventRecorder(settings.instance());
-    this.statusWriter = new StatusWriter(statusPatcher, membershipEventRecorder);
-    this.keyringPlanExecutor = new KeyringPlanExecutor(membershipEventRecorder);
-    this.scriptFailures = new ScriptFailures(settings.instance());
-    this.crdVersionCheck = new CrdVersionCheck(clock);
+    var events = new EventRecorder(settings.instance());
+    this.statusWriter = new StatusWriter(statusPatcher, new MembershipEventRecorder(events));
+    this.keyringPlanExecutor = new KeyringPlanExecutor(events);
+    this.scriptFailures = new ScriptFailures(events);
+
     this.externalClusterReconciler = new ExternalClusterReconciler(statusWriter, clock);
     this.secrets = new SecretCache(clock);
     this.rpcTokenProvider = new RpcTokenProvider(secrets, random);
@@ -162,25 +159,18 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     var keyPlans =
         KeyringPlanExecutor.plans(observed, memberList, !plan.rollout().isComplete(), settings);
     var status = ClusterStatusFactory.of(observed, plan, keyPlans, memberList);
-    if (!cluster.getSpec().suspend()) {
+    if (cluster.getSpec().suspend()) {
+      connections.keyringClient().setNextOperation(Optional.empty());
+    } else {
       if (rejectedWrites.tryApply(
           cluster, () -> applySecrets(observed, keyPlans, memberList, connections, context))) {
-        rejectedWrites.tryApply(
-            cluster,
-            () -> {
-              apply(observed, context);
-              replaceAgents(observed, plan, context);
-            });
+        rejectedWrites.tryApply(cluster, () -> applyWorkload(observed, plan, context));
       } else {
         status = withPreviousKeys(status, cluster);
       }
-      connections.submit(
-          Stream.concat(
-                  plan.commands().stream(),
-                  KeyringPlanExecutor.commands(observed, keyPlans).stream())
-              .toList());
-    } else {
-      connections.keyringClient().setNextOperation(Optional.empty());
+      var commands = new ArrayList<>(plan.commands());
+      commands.addAll(KeyringPlanExecutor.commands(observed, keyPlans));
+      connections.commands().submit(commands);
     }
     scriptFailures.record(cluster, observed.scriptProblems(), context.getClient());
     return statusWriter.write(
@@ -207,7 +197,6 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     }
     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     ApiServerErrors.missingRight(failure)
-        .or(() -> crdVersionCheck.problem(context.getClient()))
         .map(problem -> ClusterStatusFactory.failed(cluster, problem, now))
         .ifPresent(status -> statusPatcher.write(cluster, status, settings.resync(), context));
     return ErrorStatusUpdateControl.defaultErrorProcessing();
@@ -278,11 +267,12 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
             .filter(node -> ClusterNode.isControlPlane(node.labels()))
             .map(ClusterNode::name)
             .toList());
+    var certificates = resources.certificates().certificates();
+    var serverName = CertificateRotation.serverName(resources.cluster());
     connections.update(
         resources.pods().stream().flatMap(pod -> pod.endpoint().stream()).toList(),
         NodeMetadata.zonesOf(resources.nodes()),
-        rpcCredentials(
-            resources.cluster(), resources.credentials(), resources.certificates().certificates()));
+        certificates.credentials(resources.credentials().token(), serverName));
   }
 
   /** Writes nothing. */
@@ -306,33 +296,23 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         .view(view)
         .disputed(connections.disagreements().lasting(view.disputed(), clock.instant()))
         .rttEstimates(connections.rttEstimates())
-        .commandFailures(connections.commandFailures())
+        .commandFailures(connections.commands().failures())
         .scriptProblems(ScriptFailures.of(connections.scriptProblems()))
         .blockedPaths(connections.blockedPaths())
         .credentials(resources.credentials())
         .keys(resources.keys())
         .encryptionAcknowledgements(
-            EncryptionAcknowledgements.of(resources.keys(), resources.pods(), connections))
+            EncryptionAcknowledgements.of(
+                resources.keys(), resources.pods(), connections.commands()))
         .keyringObservation(connections.keyringClient().observation())
         .certificates(certificates)
         .conflictingObjects(owned.conflictingObjects(cluster, context))
         .rejectedWrite(rejectedWrites.lastProblem(cluster))
         .portConflict(
             PortConflict.of(cluster, context.getPrimaryCache().list(), resources.allNodes()))
-        .outdatedCrds(crdVersionCheck.problem(context.getClient()))
         .seeds(SeedList.of(cluster, resources.nodes(), knownMembers))
         .knownMembers(knownMembers)
         .build();
-  }
-
-  private static RpcCredentials rpcCredentials(
-      SerfCluster cluster, AgentCredentials credentials, ClusterCertificates certificates) {
-    return new RpcCredentials(
-        credentials.token(),
-        certificates.trusted(),
-        certificates.operatorCertificate(),
-        certificates.operatorKey(),
-        CertificateRotation.serverName(cluster));
   }
 
   /** Writes certificates and keys to their Secrets before any agent gets them. */
@@ -356,27 +336,17 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         .build();
   }
 
-  private void apply(ObservedState observed, Context<SerfCluster> context) {
-    if (observed.credentials().problem().isEmpty()) {
-      owned.apply(
-          new DesiredState(
-              observed.cluster(),
-              settings.agentImage(),
-              observed.credentials(),
-              observed.certificates().certificates(),
-              observed.seeds()),
-          observed.conflictingObjects(),
-          context);
-    }
-  }
-
-  private static void replaceAgents(
-      ObservedState observed, AgentPlan plan, Context<SerfCluster> context) {
+  private void applyWorkload(ObservedState observed, AgentPlan plan, Context<SerfCluster> context) {
     if (observed.credentials().problem().isPresent()) {
       return;
     }
-    var pods =
-        context.getClient().pods().inNamespace(observed.cluster().getMetadata().getNamespace());
+    var cluster = observed.cluster();
+    var certificates = observed.certificates().certificates();
+    var desired =
+        new DesiredState(
+            cluster, settings.agentImage(), observed.credentials(), certificates, observed.seeds());
+    owned.apply(desired, observed.conflictingObjects(), context);
+    var pods = context.getClient().pods().inNamespace(cluster.getMetadata().getNamespace());
     plan.rollout().podsToDelete().forEach(pod -> pods.withName(pod).delete());
   }
 
@@ -387,12 +357,10 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     sources.addAll(owned.eventSources(context));
     sources.addAll(EventSources.podSources(context));
     sources.addAll(MemberSliceStore.sources(context));
-    sources.addAll(
-        List.of(
-            EventSources.nodeSource(nodes, context),
-            KeySecretPoller.source(context),
-            externalClusterReconciler.eventSource(),
-            agents));
+    sources.add(EventSources.nodeSource(nodes, context));
+    sources.add(KeySecretPoller.source(context));
+    sources.add(externalClusterReconciler.eventSource());
+    sources.add(agents);
     return sources;
   }
 }

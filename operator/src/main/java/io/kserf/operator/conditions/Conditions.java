@@ -91,7 +91,7 @@ public final class Conditions {
     return List.copyOf(conditions);
   }
 
-  private Conditions set(String type, Condition.Status status, String reason, String message) {
+  public Conditions set(String type, Condition.Status status, String reason, String message) {
     var since =
         previous.stream()
             .filter(condition -> condition.type().equals(type))

@@ -5,7 +5,6 @@ import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 import io.kserf.operator.kubernetes.Json;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,11 +35,9 @@ public record EncryptionStage(Step step, boolean settled, Instant since) {
   private static Optional<EncryptionStage> of(JsonNode json) {
     try {
       var since = Instant.parse(json.path("since").asText());
-      return Arrays.stream(Step.values())
-          .filter(step -> step.name().equals(json.path("step").asText()))
-          .map(step -> new EncryptionStage(step, json.path("settled").asBoolean(), since))
-          .findFirst();
-    } catch (DateTimeParseException e) {
+      var step = Step.valueOf(json.path("step").asText());
+      return Optional.of(new EncryptionStage(step, json.path("settled").asBoolean(), since));
+    } catch (DateTimeParseException | IllegalArgumentException e) {
       return Optional.empty();
     }
   }

@@ -3,13 +3,13 @@ package io.kserf.operator.encryption;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.Json;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -56,7 +56,8 @@ public record GossipKeyring(List<String> keys) {
     return Json.read(text)
         .filter(JsonNode::isArray)
         .filter(list -> !list.isEmpty() && list.size() <= MAX_KEYS)
-        .flatMap(GossipKeyring::keysIn)
+        .filter(list -> list.valueStream().allMatch(key -> key.isTextual() && isKey(key.asText())))
+        .map(list -> list.valueStream().map(JsonNode::asText).toList())
         .map(GossipKeyring::new);
   }
 
@@ -70,13 +71,7 @@ public record GossipKeyring(List<String> keys) {
     return keys.stream()
         .filter(key -> fingerprint(key).equals(primary))
         .findFirst()
-        .map(
-            first -> {
-              var others = keys.stream().filter(key -> !key.equals(first)).sorted().toList();
-              var all = new ArrayList<>(List.of(first));
-              all.addAll(others);
-              return new GossipKeyring(all);
-            });
+        .map(first -> new GossipKeyring(List.of(first)).plus(new TreeSet<>(keys)));
   }
 
   public String primary() {
@@ -122,17 +117,6 @@ public record GossipKeyring(List<String> keys) {
 
   public static String fingerprint(String key) {
     return "sha256:" + Digest.of(Base64.getDecoder().decode(key));
-  }
-
-  private static Optional<List<String>> keysIn(JsonNode list) {
-    var keys = new ArrayList<String>();
-    for (var key : list) {
-      if (!key.isTextual() || !isKey(key.textValue())) {
-        return Optional.empty();
-      }
-      keys.add(key.textValue());
-    }
-    return Optional.of(keys);
   }
 
   public static boolean isKey(String text) {

@@ -3,33 +3,16 @@ package io.kserf.operator.encryption;
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 
 /** A change of a cluster's keys, for users. Shows only fingerprints. */
-public record KeyRotationEvent(Kind kind, String text) {
-  /** Kinds of changes; each is the reason of a Kubernetes Event. */
-  public enum Kind {
-    STARTED("KeyRotationStarted"),
-    FINISHED("KeyRotationFinished"),
-    ROLLED_BACK("KeyRotationRolledBack"),
-    MIGRATION_STARTED("EncryptionChangeStarted"),
-    MIGRATED("EncryptionChanged");
+public record KeyRotationEvent(String reason, String text) {
+  private static final String ROLLED_BACK = "KeyRotationRolledBack";
 
-    private final String reason;
-
-    Kind(String reason) {
-      this.reason = reason;
-    }
-
-    public String reason() {
-      return reason;
-    }
-
-    public boolean isWarning() {
-      return this == ROLLED_BACK;
-    }
+  public boolean isWarning() {
+    return reason.equals(ROLLED_BACK);
   }
 
   public static KeyRotationEvent started(ManagedKeyring next) {
     return new KeyRotationEvent(
-        Kind.STARTED,
+        "KeyRotationStarted",
         next.changesPrimary()
             ? "members are to encrypt with %s instead of %s"
                 .formatted(next.target().fingerprint(), next.rotationState().before().getFirst())
@@ -40,19 +23,19 @@ public record KeyRotationEvent(Kind kind, String text) {
   /** For a key change that has succeeded. */
   public static KeyRotationEvent finished(ManagedKeyring next) {
     return new KeyRotationEvent(
-        Kind.FINISHED, "all members encrypt with " + next.keyring().fingerprint());
+        "KeyRotationFinished", "all members encrypt with " + next.keyring().fingerprint());
   }
 
   public static KeyRotationEvent rolledBack(ManagedKeyring next) {
     return new KeyRotationEvent(
-        Kind.ROLLED_BACK,
+        ROLLED_BACK,
         "members encrypt with %s again: %s"
             .formatted(next.target().fingerprint(), next.rotationState().refusal()));
   }
 
   static KeyRotationEvent migrationStarted(Step goal) {
     return new KeyRotationEvent(
-        Kind.MIGRATION_STARTED,
+        "EncryptionChangeStarted",
         goal == Step.CLEAR
             ? "agents are to send gossip in clear, one step after another"
             : "agents are to encrypt gossip, one step after another");
@@ -60,7 +43,7 @@ public record KeyRotationEvent(Kind kind, String text) {
 
   static KeyRotationEvent migrated(Step goal) {
     return new KeyRotationEvent(
-        Kind.MIGRATED,
+        "EncryptionChanged",
         goal == Step.CLEAR
             ? "all agents send gossip in clear, and their keys are gone"
             : "all agents accept encrypted gossip only");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
+@RecordBuilder
 public record KeyRotationState(
     List<String> target,
     List<String> before,
@@ -38,7 +40,8 @@ public record KeyRotationState(
     @Nullable Instant since,
     @Nullable Instant written,
     @Nullable Instant rotated,
-    String request) {
+    String request)
+    implements KeyRotationStateBuilder.With {
   /** The annotation that stores it. */
   public static final String ANNOTATION = "kserf.io/key-rotation";
 
@@ -56,8 +59,7 @@ public record KeyRotationState(
   }
 
   public static KeyRotationState empty() {
-    return new KeyRotationState(
-        List.of(), List.of(), List.of(), "", false, null, null, null, null, "");
+    return KeyRotationStateBuilder.builder().build();
   }
 
   /** If the text is malformed, no change is under way. */
@@ -80,36 +82,7 @@ public record KeyRotationState(
   /** The same state with another target. */
   public KeyRotationState withTarget(
       List<String> target, List<String> before, List<String> refused, String refusal) {
-    return new KeyRotationState(
-        target, before, refused, refusal, mixed, begun, since, written, rotated, request);
-  }
-
-  /**
-   * The same state in another step. {@code written} is when the keys in the Secret last changed.
-   */
-  public KeyRotationState withStep(@Nullable Instant since, @Nullable Instant written) {
-    return new KeyRotationState(
-        target, before, refused, refusal, mixed, begun, since, written, rotated, request);
-  }
-
-  public KeyRotationState withMixed(boolean mixed) {
-    return new KeyRotationState(
-        target, before, refused, refusal, mixed, begun, since, written, rotated, request);
-  }
-
-  public KeyRotationState withBegin(Instant now, String request) {
-    return new KeyRotationState(
-        target, before, refused, refusal, mixed, now, since, written, rotated, request);
-  }
-
-  public KeyRotationState withRequest(String request) {
-    return new KeyRotationState(
-        target, before, refused, refusal, mixed, begun, since, written, rotated, request);
-  }
-
-  public KeyRotationState withRotated(Instant now) {
-    return new KeyRotationState(
-        target, before, refused, refusal, mixed, begun, since, written, now, request);
+    return with().target(target).before(before).refused(refused).refusal(refusal).build();
   }
 
   public Instant writtenAt() {

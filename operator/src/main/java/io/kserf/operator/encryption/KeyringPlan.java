@@ -3,12 +3,15 @@ package io.kserf.operator.encryption;
 import io.kserf.api.v1alpha1.cluster.KeyRotation.Phase;
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.operator.agents.KeyOperation;
+import io.kserf.operator.agents.KeyOperation.Type;
 import io.kserf.operator.agents.KeyOperationResult;
 import io.kserf.operator.agents.KeyringObservation;
 import io.kserf.operator.agents.NoReachableAgentException;
+import io.kserf.operator.conditions.Listing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -93,8 +96,8 @@ public record KeyringPlan(
   /** The next step in this situation. */
   public static KeyringPlan of(Situation situation) {
     if (situation.observation().keyUsage().isEmpty()) {
-      return waiting(
-          situation,
+      return nothingToDo(
+          phaseOf(situation, storedPhase(situation.managed())),
           Condition.Status.UNKNOWN,
           NoReachableAgentException.REASON,
           "no agent reports which keys members hold: "
@@ -114,12 +117,12 @@ public record KeyringPlan(
     var missingKey = situation.missingKey(target);
     if (missingKey.isPresent()) {
       return repeatOrRollBack(
-          situation, Phase.INSTALLING, new KeyOperation.Install(missingKey.get()));
+          situation, Phase.INSTALLING, new KeyOperation(Type.INSTALL, missingKey.get()));
     }
     var keyUsage = situation.currentKeyUsage().orElseThrow();
     boolean isTargetPrimaryWritten = managed.keyring().primary().equals(target.primary());
     if (isTargetPrimaryWritten && !situation.allUse(target.primary())) {
-      return repeatOrRollBack(situation, Phase.USING, new KeyOperation.Use(target.primary()));
+      return repeatOrRollBack(situation, Phase.USING, new KeyOperation(Type.USE, target.primary()));
     }
     var phase = isTargetPrimaryWritten ? Phase.USING : Phase.INSTALLING;
     if (!situation.isAfterMount(keyUsage.askedAt())) {
@@ -136,7 +139,7 @@ public record KeyringPlan(
           phase,
           "WaitingForMembers",
           "%s failed and could not rejoin a cluster with another key: start it again, or give it up with kserf force-leave"
-              .formatted(String.join(", ", situation.failedExternalMembers())));
+              .formatted(Listing.ofFirst(5, situation.failedExternalMembers(), ", ")));
     }
     if (!isTargetPrimaryWritten) {
       return writing(situation, managed.withPrimary(situation.now()), Optional.empty());
@@ -152,7 +155,7 @@ public record KeyringPlan(
   private static KeyringPlan repeatOrRollBack(
       Situation situation, Phase phase, KeyOperation operation) {
     if (situation.isStuck(operation)) {
-      var next = situation.managed().rolledBack(failure(situation, operation), situation.now());
+      var next = situation.managed().rolledBack(progress(situation, operation), situation.now());
       return writing(situation, next, Optional.of(KeyRotationEvent.rolledBack(next)));
     }
     return rotating(situation, phase, operation);
@@ -165,20 +168,20 @@ public record KeyringPlan(
   private static KeyringPlan settled(Situation situation) {
     var managed = situation.managed();
     var keyring = managed.keyring();
-    var phase = managed.retired().isEmpty() ? Phase.IDLE : Phase.REMOVING;
+    var phase = storedPhase(managed);
     var keyUsage = situation.observation().keyUsage().orElseThrow();
     var missingKey = keyring.keys().stream().filter(keyUsage::someLack).findFirst();
     if (missingKey.isPresent()) {
-      var operation = new KeyOperation.Install(missingKey.get());
+      var operation = new KeyOperation(Type.INSTALL, missingKey.get());
       return withOperation(
-          situation, phase, "MembersLackKeys", failure(situation, operation), operation);
+          situation, phase, "MembersLackKeys", progress(situation, operation), operation);
     }
-    var use = new KeyOperation.Use(keyring.primary());
+    var use = new KeyOperation(Type.USE, keyring.primary());
     if (keyUsage.someDoNotUse(keyring.primary())) {
-      return withOperation(situation, phase, "NotConfirmed", failure(situation, use), use);
+      return withOperation(situation, phase, "NotConfirmed", progress(situation, use), use);
     }
     if (!keyUsage.isUnanimous()) {
-      return waiting(situation, phase, "NotConfirmed", failure(situation, use));
+      return waiting(situation, phase, "NotConfirmed", progress(situation, use));
     }
     if (managed.retired().isEmpty()) {
       return idle(managed, keyUsage);
@@ -190,7 +193,7 @@ public record KeyringPlan(
     var retiredKey =
         managed.retired().stream().filter(key -> keyUsage.holders(key) > 0).findFirst();
     if (retiredKey.isPresent()) {
-      return rotating(situation, Phase.REMOVING, new KeyOperation.Remove(retiredKey.get()));
+      return rotating(situation, Phase.REMOVING, new KeyOperation(Type.REMOVE, retiredKey.get()));
     }
     if (!situation.failedExternalMembers().isEmpty()) {
       return waiting(
@@ -198,7 +201,7 @@ public record KeyringPlan(
           Phase.REMOVING,
           "WaitingForMembers",
           "%s failed and may come back with the old key"
-              .formatted(String.join(", ", situation.failedExternalMembers())));
+              .formatted(Listing.ofFirst(5, situation.failedExternalMembers(), ", ")));
     }
     return situation.isAfterMount(keyUsage.askedAt())
         ? writing(situation, managed.withoutRetired(), Optional.empty())
@@ -225,15 +228,13 @@ public record KeyringPlan(
           "RolledBack",
           managed.rotationState().refusal() + "; " + allEncrypt);
     }
-    return nothingToDo(
-        Phase.IDLE,
-        Condition.Status.TRUE,
-        unknownKeys.isEmpty() ? "Synced" : "UnknownKeys",
-        unknownKeys.isEmpty()
-            ? allEncrypt
-            : allEncrypt
-                + "; some also hold keys that are not the operator's and are left alone: "
-                + String.join(", ", unknownKeys));
+    if (unknownKeys.isEmpty()) {
+      return nothingToDo(Phase.IDLE, Condition.Status.TRUE, "Synced", allEncrypt);
+    }
+    var others =
+        "; some also hold keys that the operator does not manage: "
+            + String.join(", ", unknownKeys);
+    return nothingToDo(Phase.IDLE, Condition.Status.TRUE, "UnknownKeys", allEncrypt + others);
   }
 
   private static KeyringPlan rotating(Situation situation, Phase phase, KeyOperation operation) {
@@ -270,17 +271,13 @@ public record KeyringPlan(
     return nothingToDo(phaseOf(situation, phase), Condition.Status.FALSE, reason, message);
   }
 
-  private static KeyringPlan waiting(
-      Situation situation, Condition.Status synced, String reason, String message) {
-    var managed = situation.managed();
-    var phase =
-        managed.isSettled()
-            ? (managed.retired().isEmpty() ? Phase.IDLE : Phase.REMOVING)
-            : managed.changesPrimary()
-                    && managed.keyring().primary().equals(managed.target().primary())
-                ? Phase.USING
-                : Phase.INSTALLING;
-    return nothingToDo(phaseOf(situation, phase), synced, reason, message);
+  /** The phase as far as the Secret alone shows it. */
+  private static Phase storedPhase(ManagedKeyring managed) {
+    if (managed.isSettled()) {
+      return managed.retired().isEmpty() ? Phase.IDLE : Phase.REMOVING;
+    }
+    boolean isPrimaryWritten = managed.keyring().primary().equals(managed.target().primary());
+    return managed.changesPrimary() && isPrimaryWritten ? Phase.USING : Phase.INSTALLING;
   }
 
   private static KeyringPlan nothingToDo(
@@ -294,48 +291,29 @@ public record KeyringPlan(
   }
 
   private static String progress(Situation situation, KeyOperation operation) {
-    var key = GossipKeyring.fingerprint(operation.key());
-    return switch (operation) {
-      case KeyOperation.Install _, KeyOperation.Use _ -> failure(situation, operation);
-      case KeyOperation.Remove remove ->
-          "%d members still hold the old key %s%s"
-              .formatted(
-                  situation
-                      .observation()
-                      .keyUsage()
-                      .map(reply -> reply.holders(remove.key()))
-                      .orElse(0),
-                  key,
-                  errors(situation, remove));
-    };
-  }
-
-  private static String failure(Situation situation, KeyOperation operation) {
-    var keyUsage = situation.observation().keyUsage().orElseThrow();
-    boolean isUse = operation instanceof KeyOperation.Use;
-    return "%d of %d members %s key %s%s"
-        .formatted(
-            isUse ? keyUsage.users(operation.key()) : keyUsage.holders(operation.key()),
-            Math.max(keyUsage.nodes(), situation.alive()),
-            isUse ? "use" : "hold",
-            GossipKeyring.fingerprint(operation.key()),
-            errors(situation, operation));
-  }
-
-  /** The members' error messages: for this operation if it failed, otherwise from the last poll. */
-  private static String errors(Situation situation, KeyOperation operation) {
-    var errors =
+    var usage = situation.observation().keyUsage().orElseThrow();
+    int members = Math.max(usage.nodes(), situation.alive());
+    var key = operation.key();
+    var counted =
+        switch (operation.type()) {
+          case INSTALL -> "%d of %d members hold key ".formatted(usage.holders(key), members);
+          case USE -> "%d of %d members use key ".formatted(usage.users(key), members);
+          case REMOVE -> "%d members still hold the old key ".formatted(usage.holders(key));
+        };
+    // The errors are those of this operation if it has failed, otherwise those of the last poll.
+    var result =
         situation
             .observation()
             .lastFailure()
             .filter(last -> last.operation().equals(operation))
-            .map(last -> last.result().errorSummary())
-            .or(() -> situation.observation().keyUsage().map(KeyOperationResult::errorSummary))
-            .orElse("");
-    return errors.isEmpty() ? "" : ": " + errors;
+            .map(KeyringObservation.Outcome::result)
+            .orElse(usage);
+    return counted
+        + GossipKeyring.fingerprint(key)
+        + (result.isUnanimous() ? "" : ": " + result.errorSummary());
   }
 
   static String format(Duration duration) {
-    return duration.toString().substring(2).toLowerCase(java.util.Locale.ROOT);
+    return duration.toString().substring(2).toLowerCase(Locale.ROOT);
   }
 }

@@ -1,19 +1,23 @@
 package io.kserf.operator.encryption;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.cluster.Encryption;
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus;
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
-import io.kserf.api.v1alpha1.cluster.RotationSchedule;
+import io.kserf.api.v1alpha1.cluster.Keys;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
+import io.kserf.operator.agents.KeyOperationResult;
 import io.kserf.operator.agents.KeyringObservation;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds a cluster's keys, and decides whether others are wanted: generated ones or a user's. Writes
@@ -39,19 +43,22 @@ public final class KeyringResolver {
         cluster.getSpec().encryption().mode() == Encryption.Mode.DISABLED
             ? Step.CLEAR
             : Step.ENCRYPTED;
-    var secret = KeyringSecret.read(cluster, client);
-    if (secret.filter(it -> ResourceNames.isLeftOver(cluster, it)).isPresent()) {
-      return KeyringState.failed(goal, leftOver(ResourceNames.keyring(cluster)));
+    var name = ResourceNames.keyring(cluster);
+    try {
+      if (!(KeyringSecret.read(cluster, client).orElse(null) instanceof Secret secret)) {
+        return withoutSecret(goal, cluster, observation, running, client, now);
+      }
+      if (ResourceNames.isLeftOver(cluster, secret)) {
+        throw ProblemException.temporary(
+            "NameTaken",
+            "Secret %s belongs to a deleted SerfCluster of the same name: waiting for Kubernetes to delete it"
+                .formatted(name));
+      }
+      var stored = KeyringSecret.parse(secret).orElseThrow(() -> UserKeyring.malformed(name));
+      return fromSecret(KeyringState.of(goal, stored), cluster, stored, client, now);
+    } catch (ProblemException e) {
+      return KeyringState.failed(goal, e.problem());
     }
-    if (secret.isPresent()) {
-      return secret
-          .flatMap(KeyringSecret::parse)
-          .map(stored -> fromSecret(KeyringState.of(goal, stored), cluster, stored, client, now))
-          .orElseGet(
-              () ->
-                  KeyringState.failed(goal, UserKeyring.malformed(ResourceNames.keyring(cluster))));
-    }
-    return withoutSecret(goal, cluster, observation, running, client, now);
   }
 
   private KeyringState fromSecret(
@@ -66,62 +73,43 @@ public final class KeyringResolver {
     if (keys.goal() == Step.CLEAR) {
       return keys;
     }
-    if (stored.keys().isEmpty()) {
-      return withFirstKeys(keys, cluster, client, now);
+    try {
+      if (stored.keys().isEmpty()) {
+        var first = ManagedKeyring.first(initialKeyring(cluster, client), request(cluster), now);
+        return keys.withInitialKeys(Optional.of(first));
+      }
+      return stored.content().stage().isEncrypted()
+          ? keys.withDesired(change(cluster, stored, client, now).map(stored.content()::with))
+          : keys;
+    } catch (ProblemException e) {
+      var message = e.getMessage() + "; until then the keys stay as they are";
+      return keys.withWarning(
+          Optional.of(new Problem(e.problem().reason(), message, e.problem().isPermanent())));
     }
-    return stored.content().stage().isEncrypted()
-        ? withChangedKeys(keys, cluster, stored, stored.keys().get(), client, now)
-        : keys;
   }
 
-  /** Keys for agents that run without any. */
-  private KeyringState withFirstKeys(
-      KeyringState keys, SerfCluster cluster, KubernetesClient client, Instant now) {
-    if (cluster.getSpec().encryption().mode() == Encryption.Mode.MANAGED) {
-      return keys.withInitialKeys(
-          ManagedKeyring.first(GossipKeyring.generate(random), request(cluster), now));
-    }
-    return switch (userKeyring(cluster, client)) {
-      case UserKeyring.Keys(GossipKeyring keyring) ->
-          keys.withInitialKeys(ManagedKeyring.first(keyring, request(cluster), now));
-      case UserKeyring.Missing(Problem why) -> keys.withWarning(why);
-    };
+  private GossipKeyring initialKeyring(SerfCluster cluster, KubernetesClient client) {
+    return cluster.getSpec().encryption().mode() == Encryption.Mode.SECRET
+        ? userKeyring(cluster, client)
+        : GossipKeyring.generate(random);
   }
 
-  private KeyringState withChangedKeys(
-      KeyringState keys,
+  /** The keyring to write if a key change starts now. */
+  private Optional<ManagedKeyring> change(
       SerfCluster cluster,
       KeyringSecret.StoredKeyring stored,
-      ManagedKeyring managed,
       KubernetesClient client,
       Instant now) {
     var encryption = cluster.getSpec().encryption();
+    var managed = stored.keys().orElseThrow();
     var request = request(cluster);
-    if (encryption.mode() == Encryption.Mode.MANAGED) {
-      return keys.withDesired(
-          RotationTrigger.rotateGenerated(
-                  managed,
-                  Optional.ofNullable(encryption.rotation())
-                      .map(RotationSchedule::interval)
-                      .map(Durations::parse),
-                  request,
-                  stored.createdAt(),
-                  now,
-                  () -> GossipKeyring.generate(random))
-              .map(stored.content()::with));
+    if (encryption.mode() == Encryption.Mode.SECRET) {
+      return RotationTrigger.followUserKeys(managed, userKeyring(cluster, client), request, now);
     }
-    return switch (userKeyring(cluster, client)) {
-      case UserKeyring.Keys(GossipKeyring keyring) ->
-          keys.withDesired(
-              RotationTrigger.followUserKeys(managed, keyring, request, now)
-                  .map(stored.content()::with));
-      case UserKeyring.Missing(Problem why) ->
-          keys.withWarning(
-              new Problem(
-                  why.reason(),
-                  why.message() + "; until then the keys stay as they are",
-                  why.isPermanent()));
-    };
+    var interval =
+        Optional.ofNullable(encryption.rotation()).map(it -> Durations.parse(it.interval()));
+    return RotationTrigger.rotateGenerated(
+        managed, interval, request, stored.createdAt(), now, () -> GossipKeyring.generate(random));
   }
 
   /** There is no Secret: the cluster is new, or its Secret was deleted. */
@@ -133,14 +121,8 @@ public final class KeyringResolver {
       KubernetesClient client,
       Instant now) {
     var previousStatus = Optional.ofNullable(cluster.getStatus());
-    var primary =
-        previousStatus
-            .flatMap(status -> Optional.ofNullable(status.keys()))
-            .flatMap(keys -> Optional.ofNullable(keys.primary()));
-    var step =
-        previousStatus
-            .flatMap(status -> Optional.ofNullable(status.encryption()))
-            .map(EncryptionStatus::step);
+    var primary = previousStatus.map(SerfClusterStatus::keys).map(Keys::primary);
+    var step = previousStatus.map(SerfClusterStatus::encryption).map(EncryptionStatus::step);
     if (primary.isEmpty() && cluster.getSpec().suspend()) {
       // Nothing is written now, so each call would generate another key.
       return KeyringState.none(goal);
@@ -150,33 +132,19 @@ public final class KeyringResolver {
       // Agents that run without keys are migrated from this stage.
       return KeyringState.forNewSecret(goal, KeyringContent.clear(now));
     }
-    if (cluster.getSpec().encryption().mode() == Encryption.Mode.SECRET) {
-      return switch (userKeyring(cluster, client)) {
-        case UserKeyring.Keys(GossipKeyring keyring) ->
-            createdWith(keyring, goal, step, cluster, now);
-        case UserKeyring.Missing(Problem why) -> KeyringState.failed(goal, why);
-      };
+    if (primary.isEmpty() || cluster.getSpec().encryption().mode() == Encryption.Mode.SECRET) {
+      return createdWith(initialKeyring(cluster, client), goal, step, cluster, now);
     }
     // Existing keys are never replaced: a new key would lock out all members with the old one.
-    var keyring =
-        primary.isEmpty()
-            ? Optional.of(GossipKeyring.generate(random))
-            : GossipKeyring.recover(
-                observation.keyUsage().map(reply -> List.copyOf(reply.keys())).orElse(List.of()),
-                primary.get());
-    return keyring
+    var held = observation.keyUsage().map(KeyOperationResult::keys).orElse(Set.of());
+    var lost =
+        Problem.permanent(
+            "KeyringLost",
+            "Secret %s is gone and no agent reports its keys: restore it from a backup, or recreate this SerfCluster, which generates a new key"
+                .formatted(ResourceNames.keyring(cluster)));
+    return GossipKeyring.recover(held, primary.get())
         .map(recovered -> createdWith(recovered, goal, step, cluster, now))
-        .orElseGet(
-            () ->
-                KeyringState.failed(
-                        goal,
-                        Problem.permanent(
-                            "KeyringLost",
-                            "Secret %s is gone and no agent reports its keys: restore it from a backup, or"
-                                    .formatted(ResourceNames.keyring(cluster))
-                                + " delete this SerfCluster and create it again, which makes a new"
-                                + " key"))
-                    .withLostKeys());
+        .orElseGet(() -> KeyringState.failed(goal, lost).withKeysLost(true));
   }
 
   /** At the step that the status last reported, from which a migration continues. */
@@ -190,21 +158,12 @@ public final class KeyringResolver {
             Optional.of(ManagedKeyring.first(keyring, request(cluster), now))));
   }
 
-  private static UserKeyring userKeyring(SerfCluster cluster, KubernetesClient client) {
+  private static GossipKeyring userKeyring(SerfCluster cluster, KubernetesClient client) {
     return UserKeyring.read(
         cluster, "spec.encryption.secretRef", cluster.getSpec().encryption().secretRef(), client);
   }
 
   private static String request(SerfCluster cluster) {
-    return Optional.ofNullable(cluster.getMetadata().getAnnotations())
-        .flatMap(all -> Optional.ofNullable(all.get(RotationTrigger.ROTATE_ANNOTATION)))
-        .orElse("");
-  }
-
-  private static Problem leftOver(String secret) {
-    return Problem.temporary(
-        "NameTaken",
-        "Secret %s is that of a deleted SerfCluster of this name: waiting until Kubernetes has deleted it, too"
-            .formatted(secret));
+    return ResourceNames.annotation(cluster, RotationTrigger.ROTATE_ANNOTATION);
   }
 }

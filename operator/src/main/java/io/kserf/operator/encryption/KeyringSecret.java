@@ -2,7 +2,6 @@ package io.kserf.operator.encryption;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
@@ -10,7 +9,6 @@ import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.Secrets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -42,33 +40,25 @@ public final class KeyringSecret {
 
   /** Empty if its keyring cannot be read. */
   public static Optional<StoredKeyring> parse(Secret secret) {
-    var keys =
-        keyring(secret)
-            .map(keyring -> new ManagedKeyring(keyring, retired(secret), rotationState(secret)));
+    var state =
+        KeyRotationState.parse(ResourceNames.annotation(secret, KeyRotationState.ANNOTATION));
+    var keys = keyring(secret).map(keyring -> new ManagedKeyring(keyring, retired(secret), state));
     var createdAt = Instant.parse(secret.getMetadata().getCreationTimestamp());
     var storedStage =
-        annotation(secret, EncryptionStage.ANNOTATION).flatMap(EncryptionStage::parse);
-    // A Secret without the annotation was written by an older operator, whose agents with keys
-    // accepted no unencrypted gossip.
-    var content =
+        EncryptionStage.parse(ResourceNames.annotation(secret, EncryptionStage.ANNOTATION));
+    // If the annotation is missing, agents that have keys accept only encrypted gossip.
+    var stage =
         keys.isPresent()
-            ? Optional.of(
-                new KeyringContent(
-                    storedStage
-                        .filter(stage -> stage.step() != Step.CLEAR)
-                        .orElse(EncryptionStage.at(Step.ENCRYPTED, createdAt)),
-                    keys))
-            : storedStage
-                .filter(stage -> stage.step() == Step.CLEAR && isEmpty(secret))
-                .map(stage -> new KeyringContent(stage, Optional.empty()));
-    return content.map(
-        readable ->
+            ? storedStage
+                .filter(it -> it.step() != Step.CLEAR)
+                .or(() -> Optional.of(EncryptionStage.at(Step.ENCRYPTED, createdAt)))
+            : storedStage.filter(it -> it.step() == Step.CLEAR && isEmpty(secret));
+    var version = secret.getMetadata().getResourceVersion();
+    var file = Secrets.text(secret, EncryptionStage.FILE).orElse("");
+    return stage.map(
+        it ->
             new StoredKeyring(
-                readable,
-                secret.getMetadata().getResourceVersion(),
-                createdAt,
-                Secrets.text(secret, EncryptionStage.FILE)
-                    .equals(Optional.of(readable.stage().toFile()))));
+                new KeyringContent(it, keys), version, createdAt, file.equals(it.toFile())));
   }
 
   private static boolean isEmpty(Secret secret) {
@@ -97,42 +87,21 @@ public final class KeyringSecret {
 
   static Secret secret(SerfCluster cluster, KeyringContent content, String version) {
     var texts = new TreeMap<String, String>();
-    texts.put(EncryptionStage.FILE, content.stage().toFile());
-    texts.put(
-        GossipKeyring.FILE, content.keys().map(managed -> managed.keyring().toJson()).orElse("[]"));
-    content
-        .keys()
-        .filter(managed -> !managed.retired().isEmpty())
-        .ifPresent(
-            managed -> texts.put(ManagedKeyring.RETIRED_FILE, Json.write(managed.retired())));
     var annotations = new TreeMap<String, String>();
+    texts.put(EncryptionStage.FILE, content.stage().toFile());
+    texts.put(GossipKeyring.FILE, "[]");
     annotations.put(EncryptionStage.ANNOTATION, content.stage().toAnnotation());
-    content
-        .keys()
-        .ifPresent(
-            managed ->
-                annotations.put(KeyRotationState.ANNOTATION, managed.rotationState().toJson()));
-    return new SecretBuilder()
-        .withMetadata(ResourceNames.meta(cluster, ResourceNames.keyring(cluster)))
-        .editMetadata()
-        .addToAnnotations(annotations)
-        .withOwnerReferences(ResourceNames.ownerReferenceTo(cluster))
-        .withResourceVersion(version.isEmpty() ? null : version)
-        .endMetadata()
-        .withType("Opaque")
-        .withData(Secrets.data(texts))
-        .build();
-  }
-
-  private static Optional<String> annotation(Secret secret, String name) {
-    return Optional.ofNullable(secret.getMetadata().getAnnotations())
-        .flatMap(all -> Optional.ofNullable(all.get(name)));
-  }
-
-  private static KeyRotationState rotationState(Secret secret) {
-    return annotation(secret, KeyRotationState.ANNOTATION)
-        .map(KeyRotationState::parse)
-        .orElse(KeyRotationState.empty());
+    if (content.keys().orElse(null) instanceof ManagedKeyring managed) {
+      texts.put(GossipKeyring.FILE, managed.keyring().toJson());
+      if (!managed.retired().isEmpty()) {
+        texts.put(ManagedKeyring.RETIRED_FILE, Json.write(managed.retired()));
+      }
+      annotations.put(KeyRotationState.ANNOTATION, managed.rotationState().toJson());
+    }
+    var secret = Secrets.owned(cluster, ResourceNames.keyring(cluster), texts);
+    secret.getMetadata().setAnnotations(annotations);
+    secret.getMetadata().setResourceVersion(version.isEmpty() ? null : version);
+    return secret;
   }
 
   /** Skips malformed keys: the members report which keys they hold. */
@@ -140,12 +109,10 @@ public final class KeyringSecret {
     return Secrets.text(secret, ManagedKeyring.RETIRED_FILE)
         .flatMap(Json::read)
         .filter(JsonNode::isArray)
-        .map(
-            list -> {
-              var keys = new ArrayList<String>();
-              list.forEach(key -> keys.add(key.asText()));
-              return keys.stream().filter(GossipKeyring::isKey).toList();
-            })
-        .orElse(List.of());
+        .stream()
+        .flatMap(JsonNode::valueStream)
+        .map(JsonNode::asText)
+        .filter(GossipKeyring::isKey)
+        .toList();
   }
 }

@@ -2,6 +2,7 @@ package io.kserf.operator.encryption;
 
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 import io.kserf.operator.conditions.Problem;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param warning why the keys that a user wrote cannot be used; agents keep those that they have
  * @param keysLost whether the members have to be asked which keys there were
  */
+@RecordBuilder
 public record KeyringState(
     Optional<KeyringSecret.StoredKeyring> stored,
     Step goal,
@@ -23,18 +25,12 @@ public record KeyringState(
     Optional<ManagedKeyring> initialKeys,
     Optional<Problem> problem,
     Optional<Problem> warning,
-    boolean keysLost) {
+    boolean keysLost)
+    implements KeyringStateBuilder.With {
 
   /** There is no Secret, and there will be none. */
   public static KeyringState none(Step goal) {
-    return new KeyringState(
-        Optional.empty(),
-        goal,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        false);
+    return KeyringStateBuilder.builder().goal(goal).build();
   }
 
   static KeyringState forNewSecret(Step goal, KeyringContent first) {
@@ -42,42 +38,11 @@ public record KeyringState(
   }
 
   public static KeyringState of(Step goal, KeyringSecret.StoredKeyring stored) {
-    return new KeyringState(
-        Optional.of(stored),
-        goal,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        false);
+    return none(goal).withStored(Optional.of(stored));
   }
 
   public static KeyringState failed(Step goal, Problem why) {
-    return new KeyringState(
-        Optional.empty(),
-        goal,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(why),
-        Optional.empty(),
-        false);
-  }
-
-  KeyringState withDesired(Optional<KeyringContent> wanted) {
-    return new KeyringState(stored, goal, wanted, initialKeys, problem, warning, keysLost);
-  }
-
-  KeyringState withInitialKeys(ManagedKeyring first) {
-    return new KeyringState(stored, goal, desired, Optional.of(first), problem, warning, keysLost);
-  }
-
-  KeyringState withWarning(Problem why) {
-    return new KeyringState(
-        stored, goal, desired, initialKeys, problem, Optional.of(why), keysLost);
-  }
-
-  KeyringState withLostKeys() {
-    return new KeyringState(stored, goal, desired, initialKeys, problem, warning, true);
+    return none(goal).withProblem(Optional.of(why));
   }
 
   /** What the Secret holds, or will. */

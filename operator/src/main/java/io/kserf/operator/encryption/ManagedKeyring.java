@@ -24,7 +24,9 @@ public record ManagedKeyring(
   /** The first keys of a cluster. They also fulfil an earlier request for a rotation. */
   public static ManagedKeyring first(GossipKeyring keyring, String request, Instant now) {
     return new ManagedKeyring(
-        keyring, List.of(), KeyRotationState.empty().withBegin(now, request).withStep(null, now));
+        keyring,
+        List.of(),
+        KeyRotationState.empty().withBegun(now).withRequest(request).withWritten(now));
   }
 
   /** Whether no change is under way. Members may still have to remove retired keys. */
@@ -60,14 +62,18 @@ public record ManagedKeyring(
         List.copyOf(stillRetired),
         rotationState
             .withTarget(target.fingerprints(), previous.fingerprints(), List.of(), "")
-            .withBegin(now, request)
-            .withStep(now, now));
+            .withBegun(now)
+            .withRequest(request)
+            .withSince(now)
+            .withWritten(now));
   }
 
   /** An agent that starts now encrypts with the wanted primary key. */
   public ManagedKeyring withPrimary(Instant now) {
     return new ManagedKeyring(
-        keyring.startingWith(target()), retired, rotationState.withMixed(true).withStep(now, now));
+        keyring.startingWith(target()),
+        retired,
+        rotationState.withMixed(true).withSince(now).withWritten(now));
   }
 
   /** All members use the wanted keys: they have to remove the others. */
@@ -79,9 +85,8 @@ public record ManagedKeyring(
         rotationState
             .withTarget(List.of(), List.of(), rotationState.refused(), rotationState.refusal())
             .withMixed(false)
-            .withStep(
-                toRemove.isEmpty() ? null : now,
-                keyring.equals(target) ? rotationState.written() : now);
+            .withSince(toRemove.isEmpty() ? null : now)
+            .withWritten(keyring.equals(target) ? rotationState.written() : now);
     return new ManagedKeyring(target, toRemove, changesPrimary() ? next.withRotated(now) : next);
   }
 
@@ -98,7 +103,7 @@ public record ManagedKeyring(
         retired,
         rotationState
             .withTarget(rotationState.before(), rotationState.before(), rotationState.target(), why)
-            .withStep(now, rotationState.written()));
+            .withSince(now));
   }
 
   /** The user no longer wants the keys that were refused. */
@@ -114,8 +119,7 @@ public record ManagedKeyring(
 
   /** No member holds a retired key any more. */
   public ManagedKeyring withoutRetired() {
-    return new ManagedKeyring(
-        keyring, List.of(), rotationState.withStep(null, rotationState.written()));
+    return new ManagedKeyring(keyring, List.of(), rotationState.withSince(null));
   }
 
   @Override

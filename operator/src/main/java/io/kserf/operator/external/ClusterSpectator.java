@@ -83,15 +83,7 @@ public final class ClusterSpectator implements AutoCloseable {
         .map(
             status ->
                 new MemberObservation(
-                    member.name(),
-                    member.address().toString(),
-                    status,
-                    null,
-                    member.tags(),
-                    new ProtocolVersions(
-                        member.versions().protocolMin(),
-                        member.versions().protocolMax(),
-                        member.versions().protocolCurrent())));
+                    member.name(), member.address().toString(), status, null, member.tags()));
   }
 
   private static Optional<ObservedMemberStatus> status(SerfMember member) {

@@ -1,6 +1,5 @@
 package io.kserf.operator.external;
 
-import io.javaoperatorsdk.operator.processing.event.Event;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.cluster.ExternalCluster;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
@@ -26,9 +25,8 @@ public final class SpectatorEventSource extends PerClusterEventSource<ClusterSpe
   }
 
   /** Follows a cluster from now on; with another target or keyring it starts anew. */
-  public ClusterSpectator follow(
-      SerfCluster cluster, ExternalCluster target, Optional<GossipKeyring> keyring) {
-    return open(
+  public void follow(SerfCluster cluster, ExternalCluster target, Optional<GossipKeyring> keyring) {
+    open(
         cluster,
         new Settings(target, keyring),
         id -> new ClusterSpectator(config(target, keyring), () -> trigger(id)));
@@ -43,9 +41,7 @@ public final class SpectatorEventSource extends PerClusterEventSource<ClusterSpe
 
   private void trigger(ResourceID id) {
     try {
-      if (isRunning()) {
-        getEventHandler().handleEvent(new Event(id));
-      }
+      reconcile(id);
     } catch (RuntimeException e) {
       // The next resync makes up for it.
       LOG.warn("SerfCluster {}: a change of its members was not processed", id, e);

@@ -70,7 +70,10 @@ public final class ClusterHandlers {
    * @param lastFailure why its latest request failed; empty if it did not
    */
   record PodState(
-      Receiver receiver, Optional<String> obstacle, boolean isReachable, String lastFailure) {}
+      Receiver receiver,
+      Optional<String> obstacle,
+      boolean isReachable,
+      Optional<String> lastFailure) {}
 
   private record Registration(Receiver.Handler handler, Set<Receiver> receivers) {}
 
@@ -79,7 +82,7 @@ public final class ClusterHandlers {
     final Map<String, Long> confirmedEpochs = new HashMap<>();
     Map<String, HandlerSync.EndpointState> states = Map.of();
     Set<String> excess = Set.of();
-    Optional<String> error = Optional.empty();
+    @Nullable RpcException error;
     Optional<Instant> busySince = Optional.empty();
     CompletableFuture<Boolean> nextPoll = new CompletableFuture<>();
     boolean isConfirming;
@@ -224,12 +227,12 @@ public final class ClusterHandlers {
       running = List.copyOf(deliveries);
     }
     var report = new HandlerSync.Report(List.of(), List.of());
-    Optional<String> error = Optional.empty();
+    RpcException error = null;
     if (hasEndpoints || !request.endpoints().isEmpty() || !request.deliveries().isEmpty()) {
       try {
         report = agent.apply(request);
       } catch (RpcException e) {
-        error = Optional.of(String.valueOf(e.getMessage()));
+        error = e;
       }
     }
     onReport(name, report, error, running);
@@ -296,14 +299,18 @@ public final class ClusterHandlers {
   }
 
   private synchronized void onReport(
-      String name, HandlerSync.Report report, Optional<String> error, List<Delivery> running) {
+      String name,
+      HandlerSync.Report report,
+      @Nullable RpcException error,
+      List<Delivery> running) {
     var node = node(name);
     var states =
         report.endpoints().stream()
             .collect(Collectors.toMap(HandlerSync.EndpointState::id, state -> state));
     node.receivers.forEach(
         (id, receiver) -> {
-          if (!Objects.equals(states.get(id), node.states.get(id)) || !error.equals(node.error)) {
+          if (!Objects.equals(states.get(id), node.states.get(id))
+              || (error == null) != (node.error == null)) {
             statusChanged.accept(receiver.handler().id());
           }
         });
@@ -369,11 +376,8 @@ public final class ClusterHandlers {
     boolean isBusy =
         timeLeft.isPresent()
             || node.receivers.values().stream()
-                .anyMatch(
-                    receiver ->
-                        receiver.pod().isReady()
-                            && receiver.hasAddress()
-                            && !isConfirmed(node, receiver));
+                .filter(receiver -> receiver.pod().isReady() && receiver.hasAddress())
+                .anyMatch(receiver -> !isConfirmed(node, receiver));
     node.busySince = isBusy ? node.busySince.or(() -> Optional.of(now)) : Optional.empty();
     node.nextPoll.cancel(false);
     if (!isBusy && node.receivers.isEmpty()) {
@@ -386,10 +390,8 @@ public final class ClusterHandlers {
             .orElse(Math.max(IDLE_PAUSE.toMillis(), nodes.size() * 100L));
     long pause =
         node.busySince
-            .map(
-                since ->
-                    Math.clamp(
-                        Duration.between(since, now).toMillis() / 4, MIN_PAUSE.toMillis(), longest))
+            .map(since -> Duration.between(since, now).toMillis() / 4)
+            .map(millis -> Math.clamp(millis, MIN_PAUSE.toMillis(), longest))
             .orElse(longest);
     node.nextPoll =
         new CompletableFuture<Boolean>().completeOnTimeout(true, pause, TimeUnit.MILLISECONDS);
@@ -413,7 +415,7 @@ public final class ClusterHandlers {
     var lastFailure =
         Optional.ofNullable(node.states.get(receiver.id()))
             .map(HandlerSync.EndpointState::lastFailure)
-            .orElse("");
+            .filter(why -> !why.isEmpty());
     return new PodState(
         receiver, obstacle, obstacle.isEmpty() && isConfirmed(node, receiver), lastFailure);
   }
@@ -453,21 +455,23 @@ public final class ClusterHandlers {
           "SerfHandlers select more than %d pods on node %s: use fewer SerfHandlers"
               .formatted(HandlerSync.MAX_ENTRIES, name));
     }
-    return agentProblem(name)
-        .or(
-            () ->
-                node.error.map(
-                    why -> "the agent on node %s has not taken its pods: %s".formatted(name, why)))
-        .or(() -> receiver.pod().isReady() ? Optional.empty() : Optional.of("the pod is not ready"))
-        .or(
-            () ->
-                Optional.ofNullable(node.states.get(receiver.id()))
-                    .map(HandlerSync.EndpointState::portError)
-                    .filter(why -> !why.isEmpty())
-                    .map(
-                        why ->
-                            "port %d does not accept connections (%s): check the SerfHandler's spec.http.port, and that the server listens on the pod's IP address"
-                                .formatted(receiver.port().orElseThrow(), why)));
+    if (!agentAnswers(name)) {
+      return agentProblem(name);
+    }
+    if (node.error instanceof RpcException e) {
+      return Optional.of(
+          "the agent on node %s did not accept its list of pods: %s"
+              .formatted(name, e.getMessage()));
+    }
+    if (!receiver.pod().isReady()) {
+      return Optional.of("the pod is not ready");
+    }
+    var state = node.states.get(receiver.id());
+    return state == null || state.portError().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "port %d does not accept connections (%s): check the SerfHandler's spec.http.port, and that the server listens on the pod's IP address"
+                .formatted(receiver.port().orElseThrow(), state.portError()));
   }
 
   private Optional<String> agentProblem(String node) {

@@ -3,6 +3,7 @@ package io.kserf.operator.handler;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
+import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.leadership.Leadership;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -147,19 +149,17 @@ public final class HandlerRegistry {
   }
 
   private ClusterHandlers.Agents agentsOf(NamespacedClusterRef cluster) {
+    Supplier<Optional<AgentConnections>> connections =
+        () -> agents.find(cluster.namespace(), cluster.name());
     return new ClusterHandlers.Agents() {
       @Override
       public Optional<AgentReport> report(String node) {
-        return agents
-            .find(cluster.namespace(), cluster.name())
-            .flatMap(connections -> connections.report(node));
+        return connections.get().flatMap(found -> found.report(node));
       }
 
       @Override
       public void poll(String node) {
-        agents
-            .find(cluster.namespace(), cluster.name())
-            .ifPresent(connections -> connections.pollNow(node));
+        connections.get().ifPresent(found -> found.pollNow(node));
       }
     };
   }

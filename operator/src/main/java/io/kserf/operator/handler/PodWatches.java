@@ -7,19 +7,18 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.ResourceCache;
-import io.javaoperatorsdk.operator.processing.event.Event;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.kserf.api.v1alpha1.common.LabelSelector;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
+import io.kserf.operator.kubernetes.Json;
+import io.kserf.operator.kubernetes.TriggeringEventSource;
 import io.kserf.operator.watches.EventSources;
 import io.kserf.operator.watches.TrimmedItemStore;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -29,7 +28,7 @@ import java.util.stream.Stream;
  * Watches the pods that each SerfHandler selects. One watch of all pods would need fewer
  * connections, but its memory would grow with the whole Kubernetes cluster. Thread-safe.
  */
-final class PodWatches extends AbstractEventSource<SelectedPod, SerfHandler>
+final class PodWatches extends TriggeringEventSource<SelectedPod, SerfHandler>
     implements ResourceEventAware<SerfHandler>, HandlerRegistry.Source {
   private final HandlerRegistry registry;
   private final ResourceCache<SerfHandler> handlers;
@@ -89,9 +88,7 @@ final class PodWatches extends AbstractEventSource<SelectedPod, SerfHandler>
             .pods()
             .inNamespace(handler.getNamespace().orElseThrow())
             .withLabelSelector(
-                client
-                    .getKubernetesSerialization()
-                    .convertValue(selector, io.fabric8.kubernetes.api.model.LabelSelector.class))
+                Json.convert(selector, io.fabric8.kubernetes.api.model.LabelSelector.class))
             .withLimit(EventSources.PAGE_SIZE)
             .runnableInformer(0)
             .itemStore(TrimmedItemStore.ofPods(SelectedPod::of));
@@ -140,13 +137,6 @@ final class PodWatches extends AbstractEventSource<SelectedPod, SerfHandler>
   }
 
   @Override
-  public void reconcile(ResourceID handler) {
-    if (isRunning()) {
-      getEventHandler().handleEvent(new Event(handler));
-    }
-  }
-
-  @Override
   public void onResourceDeleted(SerfHandler handler) {
     close(ResourceID.fromResource(handler));
     registry.remove(handler);
@@ -162,10 +152,5 @@ final class PodWatches extends AbstractEventSource<SelectedPod, SerfHandler>
   public void stop() {
     super.stop();
     watches.keySet().forEach(this::close);
-  }
-
-  @Override
-  public Set<SelectedPod> getSecondaryResources(SerfHandler handler) {
-    return Set.of();
   }
 }

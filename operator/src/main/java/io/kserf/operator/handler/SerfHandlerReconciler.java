@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
-import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
@@ -16,12 +15,14 @@ import io.kserf.api.v1alpha1.handler.SerfHandlerStatus;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.config.OperatorSettings;
 import io.kserf.operator.handler.ClusterHandlers.PodState;
 import io.kserf.operator.kubernetes.EventRecorder;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.StatusPatcher;
 import io.kserf.operator.kubernetes.WebhookSecret;
+import io.kserf.operator.leadership.LeaderOnlyReconciler;
 import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.watches.EventSources;
 import io.kserf.operator.watches.SerfClusterLookup;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
 @ControllerConfiguration(name = "serfhandler", fieldManager = ResourceNames.MANAGER)
-public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
+public final class SerfHandlerReconciler extends LeaderOnlyReconciler<SerfHandler> {
   /** The SerfCluster, the labels of the namespace and the signing Secret are not watched. */
   private static final Duration RESYNC = Duration.ofSeconds(10);
 
@@ -52,7 +53,7 @@ public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
   private static final String HANDLER_FAILED = "HandlerFailed";
 
   private final HandlerRegistry registry;
-  private final Leadership leadership;
+
   private final Clock clock;
   private final EventRecorder eventRecorder;
   private final StatusPatcher<SerfHandler, SerfHandlerStatus> statusPatcher;
@@ -60,7 +61,7 @@ public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
 
   public SerfHandlerReconciler(
       OperatorSettings settings, HandlerRegistry registry, Leadership leadership, Clock clock) {
-    this.leadership = leadership;
+    super(leadership);
     this.registry = registry;
     this.clock = clock;
     eventRecorder = new EventRecorder(settings.instance());
@@ -68,13 +69,14 @@ public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
   }
 
   @Override
-  public UpdateControl<SerfHandler> reconcile(SerfHandler handler, Context<SerfHandler> context) {
-    if (!leadership.leads()) {
-      return Leadership.postponed();
-    }
+  protected UpdateControl<SerfHandler> reconcileAsLeader(
+      SerfHandler handler, Context<SerfHandler> context) {
+
     Optional<SerfHandlerStatus> status;
     try {
       status = register(handler, context.getClient());
+    } catch (ProblemException e) {
+      status = Optional.of(disable(handler, e.problem()));
     } catch (KubernetesClientException e) {
       status = Optional.of(disable(handler, problemOf(e).orElseThrow(() -> e)));
     }
@@ -102,29 +104,27 @@ public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
 
   /** Returns the new status; empty while the pods are being listed. */
   private Optional<SerfHandlerStatus> register(SerfHandler handler, KubernetesClient client) {
-    var problem =
-        switch (SerfClusterLookup.of(handler, handler.getSpec().clusterRef(), client)) {
-          case SerfClusterLookup.Unusable unusable -> Optional.of(unusable.problem());
-          case SerfClusterLookup.Found(var cluster) ->
-              SerfClusterLookup.withoutAgents(
-                  cluster, "deliver events: set spec.clusterRef to another SerfCluster");
-        };
-    if (problem.isPresent()) {
-      return Optional.of(disable(handler, problem.get()));
+    SerfClusterLookup.requireWithAgents(
+        handler,
+        handler.getSpec().clusterRef(),
+        "deliver events: set spec.clusterRef to another SerfCluster",
+        client);
+    var signingKey = signingKey(handler, client);
+    return podWatches()
+        .of(handler)
+        .map(pods -> statusOf(handler, registry.put(handler, signingKey, pods)));
+  }
+
+  /** The key in base64, or an empty string if requests are not signed. */
+  private static String signingKey(SerfHandler handler, KubernetesClient client) {
+    if (!(handler.getSpec().http().signingSecretRef() instanceof SecretRef ref)) {
+      return "";
     }
-    var signingKey = "";
-    if (handler.getSpec().http().signingSecretRef() instanceof SecretRef ref) {
-      var secret = WebhookSecret.read(ref, handler.getMetadata().getNamespace(), client);
-      if (secret.problem().isPresent()) {
-        return Optional.of(
-            disable(handler, Problem.temporary("SecretNotFound", secret.problem().orElseThrow())));
-      }
-      signingKey = Base64.getEncoder().encodeToString(secret.key().orElseThrow());
+    var secret = WebhookSecret.read(ref, handler.getMetadata().getNamespace(), client);
+    if (secret.problem().isPresent()) {
+      throw ProblemException.temporary("SecretNotFound", secret.problem().orElseThrow());
     }
-    var pods = podWatches().of(handler);
-    return pods.isEmpty()
-        ? Optional.empty()
-        : Optional.of(statusOf(handler, registry.put(handler, signingKey, pods.get())));
+    return Base64.getEncoder().encodeToString(secret.key().orElseThrow());
   }
 
   /** Admission accepts some label keys that the API server rejects in a selector. */
@@ -152,7 +152,7 @@ public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
             selected.size(),
             ready.size(),
             (int) ready.stream().filter(PodState::isReachable).count(),
-            (int) ready.stream().filter(pod -> !pod.lastFailure().isEmpty()).count());
+            (int) ready.stream().filter(pod -> pod.lastFailure().isPresent()).count());
     var conditions = conditions(handler);
     problem(selected, ready)
         .ifPresentOrElse(
@@ -167,57 +167,36 @@ public final class SerfHandlerReconciler implements Reconciler<SerfHandler> {
   private static Optional<Problem> problem(List<PodState> selected, List<PodState> ready) {
     if (selected.isEmpty()) {
       return Optional.of(
-          Problem.temporary(
-              "NoMatchingPods",
-              "no pod in this namespace matches spec.podSelector: compare it with kubectl get pods --show-labels"));
+          Problem.temporary("NoMatchingPods", "no pod in this namespace matches spec.podSelector"));
     }
-    return describe(
+    var portNotFound =
+        describe(
             "PortNotFound",
             selected,
-            pod -> pod.receiver().port().isEmpty() ? pod.obstacle() : Optional.empty())
-        .or(
-            () ->
-                ready.isEmpty()
-                    ? Optional.of(
-                        Problem.temporary(
-                            "NoReadyPods",
-                            "none of the %d selected pods is ready: kubectl describe pods shows why"
-                                .formatted(selected.size())))
-                    : Optional.empty())
-        .or(
-            () ->
-                describe(
-                    HANDLER_FAILED,
-                    ready,
-                    pod -> Optional.of(pod.lastFailure()).filter(why -> !why.isEmpty())))
+            pod -> pod.obstacle().filter(_ -> pod.receiver().port().isEmpty()));
+    if (portNotFound.isEmpty() && ready.isEmpty()) {
+      var message = "none of the %d selected pods is ready".formatted(selected.size());
+      return Optional.of(Problem.temporary("NoReadyPods", message));
+    }
+    var verifying = Optional.of("its agent is verifying its address");
+    return portNotFound
+        .or(() -> describe(HANDLER_FAILED, ready, PodState::lastFailure))
         .or(() -> describe("PodsUnreachable", ready, PodState::obstacle))
-        .or(
-            () ->
-                describe(
-                    "Connecting",
-                    ready,
-                    pod ->
-                        pod.isReachable()
-                            ? Optional.empty()
-                            : Optional.of("its agent is verifying its address")));
+        .or(() -> describe("Connecting", ready, pod -> verifying.filter(_ -> !pod.isReachable())));
   }
 
   /** Counts the pods that have a problem, and names the first. */
   private static Optional<Problem> describe(
       String reason, List<PodState> pods, Function<PodState, Optional<String>> problemOf) {
     var affected = pods.stream().filter(pod -> problemOf.apply(pod).isPresent()).toList();
-    return affected.stream()
-        .findFirst()
-        .map(
-            first ->
-                Problem.temporary(
-                    reason,
-                    "%d of %d pods are affected, such as %s: %s"
-                        .formatted(
-                            affected.size(),
-                            pods.size(),
-                            first.receiver().pod().name(),
-                            problemOf.apply(first).orElseThrow())));
+    if (affected.isEmpty()) {
+      return Optional.empty();
+    }
+    var first = affected.getFirst();
+    var example = first.receiver().pod().name() + ": " + problemOf.apply(first).orElseThrow();
+    var message =
+        "%d of %d pods are affected, such as %s".formatted(affected.size(), pods.size(), example);
+    return Optional.of(Problem.temporary(reason, message));
   }
 
   private Conditions conditions(SerfHandler handler) {

@@ -26,6 +26,11 @@ public final class Json {
     }
   }
 
+  /** Converts one of Kserf's API types to the Kubernetes type that has the same fields. */
+  public static <T> T convert(Object value, Class<T> type) {
+    return MAPPER.convertValue(value, type);
+  }
+
   public static Optional<JsonNode> read(String text) {
     try {
       return Optional.ofNullable(MAPPER.readTree(text));

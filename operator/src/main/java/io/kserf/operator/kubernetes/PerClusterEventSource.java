@@ -1,7 +1,6 @@
 package io.kserf.operator.kubernetes;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import java.util.Collection;
@@ -16,7 +15,7 @@ import java.util.function.Function;
  * An event source with one open object for each SerfCluster, such as its connections. It is closed
  * when the SerfCluster is deleted.
  */
-public abstract class PerClusterEventSource<R> extends AbstractEventSource<R, SerfCluster>
+public abstract class PerClusterEventSource<R> extends TriggeringEventSource<R, SerfCluster>
     implements ResourceEventAware<SerfCluster> {
   private final Map<ResourceID, Opened<R>> clusters = new ConcurrentHashMap<>();
   private final Consumer<R> close;

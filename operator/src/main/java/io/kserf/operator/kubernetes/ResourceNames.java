@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The names and labels of the objects that the operator owns. */
 public final class ResourceNames {
@@ -76,28 +77,16 @@ public final class ResourceNames {
 
   /** Selects a cluster's agents. It must never change, as a DaemonSet's selector cannot. */
   public static Map<String, String> selector(SerfCluster cluster) {
-    return selector(nameOf(cluster));
-  }
-
-  /** As above, by the cluster's name. */
-  public static Map<String, String> selector(String cluster) {
-    return Map.of("app.kubernetes.io/name", "kserf-agent", INSTANCE_LABEL, cluster);
+    return Map.of("app.kubernetes.io/name", "kserf-agent", INSTANCE_LABEL, nameOf(cluster));
   }
 
   public static Map<String, String> labels(SerfCluster cluster) {
-    return Map.of(
-        "app.kubernetes.io/name",
-        "kserf-agent",
-        INSTANCE_LABEL,
-        nameOf(cluster),
-        "app.kubernetes.io/component",
-        "agent",
-        "app.kubernetes.io/part-of",
-        "kserf",
-        MANAGED_BY_LABEL,
-        MANAGER,
-        SerfMemberSlice.CLUSTER_LABEL,
-        nameOf(cluster));
+    var labels = new TreeMap<>(selector(cluster));
+    labels.put("app.kubernetes.io/component", "agent");
+    labels.put("app.kubernetes.io/part-of", "kserf");
+    labels.put(MANAGED_BY_LABEL, MANAGER);
+    labels.put(SerfMemberSlice.CLUSTER_LABEL, nameOf(cluster));
+    return labels;
   }
 
   public static ObjectMeta meta(SerfCluster cluster, String name) {
@@ -106,6 +95,18 @@ public final class ResourceNames {
         .withNamespace(cluster.getMetadata().getNamespace())
         .withLabels(labels(cluster))
         .build();
+  }
+
+  /** Like {@link #meta}, for an object that is garbage-collected with the cluster. */
+  public static ObjectMeta ownedMeta(SerfCluster cluster, String name) {
+    return meta(cluster, name).edit().withOwnerReferences(ownerReferenceTo(cluster)).build();
+  }
+
+  /** The value of an annotation, or an empty string if the object lacks it. */
+  public static String annotation(HasMetadata object, String name) {
+    return Optional.ofNullable(object.getMetadata().getAnnotations())
+        .map(all -> all.get(name))
+        .orElse("");
   }
 
   /** For an object that is deleted with its owner. */

@@ -95,12 +95,8 @@ public final class SecretCache {
 
   private static boolean isSame(Secret existing, Secret wanted) {
     return Objects.equals(existing.getData(), wanted.getData())
-        && existing.getMetadata().getOwnerReferences().stream()
-            .anyMatch(
-                owner ->
-                    owner
-                        .getUid()
-                        .equals(wanted.getMetadata().getOwnerReferences().getFirst().getUid()))
+        && existing.hasOwnerReferenceFor(
+            wanted.getMetadata().getOwnerReferences().getFirst().getUid())
         && Objects.requireNonNullElse(existing.getMetadata().getLabels(), Map.of())
             .entrySet()
             .containsAll(wanted.getMetadata().getLabels().entrySet());

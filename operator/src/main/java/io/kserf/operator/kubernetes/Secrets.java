@@ -1,6 +1,7 @@
 package io.kserf.operator.kubernetes;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +27,7 @@ public final class Secrets {
   /** The decoded texts, by key. */
   public static Map<String, String> texts(Secret secret) {
     var texts = new TreeMap<String, String>();
-    Optional.ofNullable(secret.getData())
-        .orElse(Map.of())
-        .forEach((key, value) -> texts.put(key, decoded(value)));
+    secret.getData().forEach((key, value) -> texts.put(key, decoded(value)));
     return texts;
   }
 
@@ -36,13 +35,14 @@ public final class Secrets {
     return new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8);
   }
 
-  /** Encodes texts for a Secret's {@code data}. */
-  public static Map<String, String> data(Map<String, String> texts) {
-    var data = new TreeMap<String, String>();
-    texts.forEach(
-        (key, text) ->
-            data.put(
-                key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
-    return data;
+  /** A Secret that the cluster owns, with these texts by key. */
+  public static Secret owned(SerfCluster cluster, String name, Map<String, String> texts) {
+    var secret = new SecretBuilder().withMetadata(ResourceNames.ownedMeta(cluster, name));
+    texts.forEach((key, text) -> secret.addToData(key, encoded(text)));
+    return secret.withType("Opaque").build();
+  }
+
+  private static String encoded(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -2,7 +2,6 @@ package io.kserf.operator.membership;
 
 import io.kserf.api.v1alpha1.members.ObservedFailureCause;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.members.ProtocolVersions;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,6 @@ public record MemberObservation(
     ObservedMemberStatus status,
     @Nullable ObservedFailureCause failureCause,
     Map<String, String> tags,
-    ProtocolVersions protocol,
     boolean isUnreachable) {
 
   public MemberObservation {
@@ -34,9 +32,8 @@ public record MemberObservation(
       String address,
       ObservedMemberStatus status,
       @Nullable ObservedFailureCause failureCause,
-      Map<String, String> tags,
-      ProtocolVersions protocol) {
-    this(name, address, status, failureCause, tags, protocol, false);
+      Map<String, String> tags) {
+    this(name, address, status, failureCause, tags, false);
   }
 
   public boolean isAlive() {

@@ -4,16 +4,15 @@ import static java.util.Comparator.comparing;
 import static java.util.function.Predicate.not;
 
 import io.javaoperatorsdk.operator.api.reconciler.IndexedResourceCache;
-import io.javaoperatorsdk.operator.processing.event.Event;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
-import io.kserf.operator.agents.NoMatchingMemberException;
+import io.kserf.operator.agents.AgentSession;
 import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.kubernetes.TriggeringEventSource;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
@@ -30,7 +29,7 @@ import java.util.stream.Stream;
  * same name, and only until its deadline. So does an event that <i>may be repeated</i>. Triggers an
  * event when its turn has come. Thread-safe.
  */
-final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
+final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
     implements ResourceEventAware<SerfEvent> {
   /**
    * The API server reports the time of creation in seconds. Within one second, the version that the
@@ -48,7 +47,7 @@ final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
   private static final Set<String> STUCK =
       Set.of(
           Payload.NOT_FOUND,
-          NoMatchingMemberException.REASON,
+          AgentSession.NO_MATCHING_MEMBER,
           StatusTransitions.NO_HANDLER,
           BEHIND_SAME_NAME);
 
@@ -79,47 +78,40 @@ final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
             .filter(other -> CREATION_ORDER.compare(other, event) < 0)
             .sorted(CREATION_ORDER)
             .toList();
-    return earlier.stream()
-        .filter(other -> isStuck(other) && haveSameName(other, event))
-        .findFirst()
-        .map(
-            first ->
-                Problem.temporary(
-                    BEHIND_SAME_NAME,
-                    "SerfEvent %s has the same spec.name, was created before this one and cannot be sent yet: fix or delete it"
-                        .formatted(ResourceNames.nameOf(first))))
-        .or(() -> behindRepeatable(event))
+    return behind(
+            earlier.stream().filter(other -> isStuck(other) && haveSameName(other, event)),
+            BEHIND_SAME_NAME,
+            "has the same spec.name and cannot be sent yet: fix or delete it")
         .or(
             () ->
-                earlier.stream()
-                    .filter(not(this::isStuck))
-                    .findFirst()
-                    .map(
-                        first ->
-                            Problem.temporary(
-                                "Queued",
-                                "SerfEvent %s was created before this one and is sent first"
-                                    .formatted(ResourceNames.nameOf(first)))));
+                behind(
+                    repeatableBefore(event),
+                    BEHIND_SAME_NAME,
+                    "has the same spec.name and waits for the acknowledgements of its members"))
+        .or(() -> behind(earlier.stream().filter(not(this::isStuck)), "Queued", "is sent first"));
+  }
+
+  private static Optional<Problem> behind(Stream<SerfEvent> blockers, String reason, String why) {
+    return blockers
+        .map(
+            first ->
+                "SerfEvent %s was created before this one and %s"
+                    .formatted(ResourceNames.nameOf(first), why))
+        .map(message -> Problem.temporary(reason, message))
+        .findFirst();
   }
 
   /**
    * A gossiped event with a target is sent again if its agent or the operator stops before the
    * members have acknowledged it. The repeat would arrive after a later event.
    */
-  private Optional<Problem> behindRepeatable(SerfEvent event) {
+  private Stream<SerfEvent> repeatableBefore(SerfEvent event) {
     return othersUnfinished(event)
         .filter(other -> haveSameName(other, event) && CREATION_ORDER.compare(other, event) < 0)
         .filter(other -> !other.getSpec().target().matchesAll())
         .filter(
             other ->
-                EventStatusTransitions.statusOf(other).phase() == SerfEventStatus.Phase.SENDING)
-        .findFirst()
-        .map(
-            first ->
-                Problem.temporary(
-                    BEHIND_SAME_NAME,
-                    "SerfEvent %s has the same spec.name, was created before this one and waits for the acknowledgements of its members"
-                        .formatted(ResourceNames.nameOf(first))));
+                EventStatusTransitions.statusOf(other).phase() == SerfEventStatus.Phase.SENDING);
   }
 
   /** Triggers the events that waited for this event, which no longer has to be sent. */
@@ -146,9 +138,7 @@ final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
   }
 
   private void triggerFirst(Stream<SerfEvent> candidates) {
-    candidates
-        .min(CREATION_ORDER)
-        .ifPresent(next -> getEventHandler().handleEvent(new Event(ResourceID.fromResource(next))));
+    candidates.min(CREATION_ORDER).map(ResourceID::fromResource).ifPresent(this::reconcile);
   }
 
   /** Other events of the same namespace and cluster that are still to be sent. */
@@ -194,10 +184,5 @@ final class EventOrder extends AbstractEventSource<SerfEvent, SerfEvent>
   public void onResourceDeleted(SerfEvent event) {
     failedEvents.remove(event.getMetadata().getUid());
     onSent(event);
-  }
-
-  @Override
-  public Set<SerfEvent> getSecondaryResources(SerfEvent event) {
-    return Set.of();
   }
 }

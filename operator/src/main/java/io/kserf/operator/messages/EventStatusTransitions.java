@@ -14,13 +14,9 @@ import java.util.Optional;
 final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
   private final String createdVersion;
 
-  private EventStatusTransitions(SerfEvent event, Instant now) {
-    super(statusOf(event), event.getMetadata().getGeneration(), now);
+  EventStatusTransitions(SerfEvent event, Instant now) {
+    super(statusOf(event), statusOf(event).attempts(), event.getMetadata().getGeneration(), now);
     this.createdVersion = createdVersion(event);
-  }
-
-  static EventStatusTransitions of(SerfEvent event, Instant now) {
-    return new EventStatusTransitions(event, now);
   }
 
   static SerfEventStatus statusOf(SerfEvent event) {
@@ -49,7 +45,7 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
   @Override
   SerfEventStatus sending() {
     return next(Phase.SENDING)
-        .attempts(attempts() + 1)
+        .attempts(attempts + 1)
         .conditions(notSent(Problem.temporary("Sending", "the event is being handed to an agent")))
         .build();
   }
@@ -77,17 +73,13 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
     progress
         .receipt()
         .ifPresent(receipt -> status.sentBy(receipt.sentBy()).lamportTime(receipt.lamportTime()));
-    progress
-        .members()
-        .ifPresent(
-            members ->
-                status
-                    .expected(members.expected().size())
-                    .acknowledged(members.acked().size())
-                    .unacknowledged(
-                        members.unacknowledged().stream()
-                            .limit(SerfEventStatus.MAX_NAMES)
-                            .toList()));
+    if (progress.members().orElse(null) instanceof QueryProgress members) {
+      status
+          .expected(members.expected().size())
+          .acknowledged(members.acked().size())
+          .unacknowledged(
+              members.unacknowledged().stream().limit(SerfEventStatus.MAX_NAMES).toList());
+    }
     var conditions = conditions();
     switch (phase) {
       case PENDING, SENDING ->
@@ -138,10 +130,6 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
         .observedGeneration(generation)
         .createdVersion(createdVersion)
         .phase(phase)
-        .attempts(attempts());
-  }
-
-  private int attempts() {
-    return Objects.requireNonNullElse(previous.attempts(), 0);
+        .attempts(attempts);
   }
 }

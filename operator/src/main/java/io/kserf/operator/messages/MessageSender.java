@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.common.HasConditions;
 import io.kserf.api.v1alpha1.messages.MessageSpec;
@@ -24,6 +25,7 @@ import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.handler.ClusterHandlers;
 import io.kserf.operator.handler.Delivery;
 import io.kserf.operator.handler.HandlerRegistry;
@@ -100,24 +102,12 @@ final class MessageSender<
       AgentConnections agents,
       ClusterHandlers handlers) {}
 
-  /** The message cannot be sent now. */
-  private static final class NotSendable extends RuntimeException {
+  /** The message can never be sent. After any other {@link ProblemException}, it is retried. */
+  private static final class Unsendable extends ProblemException {
     private static final long serialVersionUID = 1L;
-    private final transient Problem problem;
-    private final boolean isFinal;
 
-    private NotSendable(Problem problem, boolean isFinal) {
-      super(problem.message(), null, false, false);
-      this.problem = problem;
-      this.isFinal = isFinal;
-    }
-
-    static NotSendable yet(Problem problem) {
-      return new NotSendable(problem, false);
-    }
-
-    static NotSendable ever(String reason, String message) {
-      return new NotSendable(Problem.permanent(reason, message), true);
+    Unsendable(String reason, String message) {
+      super(Problem.permanent(reason, message));
     }
   }
 
@@ -190,11 +180,11 @@ final class MessageSender<
     try {
       requireBeforeDeadline(resource);
       return send(resource, prepare(resource, context.getClient()), context);
-    } catch (NotSendable e) {
-      return e.isFinal ? transitions.failed(e.problem) : transitions.waiting(e.problem);
-    } catch (NoMatchingMemberException e) {
-      return transitions.waiting(Problem.temporary(NoMatchingMemberException.REASON, messageOf(e)));
-    } catch (NoReachableAgentException | RpcException e) {
+    } catch (Unsendable e) {
+      return transitions.failed(e.problem());
+    } catch (ProblemException e) {
+      return transitions.waiting(e.problem());
+    } catch (RpcException e) {
       return transitions.waiting(Problem.temporary(NoReachableAgentException.REASON, messageOf(e)));
     }
   }
@@ -202,7 +192,7 @@ final class MessageSender<
   private void requireBeforeDeadline(P resource) {
     if (!clock.instant().isBefore(deadlineOf(resource))) {
       var why = transitions(resource).lastProblem().orElse("no operator was running");
-      throw NotSendable.ever(
+      throw new Unsendable(
           "DeadlineExceeded",
           "the deadline of %s has passed: create another %s after the cause is fixed (%s)"
               .formatted(resource.getSpec().deadline(), resource.getKind(), why));
@@ -217,7 +207,7 @@ final class MessageSender<
     boolean isGossiped = namespace.equals(ref.namespace());
     var matcher = matcherOf(resource);
     if (!isGossiped && spec instanceof SerfEventSpec && RESERVED_EVENTS.contains(spec.name())) {
-      throw NotSendable.ever(
+      throw new Unsendable(
           "ReservedName",
           "only the namespace of the SerfCluster may send the event %s: choose another spec.name"
               .formatted(spec.name()));
@@ -226,9 +216,14 @@ final class MessageSender<
     SerfCluster cluster;
     try {
       payload = payloadOf(resource, client);
-      cluster = clusterOf(resource, client);
+      cluster =
+          SerfClusterLookup.requireWithAgents(
+              resource,
+              spec.clusterRef(),
+              "send the message: recreate it with another spec.clusterRef",
+              client);
     } catch (KubernetesClientException e) {
-      throw NotSendable.yet(ApiServerErrors.problemOrRethrow(e, resource.getKind()));
+      throw new ProblemException(ApiServerErrors.problemOrRethrow(e, resource.getKind()));
     }
     var connections =
         agents
@@ -239,21 +234,17 @@ final class MessageSender<
                     new NoReachableAgentException(
                         "no agent of SerfCluster %s answers: the %s is sent as soon as one does"
                             .formatted(ref.name(), noun(resource))));
-    blockerOf
-        .apply(resource)
-        .ifPresent(
-            problem -> {
-              throw NotSendable.yet(problem);
-            });
+    if (blockerOf.apply(resource).orElse(null) instanceof Problem blocker) {
+      throw new ProblemException(blocker);
+    }
     var handlers =
         registry
             .ifLoaded(ref)
             .orElseThrow(
                 () ->
-                    NotSendable.yet(
-                        Problem.temporary(
-                            "ReadingHandlers",
-                            "the operator is reading the SerfHandlers and their pods")));
+                    ProblemException.temporary(
+                        "ReadingHandlers",
+                        "the operator is reading the SerfHandlers and their pods"));
 
     boolean coalesce = spec instanceof SerfEventSpec event && Boolean.TRUE.equals(event.coalesce());
     var message =
@@ -273,7 +264,7 @@ final class MessageSender<
             scriptNodes(message, cluster, reports),
             sentBefore(resource).map(SerfEventStatus::sentAt));
     if (!isGossiped && !plan.hasReceivers() && sentBefore(resource).isEmpty()) {
-      throw NotSendable.yet(noHandler(resource, plan));
+      throw new ProblemException(noHandler(resource, plan));
     }
     return new Outgoing(message, plan, connections, handlers);
   }
@@ -282,7 +273,7 @@ final class MessageSender<
     try {
       return TargetMatcher.of(resource.getSpec().target());
     } catch (IllegalArgumentException e) {
-      throw NotSendable.ever(
+      throw new Unsendable(
           "Malformed",
           "spec.target: %s: create another %s".formatted(e.getMessage(), resource.getKind()));
     }
@@ -291,38 +282,16 @@ final class MessageSender<
   /** Admission checks the size of a payload in the spec, but not of one in another object. */
   private byte[] payloadOf(P resource, KubernetesClient client) {
     var spec = resource.getSpec();
-    byte[] payload;
-    try {
-      payload = Payload.read(spec, resource.getMetadata().getNamespace(), client);
-    } catch (Payload.Unreadable e) {
-      throw NotSendable.yet(e.problem());
-    }
+    var payload = Payload.read(spec, resource.getMetadata().getNamespace(), client);
     int size = spec.name().getBytes(StandardCharsets.UTF_8).length + payload.length;
     int limit = spec instanceof SerfQuerySpec ? 1024 : 512;
     if (size > limit) {
-      throw NotSendable.ever(
+      throw new Unsendable(
           "PayloadTooLarge",
           "name and payload have %d bytes, and the limit is %d: send a version or a URL instead, and let the handler fetch the data"
               .formatted(size, limit));
     }
     return payload;
-  }
-
-  private SerfCluster clusterOf(P resource, KubernetesClient client) {
-    var cluster =
-        switch (SerfClusterLookup.of(resource, resource.getSpec().clusterRef(), client)) {
-          case SerfClusterLookup.Found found -> found.cluster();
-          case SerfClusterLookup.Unusable unusable -> throw NotSendable.yet(unusable.problem());
-        };
-    SerfClusterLookup.withoutAgents(
-            cluster,
-            "send the %s: delete it, and create one with another spec.clusterRef"
-                .formatted(noun(resource)))
-        .ifPresent(
-            problem -> {
-              throw NotSendable.yet(problem);
-            });
-    return cluster;
   }
 
   private static Predicate<String> nodesOf(TargetMatcher matcher, List<AgentReport> reports) {
@@ -344,11 +313,8 @@ final class MessageSender<
             && !message.isQuery()
             && !message.coalesce()
             && cluster.getSpec().agent().handlers().stream()
-                .flatMap(
-                    script ->
-                        HandlerFilter.parseList(
-                            script.substring(0, Math.max(0, script.indexOf('='))))
-                            .stream())
+                .map(script -> script.substring(0, Math.max(0, script.indexOf('='))))
+                .flatMap(filters -> HandlerFilter.parseList(filters).stream())
                 .anyMatch(filter -> filter.matchesUserEvent(message.name()));
     return isHandled
         ? reports.stream()
@@ -390,13 +356,8 @@ final class MessageSender<
     if (!outgoing.message().namespace().isEmpty()) {
       var updated =
           statusPatcher.patchIfUnchanged(resource, transitions(resource).sending(), context);
-      return deliver(
-          updated,
-          outgoing,
-          clock.instant().truncatedTo(ChronoUnit.MILLIS),
-          Optional.empty(),
-          Optional.empty(),
-          context);
+      var sentAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+      return deliver(updated, outgoing, sentAt, Optional.empty(), Optional.empty(), context);
     }
     try (var session = outgoing.agents().openSession()) {
       return gossip(resource, outgoing, session, context);
@@ -465,10 +426,11 @@ final class MessageSender<
         resource.getSpec() instanceof SerfQuerySpec spec
             ? sentAt.plus(timeoutOf(spec).orElse(POD_QUERY_TIMEOUT))
             : deadlineOf(resource);
+    var id = ResourceID.fromResource(resource);
     var delivery =
         outgoing
             .handlers()
-            .start(message, outgoing.plan(), deadline, () -> sentMessages.reconcile(resource));
+            .start(message, outgoing.plan(), deadline, () -> sentMessages.reconcile(id));
     var sent = new SentMessages.Sent(sentAt, receipt, query, delivery);
     sentMessages.add(resource, sent);
     LOG.info(

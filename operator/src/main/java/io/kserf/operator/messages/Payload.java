@@ -1,92 +1,51 @@
 package io.kserf.operator.messages;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.messages.KeyRef;
 import io.kserf.api.v1alpha1.messages.MessageSpec;
-import io.kserf.api.v1alpha1.messages.PayloadFrom;
-import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.conditions.ProblemException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.Map;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
-/** The payload of a SerfEvent or SerfQuery: from its spec, a ConfigMap or a Secret. */
+/** Reads the payload of a SerfEvent or SerfQuery from its spec, a ConfigMap or a Secret. */
 final class Payload {
   static final String NOT_FOUND = "PayloadNotFound";
 
   private Payload() {}
 
-  /** The payload cannot be read. */
-  static final class Unreadable extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-    private final transient Problem problem;
-
-    private Unreadable(String reason, String message) {
-      super(message);
-      problem = Problem.temporary(reason, message);
-    }
-
-    Problem problem() {
-      return problem;
-    }
-  }
-
   /**
-   * Reads the payload.
+   * Returns the payload.
    *
-   * @param namespace of the ConfigMap or Secret that is referred to
-   * @throws Unreadable if that, or the key in it, is missing
+   * @throws ProblemException if the referenced ConfigMap, Secret or key does not exist
    */
   static byte[] read(MessageSpec message, String namespace, KubernetesClient client) {
-    if (message.payloadFrom() != null) {
-      return readReference(message.payloadFrom(), namespace, client);
+    var from = message.payloadFrom();
+    if (from != null && from.secretKeyRef() instanceof KeyRef ref) {
+      var secret = client.secrets().inNamespace(namespace).withName(ref.name()).get();
+      if (secret != null && secret.getData().get(ref.key()) instanceof String base64) {
+        return Base64.getDecoder().decode(base64);
+      }
+      throw missing("Secret", ref, namespace, secret != null);
     }
-    if (message.payloadBase64() != null) {
-      return Base64.getDecoder().decode(message.payloadBase64());
+    if (from != null && from.configMapKeyRef() instanceof KeyRef ref) {
+      var map = client.configMaps().inNamespace(namespace).withName(ref.name()).get();
+      if (map != null && map.getData().get(ref.key()) instanceof String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+      }
+      if (map != null && map.getBinaryData().get(ref.key()) instanceof String base64) {
+        return Base64.getDecoder().decode(base64);
+      }
+      throw missing("ConfigMap", ref, namespace, map != null);
     }
-    return message.payload() == null
-        ? new byte[0]
-        : message.payload().getBytes(StandardCharsets.UTF_8);
+    return message.payloadBase64() != null
+        ? Base64.getDecoder().decode(message.payloadBase64())
+        : Objects.requireNonNullElse(message.payload(), "").getBytes(StandardCharsets.UTF_8);
   }
 
-  private static byte[] readReference(
-      PayloadFrom reference, String namespace, KubernetesClient client) {
-    if (reference.secretKeyRef() != null) {
-      return fromSecret(reference.secretKeyRef(), namespace, client);
-    }
-    if (reference.configMapKeyRef() != null) {
-      return fromConfigMap(reference.configMapKeyRef(), namespace, client);
-    }
-    throw new Unreadable(NOT_FOUND, "payloadFrom names nothing to read");
-  }
-
-  private static byte[] fromSecret(KeyRef ref, String namespace, KubernetesClient client) {
-    Secret secret = client.secrets().inNamespace(namespace).withName(ref.name()).get();
-    return value(secret == null ? null : secret.getData(), ref.key())
-        .map(Base64.getDecoder()::decode)
-        .orElseThrow(() -> missing("Secret", ref, namespace, secret != null));
-  }
-
-  private static byte[] fromConfigMap(KeyRef ref, String namespace, KubernetesClient client) {
-    ConfigMap configMap = client.configMaps().inNamespace(namespace).withName(ref.name()).get();
-    return value(configMap == null ? null : configMap.getData(), ref.key())
-        .map(text -> text.getBytes(StandardCharsets.UTF_8))
-        .or(
-            () ->
-                value(configMap == null ? null : configMap.getBinaryData(), ref.key())
-                    .map(Base64.getDecoder()::decode))
-        .orElseThrow(() -> missing("ConfigMap", ref, namespace, configMap != null));
-  }
-
-  private static Optional<String> value(@Nullable Map<String, String> data, String key) {
-    return Optional.ofNullable(data).map(all -> all.get(key));
-  }
-
-  private static Unreadable missing(String kind, KeyRef ref, String namespace, boolean exists) {
-    return new Unreadable(
+  private static ProblemException missing(
+      String kind, KeyRef ref, String namespace, boolean exists) {
+    return ProblemException.temporary(
         NOT_FOUND,
         exists
             ? "%s %s has no key %s: add it".formatted(kind, ref.name(), ref.key())

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,10 +35,11 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
   private static final int MAX_RESPONSE_BYTES = 32 << 10;
 
   QueryStatusTransitions(SerfQuery query, Instant now) {
-    super(
-        Objects.requireNonNullElse(query.getStatus(), SerfQueryStatus.empty()),
-        query.getMetadata().getGeneration(),
-        now);
+    super(statusOf(query), statusOf(query).attempts(), query.getMetadata().getGeneration(), now);
+  }
+
+  private static SerfQueryStatus statusOf(SerfQuery query) {
+    return Objects.requireNonNullElse(query.getStatus(), SerfQueryStatus.empty());
   }
 
   @Override
@@ -47,13 +49,13 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
 
   /** Why the query is not sent again; empty if it has attempts left. */
   Optional<Problem> outOfAttempts() {
-    return attempts() < MAX_ATTEMPTS
+    return attempts < MAX_ATTEMPTS
         ? Optional.empty()
         : Optional.of(
             Problem.permanent(
                 "ResponsesLost",
                 "the query was handed to agents %d times and each time its answers were lost: look at the conditions of the SerfCluster, and create a copy to ask again"
-                    .formatted(attempts())));
+                    .formatted(attempts)));
   }
 
   @Override
@@ -64,7 +66,7 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
   @Override
   SerfQueryStatus sending() {
     return next(Phase.ASKING)
-        .attempts(attempts() + 1)
+        .attempts(attempts + 1)
         .conditions(notSent(Problem.temporary("Sending", "the query is being handed to an agent")))
         .build();
   }
@@ -93,14 +95,12 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
             .sentAt(progress.sentAt().truncatedTo(ChronoUnit.SECONDS))
             .sentBy(progress.receipt().map(AgentSession.Receipt::sentBy).orElse(null))
             .handlers(progress.handlers().results().orElse(null));
-    progress
-        .members()
-        .ifPresent(
-            members ->
-                status
-                    .expected(members.expected().size())
-                    .acknowledged(members.acked().size())
-                    .responded(members.answered().size()));
+    if (progress.members().orElse(null) instanceof QueryProgress members) {
+      status
+          .expected(members.expected().size())
+          .acknowledged(members.acked().size())
+          .responded(members.answered().size());
+    }
     boolean isTruncated = addResponses(status, progress);
     var message =
         Stream.of(
@@ -118,10 +118,23 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
     } else {
       conditions.setReady(reason(progress, verdict), message);
     }
+    var delivered =
+        verdict.reason().equals(NO_HANDLER) ? verdictOfScripts(progress, verdict) : verdict;
     return status
         .truncated(isTruncated ? true : null)
-        .conditions(verdict.addTo(conditions))
+        .conditions(delivered.addTo(conditions))
         .build();
+  }
+
+  /**
+   * If no pod gets the query, it counts as delivered once a member has answered it with a script.
+   */
+  private static Verdict verdictOfScripts(SentMessages.Progress progress, Verdict unanswered) {
+    return progress
+        .members()
+        .filter(members -> !members.answered().isEmpty())
+        .map(members -> new Verdict(DELIVERED, summary(members)))
+        .orElse(unanswered);
   }
 
   /** Adds as many responses as fit, and returns whether any was cut or left out. */
@@ -133,12 +146,9 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
             || progress.members().filter(QueryProgress::truncated).isPresent();
     progress
         .members()
-        .ifPresent(
-            members ->
-                members
-                    .answers()
-                    .forEach(
-                        (from, body) -> answers.add(new Delivery.Answer(from, "", body, false))));
+        .map(QueryProgress::answers)
+        .orElseGet(TreeMap::new)
+        .forEach((from, body) -> answers.add(new Delivery.Answer(from, "", body, false)));
     var responses = new ArrayList<Response>();
     int bytes = 0;
     for (var answer : answers) {
@@ -194,10 +204,6 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
     return SerfQueryStatusBuilder.builder()
         .observedGeneration(generation)
         .phase(phase)
-        .attempts(attempts());
-  }
-
-  private int attempts() {
-    return Objects.requireNonNullElse(previous.attempts(), 0);
+        .attempts(attempts);
   }
 }

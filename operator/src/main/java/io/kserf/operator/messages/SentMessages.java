@@ -1,18 +1,15 @@
 package io.kserf.operator.messages;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.javaoperatorsdk.operator.processing.event.Event;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.kserf.operator.agents.AgentSession;
 import io.kserf.operator.agents.QueryProgress;
 import io.kserf.operator.agents.RunningQuery;
 import io.kserf.operator.handler.Delivery;
+import io.kserf.operator.kubernetes.TriggeringEventSource;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -20,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * server therefore does not make the operator send a message twice. When a resource is deleted, the
  * operator stops following its message.
  */
-final class SentMessages<P extends HasMetadata> extends AbstractEventSource<SentMessages.Sent, P>
+final class SentMessages<P extends HasMetadata> extends TriggeringEventSource<SentMessages.Sent, P>
     implements ResourceEventAware<P> {
   private final Map<String, Sent> byUid = new ConcurrentHashMap<>();
 
@@ -75,13 +72,6 @@ final class SentMessages<P extends HasMetadata> extends AbstractEventSource<Sent
     Optional.ofNullable(byUid.remove(resource.getMetadata().getUid())).ifPresent(Sent::close);
   }
 
-  /** Triggers a reconciliation. */
-  void reconcile(P resource) {
-    if (isRunning()) {
-      getEventHandler().handleEvent(new Event(ResourceID.fromResource(resource)));
-    }
-  }
-
   @Override
   public void onResourceDeleted(P resource) {
     end(resource);
@@ -92,10 +82,5 @@ final class SentMessages<P extends HasMetadata> extends AbstractEventSource<Sent
     super.stop();
     byUid.values().forEach(Sent::close);
     byUid.clear();
-  }
-
-  @Override
-  public Set<Sent> getSecondaryResources(P resource) {
-    return of(resource).map(Set::of).orElse(Set.of());
   }
 }

@@ -4,7 +4,6 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
-import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
@@ -13,6 +12,7 @@ import io.kserf.api.v1alpha1.messages.SerfEventStatus;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.handler.HandlerRegistry;
 import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.leadership.LeaderOnlyReconciler;
 import io.kserf.operator.leadership.Leadership;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -25,34 +25,32 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
 @ControllerConfiguration(name = "serfevent", fieldManager = ResourceNames.MANAGER)
-public final class SerfEventReconciler implements Reconciler<SerfEvent> {
+public final class SerfEventReconciler extends LeaderOnlyReconciler<SerfEvent> {
   /** How long the next event waits for the agents at most. Gossip has reached them by then. */
   private static final Duration SPREAD_TIME = Duration.ofSeconds(3);
 
-  private final Leadership leadership;
   private final Clock clock;
   private final MessageSender<SerfEvent, SerfEventStatus> sender;
   private @Nullable EventOrder eventOrder;
 
   public SerfEventReconciler(
       AgentEventSource agents, HandlerRegistry registry, Leadership leadership, Clock clock) {
-    this.leadership = leadership;
+    super(leadership);
     this.clock = clock;
     sender =
         new MessageSender<>(
             agents,
             registry,
             SerfEvent::new,
-            EventStatusTransitions::of,
+            EventStatusTransitions::new,
             event -> eventOrder().blockedBy(event),
             clock);
   }
 
   @Override
-  public UpdateControl<SerfEvent> reconcile(SerfEvent event, Context<SerfEvent> context) {
-    if (!leadership.leads()) {
-      return Leadership.postponed();
-    }
+  protected UpdateControl<SerfEvent> reconcileAsLeader(
+      SerfEvent event, Context<SerfEvent> context) {
+
     var status = sender.advance(event, context);
     if (isOnItsWay(event)) {
       eventOrder().onSent(event);

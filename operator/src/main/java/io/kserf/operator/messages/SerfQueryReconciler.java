@@ -3,7 +3,6 @@ package io.kserf.operator.messages;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
-import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
@@ -12,6 +11,7 @@ import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.handler.HandlerRegistry;
 import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.leadership.LeaderOnlyReconciler;
 import io.kserf.operator.leadership.Leadership;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -26,14 +26,14 @@ import java.util.Optional;
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
 @ControllerConfiguration(name = "serfquery", fieldManager = ResourceNames.MANAGER)
-public final class SerfQueryReconciler implements Reconciler<SerfQuery> {
-  private final Leadership leadership;
+public final class SerfQueryReconciler extends LeaderOnlyReconciler<SerfQuery> {
+
   private final Clock clock;
   private final MessageSender<SerfQuery, SerfQueryStatus> sender;
 
   public SerfQueryReconciler(
       AgentEventSource agents, HandlerRegistry registry, Leadership leadership, Clock clock) {
-    this.leadership = leadership;
+    super(leadership);
     this.clock = clock;
     sender =
         new MessageSender<>(
@@ -46,10 +46,9 @@ public final class SerfQueryReconciler implements Reconciler<SerfQuery> {
   }
 
   @Override
-  public UpdateControl<SerfQuery> reconcile(SerfQuery query, Context<SerfQuery> context) {
-    if (!leadership.leads()) {
-      return Leadership.postponed();
-    }
+  protected UpdateControl<SerfQuery> reconcileAsLeader(
+      SerfQuery query, Context<SerfQuery> context) {
+
     var transitions =
         new QueryStatusTransitions(query, clock.instant().truncatedTo(ChronoUnit.SECONDS));
     var status =

@@ -9,6 +9,7 @@ import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.handler.Delivery;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +29,14 @@ abstract sealed class StatusTransitions<S extends HasConditions>
   static final String HANDLER_FAILED = "HandlerFailed";
 
   final S previous;
+  final int attempts;
   final @Nullable Long generation;
   private final Instant now;
 
-  StatusTransitions(S previous, @Nullable Long generation, Instant now) {
+  StatusTransitions(
+      S previous, @Nullable Integer attempts, @Nullable Long generation, Instant now) {
     this.previous = previous;
+    this.attempts = Objects.requireNonNullElse(attempts, 0);
     this.generation = generation;
     this.now = now;
   }
@@ -84,12 +88,12 @@ abstract sealed class StatusTransitions<S extends HasConditions>
     static Verdict of(Delivery.Progress handlers) {
       var results = handlers.results().orElse(null);
       if (results == null) {
-        return new Verdict(NO_HANDLER, "no SerfHandler or script is registered for this name");
-      }
-      if (results.expected() == 0) {
         return new Verdict(
             NO_HANDLER,
-            "the SerfHandlers for this name select no ready pod: kubectl get serfhandlers --all-namespaces shows why");
+            "no SerfHandler is registered for this name, and no script has confirmed the message");
+      }
+      if (results.expected() == 0) {
+        return new Verdict(NO_HANDLER, "the SerfHandlers for this name select no ready pod");
       }
       var message =
           "%d of %d pods and scripts have accepted it"

@@ -6,6 +6,7 @@ import io.kserf.api.v1alpha1.healing.HealingWebhook;
 import io.kserf.operator.cluster.workload.PodMonitor;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * All rights of the operator at the API server. deploy/base/rbac.yaml, deploy/namespaced/rbac.yaml
@@ -15,33 +16,28 @@ import java.util.List;
 final class RbacRules {
   private static final String KSERF = "kserf.io";
 
+  /** The namespaced kinds that users write. */
+  private static final List<String> USER_KINDS =
+      List.of("serfclusters", "serfevents", "serfqueries", "serfhandlers", "serfservices");
+
+  private static final List<String> READ = List.of("get", "list", "watch");
+  private static final List<String> MANAGE = plus(READ, "create", "patch");
+
   private RbacRules() {}
+
+  private static List<String> plus(List<String> list, String... more) {
+    return Stream.concat(list.stream(), Stream.of(more)).toList();
+  }
 
   /** In all namespaces whose resources the operator manages. */
   static List<RbacRule> inEachNamespace() {
     return List.of(
-        RbacRule.to(
-            "Read the custom resources.",
-            KSERF,
-            List.of(
-                "serfclusters",
-                "serfevents",
-                "serfqueries",
-                "serfhandlers",
-                "serfservices",
-                "serfmemberslices"),
-            "get",
-            "list",
-            "watch"),
+        new RbacRule(
+            "Read the custom resources.", KSERF, plus(USER_KINDS, "serfmemberslices"), READ),
         RbacRule.to(
             "Write their status.",
             KSERF,
-            List.of(
-                "serfclusters/status",
-                "serfevents/status",
-                "serfqueries/status",
-                "serfhandlers/status",
-                "serfservices/status"),
+            USER_KINDS.stream().map(kind -> kind + "/status").toList(),
             "patch"),
         RbacRule.to(
             "Delete events and queries when their ttlAfterFinished is over.",
@@ -55,27 +51,19 @@ final class RbacRules {
             "create",
             "patch",
             "delete"),
-        RbacRule.to(
+        new RbacRule(
             "Manage the objects of SerfClusters. The operator never deletes them: garbage"
                 + " collection does.",
             "apps",
             List.of("daemonsets"),
-            "get",
-            "list",
-            "watch",
-            "create",
-            "patch"),
-        RbacRule.to(
+            MANAGE),
+        new RbacRule(
             "Manage the objects of SerfClusters and SerfServices. The operator watches"
                 + " those with its label, and reads others by name: ConfigMaps with a payload,"
                 + " and Services that a SerfService names.",
             "",
             List.of("configmaps", "services", "serviceaccounts"),
-            "get",
-            "list",
-            "watch",
-            "create",
-            "patch"),
+            MANAGE),
         RbacRule.to(
             "The operator's own Secrets, and those that a SerfCluster, SerfEvent,"
                 + " SerfQuery, SerfHandler or SerfHealingPolicy names. The operator reads them by name: it"
@@ -85,16 +73,11 @@ final class RbacRules {
             "get",
             "create",
             "patch"),
-        RbacRule.to(
+        new RbacRule(
             "Manage the endpoints of SerfServices. Empty slices are deleted.",
             "discovery.k8s.io",
             List.of("endpointslices"),
-            "get",
-            "list",
-            "watch",
-            "create",
-            "patch",
-            "delete"),
+            plus(MANAGE, "delete")),
         RbacRule.to(
             "Watch the agents, and the pods that SerfHandlers select. To update an agent, the operator deletes its pod, and the"
                 + " DaemonSet creates a new one.",
@@ -110,16 +93,12 @@ final class RbacRules {
   /** As {@link #inEachNamespace}, but for what only some clusters need. */
   static List<RbacRule> inEachNamespaceIfUsed() {
     return List.of(
-        RbacRule.to(
+        new RbacRule(
             "Let Prometheus find the agents' metrics, if the Prometheus Operator is"
                 + " installed.",
             PodMonitor.GROUP,
             List.of("podmonitors"),
-            "get",
-            "list",
-            "watch",
-            "create",
-            "patch"),
+            MANAGE),
         RbacRule.to(
             "Request certificates for SerfClusters with spec.agent.tls.issuerRef.",
             "cert-manager.io",
@@ -132,21 +111,11 @@ final class RbacRules {
   /** What Kubernetes' role view gets in addition. */
   static List<RbacRule> ofViewers() {
     return List.of(
-        RbacRule.to(
+        new RbacRule(
             "Users with role view may read the custom resources.",
             KSERF,
-            List.of(
-                "serfclusters",
-                "serfevents",
-                "serfqueries",
-                "serfhandlers",
-                "serfservices",
-                "serfmemberslices",
-                "serfhealingpolicies",
-                "serfhealings"),
-            "get",
-            "list",
-            "watch"));
+            plus(USER_KINDS, "serfmemberslices", "serfhealingpolicies", "serfhealings"),
+            READ));
   }
 
   /** What its role edit gets, which includes writing Secrets and DaemonSets, too. */
@@ -155,7 +124,7 @@ final class RbacRules {
         RbacRule.to(
             "Users with role edit or admin may write them.",
             KSERF,
-            List.of("serfclusters", "serfevents", "serfqueries", "serfhandlers", "serfservices"),
+            USER_KINDS,
             "create",
             "update",
             "patch",
@@ -166,35 +135,18 @@ final class RbacRules {
   /** For cluster-scoped resources. */
   static List<RbacRule> clusterWide() {
     return List.of(
-        RbacRule.to(
-            "Read the labels, taints and addresses of nodes.",
-            "",
-            List.of("nodes"),
-            "get",
-            "list",
-            "watch"),
+        new RbacRule("Read the labels, taints and addresses of nodes.", "", List.of("nodes"), READ),
         RbacRule.to(
             "Read the labels of a namespace, for a SerfCluster's spec.allowedNamespaces.",
             "",
             List.of("namespaces"),
             "get"),
-        RbacRule.to(
-            "Read the healing policies.",
-            KSERF,
-            List.of("serfhealingpolicies"),
-            "get",
-            "list",
-            "watch"),
-        RbacRule.to(
+        new RbacRule("Read the healing policies.", KSERF, List.of("serfhealingpolicies"), READ),
+        new RbacRule(
             "Manage a SerfHealing for each node that is down, also in mode Observe.",
             KSERF,
             List.of("serfhealings"),
-            "get",
-            "list",
-            "watch",
-            "create",
-            "patch",
-            "delete"),
+            plus(MANAGE, "delete")),
         RbacRule.to(
             "Write the status of both.",
             KSERF,
@@ -336,13 +288,11 @@ final class RbacRules {
   /** In {@link ResourceNames#NODE_LEASES}, for each SerfHealingPolicy. */
   static List<RbacRule> kubeletLeases() {
     return List.of(
-        RbacRule.to(
+        new RbacRule(
             "Read the Leases that kubelets renew.",
             "coordination.k8s.io",
             List.of("leases"),
-            "get",
-            "list",
-            "watch"));
+            READ));
   }
 
   /** Where the operator itself runs. */

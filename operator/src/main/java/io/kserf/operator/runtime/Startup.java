@@ -1,13 +1,22 @@
 package io.kserf.operator.runtime;
 
+import io.fabric8.kubernetes.api.model.APIResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.handler.SerfHandler;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.members.SerfMemberSlice;
+import io.kserf.api.v1alpha1.messages.SerfEvent;
+import io.kserf.api.v1alpha1.messages.SerfQuery;
+import io.kserf.api.v1alpha1.service.SerfService;
 import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.config.OperatorProperties;
-import io.kserf.operator.kubernetes.CrdVersionCheck;
 import io.kserf.operator.leadership.LeaderElection;
 import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.permissions.PermissionCheck;
@@ -16,12 +25,12 @@ import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +42,17 @@ import org.slf4j.LoggerFactory;
 final class Startup {
   private static final Logger LOG = LoggerFactory.getLogger(Startup.class);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+
+  private static final List<Class<? extends HasMetadata>> KINDS =
+      List.of(
+          SerfCluster.class,
+          SerfEvent.class,
+          SerfHandler.class,
+          SerfHealing.class,
+          SerfHealingPolicy.class,
+          SerfMemberSlice.class,
+          SerfQuery.class,
+          SerfService.class);
 
   private final Controllers controllers;
   private final KubernetesClient client;
@@ -134,38 +154,47 @@ final class Startup {
 
   private void awaitApiServer() throws InterruptedException {
     var lastLogged = "";
-    for (var blocker = startupBlocker(); blocker.isPresent(); blocker = startupBlocker()) {
-      if (!lastLogged.equals(blocker.get())) {
-        lastLogged = blocker.get();
-        LOG.warn("waiting: {}", lastLogged);
+    while (true) {
+      try {
+        checkApiServer();
+        return;
+      } catch (ProblemException | KubernetesClientException e) {
+        var cause =
+            e instanceof ProblemException
+                ? e.getMessage()
+                : "the API server at %s: %s"
+                    .formatted(client.getMasterUrl(), ApiServerErrors.of(e));
+        if (!lastLogged.equals(cause)) {
+          lastLogged = String.valueOf(cause);
+          LOG.warn("waiting: {}", cause);
+        }
       }
       Thread.sleep(RETRY_INTERVAL);
     }
   }
 
-  /** Why the operator cannot start yet; empty if it can. */
-  private Optional<String> startupBlocker() {
-    try {
-      var unknown = CrdVersionCheck.missingCrd(client);
-      if (unknown.isPresent()) {
-        return unknown;
+  /** Throws unless the API server answers, has all CRDs, and grants the required permissions. */
+  private void checkApiServer() {
+    var served =
+        Stream.ofNullable(client.getApiResources("kserf.io/v1alpha1"))
+            .flatMap(found -> found.getResources().stream())
+            .map(APIResource::getName)
+            .toList();
+    for (var kind : KINDS) {
+      if (!served.contains(HasMetadata.getPlural(kind))) {
+        throw ProblemException.temporary(
+            "CrdMissing",
+            "the CRD %s is not installed: run helm upgrade, or kubectl apply -k crds/manifests"
+                .formatted(HasMetadata.getPlural(kind)));
       }
-      var missing = new PermissionCheck(client).missing(namespaces, leaseNamespace.orElse(null));
-      if (!missing.isEmpty()) {
-        return Optional.of(
-            "the operator may not %s: %s"
-                .formatted(String.join(", ", missing), ApiServerErrors.RIGHTS_ADVICE));
-      }
-      CrdVersionCheck.KINDS.forEach(this::list);
-      return Optional.empty();
-    } catch (KubernetesClientException e) {
-      return Optional.of(
-          switch (e.getCode()) {
-            case HttpURLConnection.HTTP_FORBIDDEN, HttpURLConnection.HTTP_UNAUTHORIZED ->
-                ApiServerErrors.of(e);
-            default ->
-                "the API server at %s: %s".formatted(client.getMasterUrl(), ApiServerErrors.of(e));
-          });
     }
+    var missing = new PermissionCheck(client).missing(namespaces, leaseNamespace.orElse(null));
+    if (!missing.isEmpty()) {
+      throw ProblemException.temporary(
+          "Forbidden",
+          "the operator may not %s: %s"
+              .formatted(String.join(", ", missing), ApiServerErrors.RIGHTS_ADVICE));
+    }
+    KINDS.forEach(this::list);
   }
 }

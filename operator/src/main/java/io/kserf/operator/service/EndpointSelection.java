@@ -4,11 +4,11 @@ import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.service.EndpointPort;
 import io.kserf.api.v1alpha1.service.SerfServiceSpec;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.membership.TargetMatcher;
 import io.kserf.operator.service.EndpointSlices.EndpointSliceKey;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -89,8 +89,8 @@ public record EndpointSelection(
             endpoint.address(), endpoint, (first, next) -> first.leaving() ? next : first);
         ready += isLeaving ? 0 : 1;
         leaving += isLeaving ? 1 : 0;
-      } catch (Unusable e) {
-        unusable.put(member.name(), e.why);
+      } catch (ProblemException e) {
+        unusable.put(member.name(), e.problem().message());
       }
     }
     return new EndpointSelection(groups, ready, leaving, unusable);
@@ -107,17 +107,11 @@ public record EndpointSelection(
             endpoint -> endpoint.zone().filter(zone -> ZONE.matcher(zone).matches()).isPresent());
   }
 
-  private static final class Unusable extends Exception {
-    private static final long serialVersionUID = 1L;
-    private final String why;
-
-    Unusable(String why) {
-      super(why);
-      this.why = why;
-    }
+  private static ProblemException unusable(String why) {
+    return ProblemException.permanent("UnusableMember", why);
   }
 
-  private static MemberEndpoint endpointOf(ObservedMember member, boolean leaving) throws Unusable {
+  private static MemberEndpoint endpointOf(ObservedMember member, boolean leaving) {
     var memberAddress = member.address();
     var host =
         memberAddress
@@ -127,13 +121,13 @@ public record EndpointSelection(
     try {
       address = InetAddress.ofLiteral(host);
     } catch (IllegalArgumentException e) {
-      throw new Unusable("its address %s is no IP address".formatted(memberAddress));
+      throw unusable("its address %s is no IP address".formatted(memberAddress));
     }
     if (address.isLoopbackAddress()
         || address.isLinkLocalAddress()
         || address.isAnyLocalAddress()
         || address.isMulticastAddress()) {
-      throw new Unusable("Kubernetes takes no endpoints at %s".formatted(host));
+      throw unusable("Kubernetes takes no endpoints at %s".formatted(host));
     }
     boolean external = Boolean.TRUE.equals(member.external());
     return new MemberEndpoint(
@@ -145,19 +139,12 @@ public record EndpointSelection(
   }
 
   private static EndpointSliceKey sliceKey(
-      SerfServiceSpec spec, ObservedMember member, MemberEndpoint endpoint) throws Unusable {
-    var ports = new ArrayList<Integer>();
-    for (var port : spec.ports()) {
-      ports.add(portNumber(port, member));
-    }
-    var family =
-        endpoint.address().contains(":")
-            ? EndpointSliceKey.Family.IPV6
-            : EndpointSliceKey.Family.IPV4;
-    return new EndpointSliceKey(family, ports);
+      SerfServiceSpec spec, ObservedMember member, MemberEndpoint endpoint) {
+    var ports = spec.ports().stream().map(port -> portNumber(port, member)).toList();
+    return new EndpointSliceKey(endpoint.address().contains(":") ? "IPv6" : "IPv4", ports);
   }
 
-  private static int portNumber(EndpointPort port, ObservedMember member) throws Unusable {
+  private static int portNumber(EndpointPort port, ObservedMember member) {
     var tag = Optional.ofNullable(port.portFromTag()).map(member.tags()::get);
     if (tag.isEmpty()) {
       return port.port();
@@ -170,8 +157,7 @@ public record EndpointSelection(
     } catch (NumberFormatException e) {
       // Reported below.
     }
-    throw new Unusable(
-        "its tag %s is no port: %s".formatted(port.portFromTag(), shortened(tag.get())));
+    throw unusable("its tag %s is no port: %s".formatted(port.portFromTag(), shortened(tag.get())));
   }
 
   private static String shortened(String text) {

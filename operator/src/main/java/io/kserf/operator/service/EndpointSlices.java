@@ -98,7 +98,7 @@ final class EndpointSlices {
         .withLabels(labels())
         .withOwnerReferences(ResourceNames.ownerReferenceTo(service))
         .endMetadata()
-        .withAddressType(key.family().text())
+        .withAddressType(key.addressType())
         .withEndpoints(endpoints.stream().map(this::endpoint).toList())
         .withPorts(
             IntStream.range(0, key.ports().size())
@@ -140,15 +140,10 @@ final class EndpointSlices {
             .withTerminating(endpoint.leaving())
             .endConditions();
     endpoint.node().ifPresent(builder::withNodeName);
-    endpoint
-        .zone()
-        .ifPresent(
-            zone -> {
-              builder.withZone(zone);
-              if (hasZoneHints) {
-                builder.withNewHints().withForZones(new ForZone(zone)).endHints();
-              }
-            });
+    endpoint.zone().ifPresent(builder::withZone);
+    if (hasZoneHints) {
+      builder.withNewHints().withForZones(new ForZone(endpoint.zone().orElseThrow())).endHints();
+    }
     return builder.build();
   }
 
@@ -157,31 +152,11 @@ final class EndpointSlices {
    *
    * @param ports one for each port of the spec, in its order
    */
-  public record EndpointSliceKey(Family family, List<Integer> ports) {
-    /** The kind of addresses, as an EndpointSlice has it. */
-    public enum Family {
-      IPV4("IPv4"),
-      IPV6("IPv6");
-
-      private final String text;
-
-      Family(String text) {
-        this.text = text;
-      }
-
-      /** As Kubernetes writes it. */
-      public String text() {
-        return text;
-      }
-    }
-
-    public EndpointSliceKey {
-      ports = List.copyOf(ports);
-    }
+  public record EndpointSliceKey(String addressType, List<Integer> ports) {
 
     /** As a part of a slice's name: {@code ipv4-8080-9090}. */
     public String label() {
-      return family.name().toLowerCase(Locale.ROOT)
+      return addressType.toLowerCase(Locale.ROOT)
           + ports.stream().map(port -> "-" + port).collect(Collectors.joining());
     }
   }

@@ -6,7 +6,6 @@ import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfig
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
-import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
@@ -20,9 +19,10 @@ import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import io.kserf.api.v1alpha1.service.SerfService;
 import io.kserf.api.v1alpha1.service.SerfServiceStatus;
 import io.kserf.operator.apiserver.ApiServerErrors;
-import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.StatusPatcher;
+import io.kserf.operator.leadership.LeaderOnlyReconciler;
 import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.watches.EventSources;
 import io.kserf.operator.watches.OwnedObjectWatches;
@@ -50,27 +50,25 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
 @ControllerConfiguration(name = "serfservice", fieldManager = ResourceNames.MANAGER)
-public final class SerfServiceReconciler implements Reconciler<SerfService> {
+public final class SerfServiceReconciler extends LeaderOnlyReconciler<SerfService> {
   private static final Duration RESYNC = Duration.ofSeconds(30);
 
   /** The cause may be removed in a place that is not watched. */
   private static final Duration RETRY_WHEN_NOT_READY = Duration.ofSeconds(3);
 
-  private final Leadership leadership;
   private final Clock clock;
   private final StatusPatcher<SerfService, SerfServiceStatus> statusPatcher;
 
   public SerfServiceReconciler(Leadership leadership, Clock clock) {
-    this.leadership = leadership;
+    super(leadership);
     this.clock = clock;
     statusPatcher = new StatusPatcher<>(SerfService::new, clock);
   }
 
   @Override
-  public UpdateControl<SerfService> reconcile(SerfService service, Context<SerfService> context) {
-    if (!leadership.leads()) {
-      return Leadership.postponed();
-    }
+  protected UpdateControl<SerfService> reconcileAsLeader(
+      SerfService service, Context<SerfService> context) {
+
     var serviceName =
         Optional.ofNullable(service.getSpec().serviceName()).orElse(ResourceNames.nameOf(service));
     var statusFactory =
@@ -89,38 +87,32 @@ public final class SerfServiceReconciler implements Reconciler<SerfService> {
       String serviceName,
       ServiceStatusFactory statusFactory,
       Context<SerfService> context) {
-    var cluster = service.getSpec().clusterRef().from(service);
     try {
-      if (SerfClusterLookup.of(service, service.getSpec().clusterRef(), context.getClient())
-          instanceof SerfClusterLookup.Unusable(var problem)) {
-        if (!problem.reason().equals(SerfClusterLookup.NOT_ALLOWED)) {
-          return statusFactory.failed(problem);
-        }
-        context
-            .getSecondaryResourcesAsStream(EndpointSlice.class)
-            .forEach(slice -> context.getClient().resource(slice).delete());
-        return statusFactory.withdrawn(problem);
-      }
-    } catch (KubernetesClientException e) {
-      return statusFactory.failed(ApiServerErrors.problemOrRethrow(e, "SerfService"));
-    }
-    EndpointSelection selection;
-    try {
-      var members = SerfClusterLookup.members(cluster.namespace(), cluster.name(), context);
-      selection = EndpointSelection.of(service.getSpec(), members, drainedNodes(cluster, context));
-    } catch (IllegalArgumentException e) {
-      return statusFactory.failed(
-          Problem.permanent("SelectorMalformed", "spec.selector: " + e.getMessage()));
-    }
-    try {
-      var problem = ServiceObject.createOrUpdate(service, serviceName, context.getClient());
-      if (problem.isPresent()) {
-        return statusFactory.failed(problem.get());
-      }
+      SerfClusterLookup.require(service, service.getSpec().clusterRef(), context.getClient());
+      var selection = select(service, context);
+      ServiceObject.createOrUpdate(service, serviceName, context.getClient());
       writeSlices(service, serviceName, selection, context);
       return statusFactory.published(selection);
+    } catch (ProblemException e) {
+      if (!e.problem().reason().equals(SerfClusterLookup.NOT_ALLOWED)) {
+        return statusFactory.failed(e.problem());
+      }
+      context
+          .getSecondaryResourcesAsStream(EndpointSlice.class)
+          .forEach(slice -> context.getClient().resource(slice).delete());
+      return statusFactory.withdrawn(e.problem());
     } catch (KubernetesClientException e) {
       return statusFactory.failed(ApiServerErrors.problemOrRethrow(e, "SerfService"));
+    }
+  }
+
+  private static EndpointSelection select(SerfService service, Context<SerfService> context) {
+    var cluster = service.getSpec().clusterRef().from(service);
+    var members = SerfClusterLookup.members(cluster.namespace(), cluster.name(), context);
+    try {
+      return EndpointSelection.of(service.getSpec(), members, drainedNodes(cluster, context));
+    } catch (IllegalArgumentException e) {
+      throw ProblemException.permanent("SelectorMalformed", "spec.selector: " + e.getMessage());
     }
   }
 

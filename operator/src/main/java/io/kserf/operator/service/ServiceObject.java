@@ -7,13 +7,13 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.service.SerfService;
-import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.kubernetes.ResourceNames;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Service of a SerfService: created if there is none. A Service of another owner is never
@@ -31,13 +31,14 @@ final class ServiceObject {
   /**
    * Creates the Service if there is none, and updates its ports if it was created here.
    *
-   * @return why its endpoints cannot be managed; empty if they can
+   * @throws ProblemException if an existing Service cannot use the endpoints
    */
-  static Optional<Problem> createOrUpdate(SerfService owner, String name, KubernetesClient client) {
+  static void createOrUpdate(SerfService owner, String name, KubernetesClient client) {
     var namespace = owner.getMetadata().getNamespace();
     Service existing = client.services().inNamespace(namespace).withName(name).get();
-    if (existing != null && !isOurs(existing, owner)) {
-      return problemWith(existing, owner);
+    if (existing != null && !existing.hasOwnerReferenceFor(owner)) {
+      requireUsable(existing, owner);
+      return;
     }
     var desired = desiredService(owner, name);
     if (existing == null
@@ -49,46 +50,38 @@ final class ServiceObject {
           .forceConflicts()
           .serverSideApply();
     }
-    return Optional.empty();
   }
 
-  /** Why a Service of another owner would have no endpoints. */
-  private static Optional<Problem> problemWith(Service service, SerfService owner) {
+  /** Throws if a Service of another owner would have no endpoints. */
+  private static void requireUsable(Service service, SerfService owner) {
     var name = ResourceNames.nameOf(service);
-    var selector = service.getSpec().getSelector();
-    if (selector != null && !selector.isEmpty()) {
-      return Optional.of(
-          Problem.permanent(
-              "ServiceHasSelector",
-              "Service %s has a selector, so Kubernetes keeps its endpoints: remove the selector, or set spec.serviceName to another"
-                  .formatted(name)));
+    if (!service.getSpec().getSelector().isEmpty()) {
+      throw ProblemException.permanent(
+          "ServiceHasSelector",
+          "Service %s has a selector, so Kubernetes manages its endpoints: remove the selector, or set spec.serviceName to another Service"
+              .formatted(name));
     }
-    var servicePorts = service.getSpec().getPorts().stream().map(ServiceObject::describe).toList();
+    var servicePorts =
+        service.getSpec().getPorts().stream()
+            .map(port -> describe(port.getName(), port.getProtocol()))
+            .toList();
     var specPorts =
         owner.getSpec().ports().stream()
             .map(port -> describe(port.name(), port.protocol().name()))
             .toList();
-    return servicePorts.isEmpty() || servicePorts.stream().anyMatch(specPorts::contains)
-        ? Optional.empty()
-        : Optional.of(
-            Problem.permanent(
-                "PortsDiffer",
-                "Service %s has %s and spec.ports %s: they belong together by name and protocol, so give them the same"
-                    .formatted(
-                        name, String.join(", ", servicePorts), String.join(", ", specPorts))));
+    if (!servicePorts.isEmpty() && Collections.disjoint(servicePorts, specPorts)) {
+      throw ProblemException.permanent(
+          "PortsDiffer",
+          "Service %s has %s and spec.ports %s: ports are matched by name and protocol, so make these equal"
+              .formatted(name, String.join(", ", servicePorts), String.join(", ", specPorts)));
+    }
   }
 
-  private static String describe(ServicePort port) {
-    return describe(Objects.requireNonNullElse(port.getName(), ""), port.getProtocol());
-  }
-
-  private static String describe(String name, String protocol) {
-    return (name.isEmpty() ? "a port without a name" : "port " + name) + " (" + protocol + ")";
-  }
-
-  private static boolean isOurs(Service service, SerfService owner) {
-    return service.getMetadata().getOwnerReferences().stream()
-        .anyMatch(reference -> reference.getUid().equals(owner.getMetadata().getUid()));
+  private static String describe(@Nullable String name, String protocol) {
+    return (name == null || name.isEmpty() ? "a port without a name" : "port " + name)
+        + " ("
+        + protocol
+        + ")";
   }
 
   private static Map<String, List<Object>> portsOf(Service service) {

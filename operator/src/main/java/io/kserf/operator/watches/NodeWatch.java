@@ -7,14 +7,12 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.health.Status;
-import io.javaoperatorsdk.operator.processing.event.Event;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.EventSourceStartPriority;
+import io.kserf.operator.kubernetes.TriggeringEventSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +84,7 @@ public final class NodeWatch {
     }
   }
 
-  private final class Source<P extends HasMetadata> extends AbstractEventSource<Node, P>
+  private final class Source<P extends HasMetadata> extends TriggeringEventSource<Node, P>
       implements ResourceEventHandler<Node> {
     private final BiPredicate<Node, Node> isRelevant;
     private final EventSourceContext<P> context;
@@ -135,19 +133,7 @@ public final class NodeWatch {
     }
 
     private void triggerAll() {
-      if (isRunning()) {
-        context
-            .getPrimaryCache()
-            .list()
-            .forEach(
-                primary ->
-                    getEventHandler().handleEvent(new Event(ResourceID.fromResource(primary))));
-      }
-    }
-
-    @Override
-    public Set<Node> getSecondaryResources(P primary) {
-      return Set.of();
+      context.getPrimaryCache().list().map(ResourceID::fromResource).forEach(this::reconcile);
     }
   }
 }

@@ -11,6 +11,7 @@ import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.List;
 import java.util.Optional;
@@ -25,35 +26,37 @@ public final class SerfClusterLookup {
 
   private SerfClusterLookup() {}
 
-  /** The result of {@link #of}. */
-  public sealed interface Result {}
-
-  /** The SerfCluster exists, and allows the namespace. */
-  public record Found(SerfCluster cluster) implements Result {}
-
-  /** The SerfCluster does not exist, or does not allow the namespace. */
-  public record Unusable(Problem problem) implements Result {}
-
   /**
-   * Reads the SerfCluster that a resource in a namespace refers to, and checks its {@code
-   * spec.allowedNamespaces}.
+   * Reads the SerfCluster that a namespaced resource refers to.
+   *
+   * @throws ProblemException if the SerfCluster does not exist, or if its {@code
+   *     spec.allowedNamespaces} excludes the resource
    */
-  public static Result of(HasMetadata referrer, ClusterRef reference, KubernetesClient client) {
+  public static SerfCluster require(
+      HasMetadata referrer, ClusterRef reference, KubernetesClient client) {
     var ref = reference.from(referrer);
     var namespace = referrer.getMetadata().getNamespace();
-    var cluster = find(ref.namespace(), ref.name(), client);
-    if (cluster.isEmpty()) {
-      return new Unusable(notFound(ref.namespace(), ref.name()));
+    var cluster =
+        find(ref.namespace(), ref.name(), client)
+            .orElseThrow(() -> new ProblemException(notFound(ref.namespace(), ref.name())));
+    if (!namespace.equals(ref.namespace())
+        && !isAllowed(namespace, cluster.getSpec().allowedNamespaces(), client)) {
+      throw ProblemException.permanent(
+          NOT_ALLOWED,
+          "SerfCluster %s does not allow namespace %s: ask its administrator to set spec.allowedNamespaces.from to All or Selector"
+              .formatted(ResourceNames.pathOf(cluster), namespace));
     }
-    if (namespace.equals(ref.namespace())
-        || isAllowed(namespace, cluster.get().getSpec().allowedNamespaces(), client)) {
-      return new Found(cluster.get());
+    return cluster;
+  }
+
+  /** Like {@link #require}, but also rejects an external cluster. See {@link #withoutAgents}. */
+  public static SerfCluster requireWithAgents(
+      HasMetadata referrer, ClusterRef reference, String task, KubernetesClient client) {
+    var cluster = require(referrer, reference, client);
+    if (withoutAgents(cluster, task).orElse(null) instanceof Problem problem) {
+      throw new ProblemException(problem);
     }
-    return new Unusable(
-        Problem.permanent(
-            NOT_ALLOWED,
-            "SerfCluster %s does not allow namespace %s: ask its administrator to set spec.allowedNamespaces.from to All or Selector"
-                .formatted(ResourceNames.pathOf(cluster.get()), namespace)));
+    return cluster;
   }
 
   private static boolean isAllowed(
@@ -72,11 +75,6 @@ public final class SerfClusterLookup {
   public static Optional<SerfCluster> find(String namespace, String name, KubernetesClient client) {
     return Optional.ofNullable(
         client.resources(SerfCluster.class).inNamespace(namespace).withName(name).get());
-  }
-
-  /** As {@link #find}. */
-  public static boolean isMissing(String namespace, String name, KubernetesClient client) {
-    return find(namespace, name, client).isEmpty();
   }
 
   /** The problem of a resource whose SerfCluster does not exist. */

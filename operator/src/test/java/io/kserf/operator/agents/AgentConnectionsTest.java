@@ -300,7 +300,9 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     var dead = all.getLast();
     dead.close();
 
-    cluster.submit(List.of(new AgentCommand.Join(dead.agent().name(), List.of("10.0.0.9:7946"))));
+    cluster
+        .commands()
+        .submit(List.of(new AgentCommand.Join(dead.agent().name(), List.of("10.0.0.9:7946"))));
 
     awaitThat(() -> !report(dead.agent().name()).answers());
   }
@@ -476,8 +478,8 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     var join = new AgentCommand.Join("a", List.of("10.0.0.9:7946"));
     var setTags = new AgentCommand.SetTags("a", Map.of("role", "web"), List.of("old"));
 
-    cluster.submit(List.of(join, setTags));
-    cluster.submit(List.of(join, setTags));
+    cluster.commands().submit(List.of(join, setTags));
+    cluster.commands().submit(List.of(join, setTags));
     a.wakes();
 
     awaitThat(
@@ -486,6 +488,6 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
                 && a.requests()
                     .contains(new RpcRequest.Tags(Map.of("role", "web"), List.of("old"))));
     assertThat(a.requests(RpcRequest.Join.class)).hasSize(1);
-    assertThat(cluster.commandFailures()).isEmpty();
+    assertThat(cluster.commands().failures()).isEmpty();
   }
 }

@@ -396,11 +396,17 @@ public final class FakeAgent implements AutoCloseable {
       }
       case RpcRequest.ListKeys list -> client.write(keys(seq));
       case RpcRequest.InstallKey install ->
-          client.write(changed(seq, keyrings.execute(new KeyOperation.Install(install.key()))));
+          client.write(
+              changed(
+                  seq,
+                  keyrings.execute(new KeyOperation(KeyOperation.Type.INSTALL, install.key()))));
       case RpcRequest.UseKey use ->
-          client.write(changed(seq, keyrings.execute(new KeyOperation.Use(use.key()))));
+          client.write(
+              changed(seq, keyrings.execute(new KeyOperation(KeyOperation.Type.USE, use.key()))));
       case RpcRequest.RemoveKey remove ->
-          client.write(changed(seq, keyrings.execute(new KeyOperation.Remove(remove.key()))));
+          client.write(
+              changed(
+                  seq, keyrings.execute(new KeyOperation(KeyOperation.Type.REMOVE, remove.key()))));
       case RpcRequest.SetEncryption set ->
           client.write(RpcEncoder.response(seq, keyrings.setEncryption(name, set)));
       case RpcRequest.Event _ -> event(client, seq);

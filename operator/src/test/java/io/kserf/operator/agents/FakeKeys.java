@@ -105,19 +105,19 @@ public final class FakeKeys {
    */
   public static Optional<String> execute(KeyOperation operation, List<String> ring) {
     var key = operation.key();
-    switch (operation) {
-      case KeyOperation.Install _ -> {
+    switch (operation.type()) {
+      case INSTALL -> {
         if (!ring.contains(key)) {
           ring.add(key);
         }
       }
-      case KeyOperation.Use _ -> {
+      case USE -> {
         if (!ring.remove(key)) {
           return Optional.of("requested key is not in the keyring");
         }
         ring.addFirst(key);
       }
-      case KeyOperation.Remove _ -> {
+      case REMOVE -> {
         if (ring.getFirst().equals(key)) {
           return Optional.of("removing the primary key is not allowed");
         }

@@ -46,11 +46,11 @@ class KeyringClientTest {
     client().setPollRate(KeyringClient.PollRate.FAST, Instant.EPOCH);
     awaitThat(() -> keyUsage().filter(reply -> reply.allHold(OLD)).isPresent());
 
-    client().setNextOperation(Optional.of(new KeyOperation.Install(NEW)));
+    client().setNextOperation(Optional.of(new KeyOperation(KeyOperation.Type.INSTALL, NEW)));
     awaitThat(() -> keyUsage().filter(reply -> reply.allHold(NEW)).isPresent());
-    client().setNextOperation(Optional.of(new KeyOperation.Use(NEW)));
+    client().setNextOperation(Optional.of(new KeyOperation(KeyOperation.Type.USE, NEW)));
     awaitThat(() -> keyUsage().filter(reply -> reply.allUse(NEW)).isPresent());
-    client().setNextOperation(Optional.of(new KeyOperation.Remove(OLD)));
+    client().setNextOperation(Optional.of(new KeyOperation(KeyOperation.Type.REMOVE, OLD)));
 
     awaitThat(() -> keyUsage().filter(reply -> reply.holders(OLD) == 0).isPresent());
     assertThat(keys.of("a")).containsExactly(NEW);
@@ -67,7 +67,7 @@ class KeyringClientTest {
     awaitThat(() -> keyUsage().isPresent());
     keys.refuses("a", "no room");
 
-    client().setNextOperation(Optional.of(new KeyOperation.Use(OLD)));
+    client().setNextOperation(Optional.of(new KeyOperation(KeyOperation.Type.USE, OLD)));
 
     awaitThat(() -> client().observation().lastFailure().isPresent());
     assertThat(client().observation().lastFailure().orElseThrow().result().errorSummary())
@@ -102,7 +102,7 @@ class KeyringClientTest {
     client().setPollRate(KeyringClient.PollRate.FAST, Instant.EPOCH);
 
     awaitThat(() -> keyUsage().filter(reply -> reply.nodes() == 2).isPresent());
-    client().setNextOperation(Optional.of(new KeyOperation.Install(NEW)));
+    client().setNextOperation(Optional.of(new KeyOperation(KeyOperation.Type.INSTALL, NEW)));
 
     awaitThat(() -> keyUsage().filter(reply -> reply.allHold(NEW)).isPresent());
     assertThat(other.of("b")).containsExactly(OLD, NEW);
@@ -114,7 +114,7 @@ class KeyringClientTest {
     clusterOf(a);
     awaitThat(() -> cluster.reports().stream().allMatch(AgentReport::answers));
     client().setPollRate(KeyringClient.PollRate.OFF, Instant.EPOCH);
-    client().setNextOperation(Optional.of(new KeyOperation.Use(OLD)));
+    client().setNextOperation(Optional.of(new KeyOperation(KeyOperation.Type.USE, OLD)));
 
     await()
         .during(Duration.ofSeconds(2))
@@ -134,8 +134,8 @@ class KeyringClientTest {
     awaitThat(() -> keyUsage().isPresent());
 
     assertThat(client().observation().toString()).doesNotContain(OLD).contains("hidden");
-    assertThat(new KeyOperation.Install(OLD).toString()).doesNotContain(OLD);
-    assertThat(new KeyOperation.Remove(OLD).toString()).doesNotContain(OLD);
+    assertThat(new KeyOperation(KeyOperation.Type.INSTALL, OLD).toString()).doesNotContain(OLD);
+    assertThat(new KeyOperation(KeyOperation.Type.REMOVE, OLD).toString()).doesNotContain(OLD);
   }
 
   private KeyringClient client() {

@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.members.ObservedFailureCause;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.members.ProtocolVersions;
-import io.kserf.operator.agents.connection.AgentEndpoint;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.MemberObservation;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,11 +15,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LostMachinesTest {
   /** One observer for each state: alive, unreachable, failed, or the cause of a failure. */
-  private static List<AgentReport> reports(String states) {
-    return Stream.of(states.split(" ")).map(LostMachinesTest::report).toList();
+  private static List<AgentView> views(String states) {
+    return Stream.of(states.split(" ")).map(LostMachinesTest::view).toList();
   }
 
-  private static AgentReport report(String state) {
+  private static AgentView view(String state) {
     boolean isAlive = state.equals("alive") || state.equals("unreachable");
     var member =
         new MemberObservation(
@@ -32,10 +28,8 @@ class LostMachinesTest {
             isAlive ? ObservedMemberStatus.ALIVE : ObservedMemberStatus.FAILED,
             isAlive || state.equals("failed") ? null : ObservedFailureCause.valueOf(state),
             Map.of(),
-            new ProtocolVersions(2, 5, 4),
             state.equals("unreachable"));
-    return AgentReport.unknown(new AgentEndpoint("observer", "", "", false), Instant.EPOCH)
-        .answering(AgentView.of("observer", List.of(member)), Instant.EPOCH);
+    return AgentView.of("observer", List.of(member));
   }
 
   @ParameterizedTest
@@ -50,13 +44,13 @@ class LostMachinesTest {
   })
   void oneObserverRaisesASuspicionAndAllMustConfirm(
       String states, boolean isSuspected, boolean isGone) {
-    assertThat(LostMachines.suspected(List.of("lost", "other"), reports(states)))
+    assertThat(LostMachines.suspected(List.of("lost", "other"), views(states)))
         .isEqualTo(isSuspected ? List.of("lost") : List.of());
-    assertThat(LostMachines.isGone("lost", reports(states))).isEqualTo(isGone);
+    assertThat(LostMachines.isGone("lost", views(states))).isEqualTo(isGone);
   }
 
   @Test
   void aNodeThatNoObserverListsIsNotGone() {
-    assertThat(LostMachines.isGone("other", reports("failed"))).isFalse();
+    assertThat(LostMachines.isGone("other", views("failed"))).isFalse();
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /** A certificate authority that is not the operator's. */
 public final class OperatorTestAuthority {
@@ -29,7 +30,7 @@ public final class OperatorTestAuthority {
         authority.issue(
             dnsName,
             dnsName,
-            server ? CertificateAuthority.Purpose.SERVER : CertificateAuthority.Purpose.CLIENT,
+            server ? KeyPurposeId.id_kp_serverAuth : KeyPurposeId.id_kp_clientAuth,
             Instant.now(),
             Duration.ofDays(90));
     return Map.of(
@@ -45,11 +46,7 @@ public final class OperatorTestAuthority {
   public SSLContext server(String dnsName) {
     var issued =
         authority.issue(
-            dnsName,
-            dnsName,
-            CertificateAuthority.Purpose.SERVER,
-            Instant.now(),
-            Duration.ofDays(90));
+            dnsName, dnsName, KeyPurposeId.id_kp_serverAuth, Instant.now(), Duration.ofDays(90));
     try {
       var none = new char[0];
       var store = KeyStore.getInstance("PKCS12");

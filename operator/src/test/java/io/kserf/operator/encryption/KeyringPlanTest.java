@@ -52,7 +52,7 @@ class KeyringPlanTest {
     assertThat(managed.keyring()).isEqualTo(new GossipKeyring(List.of(OLD, NEW)));
 
     keyUsage(Map.of(OLD, 3, NEW, 1));
-    assertThat(plan().operation()).contains(new KeyOperation.Install(NEW));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.INSTALL, NEW));
 
     keyUsage(Map.of(OLD, 3, NEW, 3));
     assertThat(plan().reason()).isEqualTo("Mounting");
@@ -61,7 +61,7 @@ class KeyringPlanTest {
     keyUsage(Map.of(OLD, 3, NEW, 3));
     write();
     assertThat(managed.keyring()).isEqualTo(new GossipKeyring(List.of(NEW, OLD)));
-    assertThat(plan().operation()).contains(new KeyOperation.Use(NEW));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.USE, NEW));
     assertThat(plan().phase()).isEqualTo(Phase.USING);
 
     keyUsage(Map.of(OLD, 3, NEW, 3), Map.of(NEW, 3));
@@ -70,15 +70,15 @@ class KeyringPlanTest {
     now = now.plus(MOUNT_DELAY);
     // One has started meanwhile, with the Secret as it was before.
     keyUsage(Map.of(OLD, 3, NEW, 3), Map.of(NEW, 2, OLD, 1));
-    assertThat(plan().operation()).contains(new KeyOperation.Use(NEW));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.USE, NEW));
 
     keyUsage(Map.of(OLD, 3, NEW, 3), Map.of(NEW, 3));
-    assertThat(plan().event().orElseThrow().kind()).isEqualTo(KeyRotationEvent.Kind.FINISHED);
+    assertThat(plan().event().orElseThrow().reason()).isEqualTo("KeyRotationFinished");
     write();
     assertThat(managed.keyring()).isEqualTo(new GossipKeyring(List.of(NEW)));
     assertThat(managed.retired()).containsExactly(OLD);
     assertThat(managed.rotationState().rotated()).isEqualTo(now);
-    assertThat(plan().operation()).contains(new KeyOperation.Remove(OLD));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.REMOVE, OLD));
 
     now = now.plus(MOUNT_DELAY);
     keyUsage(Map.of(NEW, 3), Map.of(NEW, 3));
@@ -102,7 +102,7 @@ class KeyringPlanTest {
                 new TreeMap<>(Map.of(OLD, 3)),
                 new TreeMap<>()));
 
-    assertThat(plan().operation()).contains(new KeyOperation.Install(NEW));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.INSTALL, NEW));
     assertThat(plan().message()).contains("1 of 3 members did not answer");
   }
 
@@ -113,7 +113,7 @@ class KeyringPlanTest {
     keyUsage(1, Map.of(OLD, 1, NEW, 1), Map.of(OLD, 1));
 
     assertThat(plan().newKeyring()).isEmpty();
-    assertThat(plan().operation()).contains(new KeyOperation.Install(NEW));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.INSTALL, NEW));
   }
 
   @Test
@@ -133,7 +133,8 @@ class KeyringPlanTest {
     managed = managed.begin(new GossipKeyring(List.of(NEW)), "", now);
     keyUsage(Map.of(OLD, 3, NEW, 2));
     observation =
-        observation.withOutcome(outcome(new KeyOperation.Install(NEW), Map.of("c", "no room")));
+        observation.withOutcome(
+            outcome(new KeyOperation(KeyOperation.Type.INSTALL, NEW), Map.of("c", "no room")));
     now = now.plus(STEP_TIMEOUT);
 
     assertThat(plan().event().orElseThrow().text()).contains("c says: no room");
@@ -147,7 +148,7 @@ class KeyringPlanTest {
     write();
     assertThat(managed.retired()).containsExactly(NEW);
     assertThat(managed.rotationState().rotated()).isNull();
-    assertThat(plan().operation()).contains(new KeyOperation.Remove(NEW));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.REMOVE, NEW));
 
     now = now.plus(MOUNT_DELAY);
     keyUsage(Map.of(OLD, 3));
@@ -163,7 +164,7 @@ class KeyringPlanTest {
     now = now.plus(Duration.ofHours(5));
     keyUsage(Map.of(OLD, 3));
 
-    assertThat(plan().operation()).contains(new KeyOperation.Install(NEW));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.INSTALL, NEW));
   }
 
   /** The operator may have had no processor meanwhile, and could not say what members lack. */
@@ -174,7 +175,7 @@ class KeyringPlanTest {
     now = now.plus(STEP_TIMEOUT);
 
     assertThat(plan().newKeyring()).isEmpty();
-    assertThat(plan().operation()).contains(new KeyOperation.Install(NEW));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.INSTALL, NEW));
   }
 
   @Test
@@ -199,10 +200,10 @@ class KeyringPlanTest {
     assertThat(plan().operation()).isEmpty();
 
     keyUsage(4, Map.of(OLD, 3, OTHER, 1), Map.of(OLD, 3, OTHER, 1));
-    assertThat(plan().operation()).contains(new KeyOperation.Install(OLD));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.INSTALL, OLD));
 
     keyUsage(4, Map.of(OLD, 4, OTHER, 1), Map.of(OLD, 3, OTHER, 1));
-    assertThat(plan().operation()).contains(new KeyOperation.Use(OLD));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.USE, OLD));
     assertThat(plan().message()).startsWith("3 of 4 members use key");
   }
 
@@ -233,7 +234,7 @@ class KeyringPlanTest {
 
     now = now.plusSeconds(1);
     keyUsage(Map.of(OLD, 3, NEW, 3), Map.of(NEW, 3));
-    assertThat(plan().operation()).contains(new KeyOperation.Remove(OLD));
+    assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.REMOVE, OLD));
   }
 
   @Test

@@ -48,8 +48,8 @@ class MigrationPlanTest {
 
   @Test
   void eachStepIsWrittenAndSentAndConfirmedByAllBeforeTheNext() {
-    assertThat(plan().orElseThrow().event().orElseThrow().kind())
-        .isEqualTo(KeyRotationEvent.Kind.MIGRATION_STARTED);
+    assertThat(plan().orElseThrow().event().orElseThrow().reason())
+        .isEqualTo("EncryptionChangeStarted");
     write();
     assertThat(content.stage().step()).isEqualTo(Step.ACCEPTS_BOTH);
     assertThat(content.keys()).contains(KEYS);

@@ -61,12 +61,9 @@ class MajorityVoteTest {
 
   @Test
   void addressAndTagsComeFromTheFirstAgentOfTheMajority() {
-    var old =
-        new MemberObservation("m", "10.0.0.1:7946", FAILED, null, Map.of("v", "1"), Views.PROTOCOL);
-    var moved =
-        new MemberObservation("m", "10.0.0.2:7946", ALIVE, null, Map.of("v", "2"), Views.PROTOCOL);
-    var same =
-        new MemberObservation("m", "10.0.0.2:7946", ALIVE, null, Map.of("v", "3"), Views.PROTOCOL);
+    var old = new MemberObservation("m", "10.0.0.1:7946", FAILED, null, Map.of("v", "1"));
+    var moved = new MemberObservation("m", "10.0.0.2:7946", ALIVE, null, Map.of("v", "2"));
+    var same = new MemberObservation("m", "10.0.0.2:7946", ALIVE, null, Map.of("v", "3"));
 
     var decided =
         MajorityVote.decide(List.of(Optional.of(old), Optional.of(moved), Optional.of(same)));
@@ -76,10 +73,8 @@ class MajorityVoteTest {
 
   @Test
   void anAgentThatKnowsWhyTheMemberFailedComesFirst() {
-    var unexplained =
-        new MemberObservation("m", "10.0.0.1:7946", FAILED, null, Map.of(), Views.PROTOCOL);
-    var crashed =
-        new MemberObservation("m", "10.0.0.1:7946", FAILED, CRASHED, Map.of(), Views.PROTOCOL);
+    var unexplained = new MemberObservation("m", "10.0.0.1:7946", FAILED, null, Map.of());
+    var crashed = new MemberObservation("m", "10.0.0.1:7946", FAILED, CRASHED, Map.of());
 
     var decided = MajorityVote.decide(List.of(Optional.of(unexplained), Optional.of(crashed)));
 
@@ -104,8 +99,7 @@ class MajorityVoteTest {
     var alive = votes(ALIVE).getFirst();
     var failed = votes(FAILED).getFirst();
     var unreachable =
-        Optional.of(
-            new MemberObservation("m", "m:7946", ALIVE, null, Map.of(), Views.PROTOCOL, true));
+        Optional.of(new MemberObservation("m", "m:7946", ALIVE, null, Map.of(), true));
 
     assertThat(MajorityVote.decide(List.of(unreachable, alive, alive))).isEqualTo(alive);
     assertThat(MajorityVote.decide(List.of(alive, unreachable, failed))).isEqualTo(unreachable);
@@ -138,7 +132,7 @@ class MajorityVoteTest {
                         .map(
                             known ->
                                 new MemberObservation(
-                                    "m", "10.0.0.1:7946", known, null, Map.of(), Views.PROTOCOL))));
+                                    "m", "10.0.0.1:7946", known, null, Map.of()))));
     return votes;
   }
 }

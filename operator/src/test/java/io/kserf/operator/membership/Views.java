@@ -1,13 +1,11 @@
 package io.kserf.operator.membership;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.members.ProtocolVersions;
 import java.util.Arrays;
 import java.util.Map;
 
 /** Views for tests: {@code view("a", alive("a"), failed("b"))}. */
 public final class Views {
-  public static final ProtocolVersions PROTOCOL = new ProtocolVersions(1, 5, 2);
 
   private Views() {}
 
@@ -28,6 +26,6 @@ public final class Views {
   }
 
   public static MemberObservation seen(String name, ObservedMemberStatus status) {
-    return new MemberObservation(name, name + ":7946", status, null, Map.of(), PROTOCOL);
+    return new MemberObservation(name, name + ":7946", status, null, Map.of());
   }
 }

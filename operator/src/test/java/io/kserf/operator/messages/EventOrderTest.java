@@ -70,7 +70,7 @@ class EventOrderTest {
     var second = event("second", NOON, "101");
 
     first.setStatus(
-        EventStatusTransitions.of(first, NOON)
+        new EventStatusTransitions(first, NOON)
             .waiting(Problem.temporary("NoReachableAgent", "no agent answers")));
     first.getMetadata().setResourceVersion("200");
 
@@ -92,12 +92,12 @@ class EventOrderTest {
         SerfEventSpecBuilder.builder(first.getSpec())
             .target(new MemberSelector(Map.of("role", "web"), List.of()))
             .build());
-    first.setStatus(EventStatusTransitions.of(first, NOON).sending());
+    first.setStatus(new EventStatusTransitions(first, NOON).sending());
     sent.add(first);
     var sameName = event("first-again", NOON, "101");
 
     sameName.setStatus(
-        EventStatusTransitions.of(sameName, NOON)
+        new EventStatusTransitions(sameName, NOON)
             .waiting(eventOrder.blockedBy(sameName).orElseThrow()));
 
     assertThat(eventOrder.blockedBy(event("second", NOON, "102"))).isEmpty();
@@ -107,12 +107,12 @@ class EventOrderTest {
   void anEventThatWaitsForItsPayloadBlocksOnlyEventsOfTheSameName() {
     var first = event("first", NOON, "100");
     first.setStatus(
-        EventStatusTransitions.of(first, NOON)
+        new EventStatusTransitions(first, NOON)
             .waiting(Problem.temporary(Payload.NOT_FOUND, "create the ConfigMap")));
     var sameName = event("first-again", NOON, "101");
 
     sameName.setStatus(
-        EventStatusTransitions.of(sameName, NOON)
+        new EventStatusTransitions(sameName, NOON)
             .waiting(eventOrder.blockedBy(sameName).orElseThrow()));
 
     assertThat(eventOrder.blockedBy(event("second", NOON, "102"))).isEmpty();
@@ -128,8 +128,8 @@ class EventOrderTest {
   @Test
   void anEventWhoseResponseWasLostIsRepeatedBeforeOthersAreSent() {
     var first = event("first", NOON, "100");
-    first.setStatus(EventStatusTransitions.of(first, NOON).sending());
-    first.setStatus(EventStatusTransitions.of(first, NOON).unknownOutcome("no answer"));
+    first.setStatus(new EventStatusTransitions(first, NOON).sending());
+    first.setStatus(new EventStatusTransitions(first, NOON).unknownOutcome("no answer"));
 
     assertThat(eventOrder.blockedBy(event("second", NOON, "101"))).isPresent();
   }

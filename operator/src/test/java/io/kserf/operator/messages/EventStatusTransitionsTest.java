@@ -138,6 +138,6 @@ class EventStatusTransitionsTest {
             .name("deploy")
             .build());
     event.setStatus(status);
-    return EventStatusTransitions.of(event, NOON);
+    return new EventStatusTransitions(event, NOON);
   }
 }

@@ -3,6 +3,7 @@ package io.kserf.operator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -17,7 +18,12 @@ class RetryTest {
   @ArchTest
   static void everyReconcilerRetriesForeverWithGrowingPauses(JavaClasses classes) {
     var reconcilers =
-        classes.stream().filter(type -> type.isAssignableTo(Reconciler.class)).toList();
+        classes.stream()
+            .filter(
+                type ->
+                    type.isAssignableTo(Reconciler.class)
+                        && !type.getModifiers().contains(JavaModifier.ABSTRACT))
+            .toList();
 
     assertThat(reconcilers)
         .hasSize(7)

@@ -38,7 +38,7 @@ class EndpointSelectionTest {
     assertThat(selection.groups())
         .containsExactly(
             Map.entry(
-                new EndpointSliceKey(EndpointSliceKey.Family.IPV4, List.of(80)),
+                new EndpointSliceKey("IPv4", List.of(80)),
                 new TreeMap<>(
                     Map.of(
                         "10.0.0.1",

@@ -37,23 +37,12 @@ public record LabelExpression(
   /** Kubernetes' operators of a label selector. */
   public enum Operator {
     @JsonProperty("In")
-    IN("In"),
+    IN,
     @JsonProperty("NotIn")
-    NOT_IN("NotIn"),
+    NOT_IN,
     @JsonProperty("Exists")
-    EXISTS("Exists"),
+    EXISTS,
     @JsonProperty("DoesNotExist")
-    DOES_NOT_EXIST("DoesNotExist");
-
-    private final String text;
-
-    Operator(String text) {
-      this.text = text;
-    }
-
-    /** Kubernetes' word for it. */
-    public String text() {
-      return text;
-    }
+    DOES_NOT_EXIST
   }
 }

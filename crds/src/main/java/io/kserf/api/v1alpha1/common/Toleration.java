@@ -52,20 +52,9 @@ public record Toleration(
   /** How a toleration matches a taint. */
   public enum Operator {
     @JsonProperty("Equal")
-    EQUAL("Equal"),
+    EQUAL,
     @JsonProperty("Exists")
-    EXISTS("Exists");
-
-    private final String text;
-
-    Operator(String text) {
-      this.text = text;
-    }
-
-    /** Kubernetes' word for it. */
-    public String text() {
-      return text;
-    }
+    EXISTS
   }
 
   /** What a taint does to pods that do not tolerate it. */

@@ -31,16 +31,8 @@ public record ObservedMember(
         @Nullable ObservedFailureCause failureCause,
     @JsonPropertyDescription("When the operator first saw this status.")
         @Nullable Instant lastTransitionTime,
-    @JsonPropertyDescription(
-            "When the operator first saw the member alive, or alive again after it had"
-                + " left or failed. Only in SerfMemberSlices.")
-        @Nullable Instant joinTime,
     @JsonPropertyDescription("True if the member is not an agent of this SerfCluster.")
         @Nullable Boolean external,
-    @JsonPropertyDescription(
-            "The Kubernetes node that the member runs on. Missing for external members."
-                + " Only in SerfMemberSlices.")
-        @Nullable String node,
     @JsonPropertyDescription(
             "The member's zone: the node's label topology.kubernetes.io/zone, or else the"
                 + " member's tag of that name, or its tag zone. Only in SerfMemberSlices.")
@@ -50,13 +42,6 @@ public record ObservedMember(
                 + " network coordinates. Changes of less than a quarter or 0.1 ms are not"
                 + " written. Only in SerfMemberSlices.")
         @Nullable String rtt,
-    @JsonPropertyDescription(
-            "The image tag of an agent of this SerfCluster. Only in SerfMemberSlices.")
-        @Nullable String version,
-    @JsonPropertyDescription(
-            "Versions of the gossip protocol (memberlist's) that the member supports."
-                + " Only in SerfMemberSlices.")
-        @Nullable ProtocolVersions protocol,
     @JsonPropertyDescription("The member's tags.") Map<String, String> tags) {
 
   public ObservedMember {

@@ -12,7 +12,6 @@ import io.kserf.binaries.FreePorts;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.HashicorpCluster;
 import io.kserf.operator.fixtures.OperatorFixture;
-import io.kserf.operator.kubernetes.Secrets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -161,7 +160,7 @@ class ExternalClusterIT {
                 .withName("gossip")
                 .withNamespace(fixture.namespace)
                 .endMetadata()
-                .withData(Secrets.data(Map.of("keyring.json", "[\"" + key + "\"]")))
+                .withStringData(Map.of("keyring.json", "[\"" + key + "\"]"))
                 .build())
         .serverSideApply();
   }

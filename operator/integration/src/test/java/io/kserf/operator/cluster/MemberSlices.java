@@ -25,7 +25,7 @@ public final class MemberSlices {
       Collection<AgentView> views,
       Map<String, String> zones,
       Instant now) {
-    var around = new NodeMetadata(zones.keySet(), zones, Map.of(), RttEstimates.unknown());
+    var around = new NodeMetadata(zones.keySet(), zones, RttEstimates.unknown());
     return MemberList.merge(
             before, ClusterView.merge(views), around, now.truncatedTo(ChronoUnit.SECONDS))
         .members();

@@ -12,7 +12,6 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.members.ObservedMember;
-import io.kserf.api.v1alpha1.members.ProtocolVersions;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
 import io.kserf.operator.agents.FakeAgent;
@@ -45,7 +44,7 @@ class MembershipIT {
   }
 
   @Test
-  void aSliceContainsNodeZoneProtocolVersionsAndRoundTripTimeOfAMember() {
+  void aSliceContainsTheZoneAndRoundTripTimeOfAMember() {
     var node = fixture.fakeNodes.node("a");
     fixture.cluster("");
     var agent = fixture.fakeNodes.agent(node);
@@ -58,17 +57,11 @@ class MembershipIT {
             .until(this::members, all -> all.size() == 2 && all.get(0).rtt() != null);
 
     var managed = members.get(0);
-    assertThat(managed.node()).isEqualTo(node);
     assertThat(managed.zone()).isEqualTo("z1");
     assertThat(managed.rtt()).isEqualTo("12ms");
-    assertThat(managed.version()).isEqualTo("1.2.3");
-    assertThat(managed.protocol()).isEqualTo(new ProtocolVersions(1, 5, 2));
     var outside = members.get(1);
     assertThat(outside.external()).isTrue();
-    assertThat(outside.node()).isNull();
     assertThat(outside.zone()).isEqualTo("cellar");
-    assertThat(outside.version()).isNull();
-    assertThat(outside.protocol()).isEqualTo(new ProtocolVersions(1, 5, 2));
     fixture.awaitStatus(SOON, status -> status.rtt() != null);
     var wide = fixture.api.kubectl("get", "serf", "fleet", "-n", fixture.namespace, "-o", "wide");
     assertThat(wide).contains("RTT P99", "12ms");

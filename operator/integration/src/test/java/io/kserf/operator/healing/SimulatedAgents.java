@@ -1,7 +1,6 @@
 package io.kserf.operator.healing;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.members.ProtocolVersions;
 import io.kserf.operator.agents.ObserverSelection;
 import io.kserf.operator.agents.PortProbeResult;
 import io.kserf.operator.agents.connection.AgentEndpoint;
@@ -40,7 +39,6 @@ final class SimulatedAgents implements NodeMonitor.Agents {
   private static final Duration PROBE_PATIENCE = Duration.ofSeconds(10);
   private static final Duration LATE_ANSWER_MARGIN = Duration.ofSeconds(1);
   private static final Duration PROBE_REQUEST_TIMEOUT = Duration.ofMillis(1500);
-  private static final ProtocolVersions PROTOCOL = new ProtocolVersions(1, 5, 2);
 
   private final SimulatedCluster cluster;
   private final SimulatedProcess operator;
@@ -300,7 +298,6 @@ final class SimulatedAgents implements NodeMonitor.Agents {
                           ObservedMemberStatus.valueOf(member.status().name()),
                           null,
                           Map.of(),
-                          PROTOCOL,
                           member.isUnreachable()))
               .toList());
     }

@@ -88,7 +88,7 @@ class PackagedOperatorIT {
     assertThat(operator.statusOf("/q/health/ready")).isEqualTo(503);
 
     api.startAgain();
-    operator.awaitLogged("waiting: the API server does not know serfservices: helm upgrade");
+    operator.awaitLogged("waiting: the CRD serfservices is not installed");
 
     var manifests = Repository.path("crds/manifests");
     api.kubectl("apply", "-f", manifests.resolve("serfservices.yaml").toString());
@@ -102,10 +102,8 @@ class PackagedOperatorIT {
 
     try (var fixture = new ClusterFixture(api, "outdated")) {
       fixture.cluster("");
-      operator.awaitLogged("of SerfCluster is older than this operator and lacks status.agents");
-      awaitDegraded(fixture, "CrdOutdated", "lacks status.agents: helm upgrade");
-      api.kubectl("delete", "crd", "serfmemberslices.kserf.io");
-      awaitDegraded(fixture, "CrdOutdated", "does not know serfmemberslices: helm upgrade");
+      // An outdated CRD drops the fields that it lacks, but the rest of the status is written.
+      awaitDegraded(fixture, "AsExpected", "");
       api.applyFolder("crds/manifests");
       awaitDegraded(fixture, "AsExpected", "");
 

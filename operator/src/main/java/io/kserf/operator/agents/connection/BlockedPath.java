@@ -1,9 +1,9 @@
 package io.kserf.operator.agents.connection;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A broken network path: one agent does not reach a member over UDP or over TCP.
@@ -19,22 +19,16 @@ public record BlockedPath(String from, String to, boolean udp, int failures, Ins
    * @param stats of the agent, by section and name
    */
   static List<BlockedPath> parse(Map<String, Map<String, String>> stats, String from, Instant now) {
-    return Stream.of("udp", "tcp")
-        .flatMap(transport -> parse(stats, transport, from, now))
-        .toList();
-  }
-
-  private static Stream<BlockedPath> parse(
-      Map<String, Map<String, String>> stats, String transport, String from, Instant now) {
-    var ages = stats.getOrDefault(transport + "_failure_age_seconds", Map.of());
-    return stats.getOrDefault(transport + "_failures", Map.of()).entrySet().stream()
-        .map(
-            failures ->
-                new BlockedPath(
-                    from,
-                    failures.getKey(),
-                    transport.equals("udp"),
-                    Integer.parseInt(failures.getValue()),
-                    now.minusSeconds(Long.parseLong(ages.getOrDefault(failures.getKey(), "0")))));
+    var paths = new ArrayList<BlockedPath>();
+    for (var transport : List.of("udp", "tcp")) {
+      var ages = stats.getOrDefault(transport + "_failure_age_seconds", Map.of());
+      for (var failures : stats.getOrDefault(transport + "_failures", Map.of()).entrySet()) {
+        var to = failures.getKey();
+        int count = Integer.parseInt(failures.getValue());
+        var lastSeen = now.minusSeconds(Long.parseLong(ages.getOrDefault(to, "0")));
+        paths.add(new BlockedPath(from, to, transport.equals("udp"), count, lastSeen));
+      }
+    }
+    return paths;
   }
 }

@@ -3,7 +3,6 @@ package io.kserf.operator.agents.connection;
 import com.google.re2j.Pattern;
 import io.kserf.api.v1alpha1.members.ObservedFailureCause;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.members.ProtocolVersions;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.MemberObservation;
 import io.kserf.rpc.RpcClient;
@@ -110,8 +109,6 @@ final class MemberListFetcher {
                     status,
                     failureCause(member.failureCause()),
                     interned(member.tags()),
-                    new ProtocolVersions(
-                        member.protocolMin(), member.protocolMax(), member.protocolCur()),
                     member.isUnreachable()));
   }
 

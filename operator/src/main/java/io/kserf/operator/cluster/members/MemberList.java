@@ -4,6 +4,7 @@ import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberBuilder;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.AgentConnections;
+import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
 import java.time.Duration;
@@ -80,43 +81,26 @@ public record MemberList(List<ObservedMember> members, List<MembershipChange> ch
       MemberObservation observation,
       NodeMetadata nodeMetadata,
       Instant now) {
-    boolean isSameStatus =
-        previous.filter(member -> member.status() == observation.status()).isPresent();
-    boolean wasInCluster = previous.filter(member -> isAliveOrLeaving(member.status())).isPresent();
-    boolean hasNode = nodeMetadata.agents().contains(observation.name());
-    boolean managed = hasNode || previous.filter(MemberList::isManaged).isPresent();
     var name = observation.name();
-    // Its node was deleted, and with it the node's data.
-    var deletedNodeMember = previous.filter(member -> managed && !hasNode);
+    boolean hasNode = nodeMetadata.agents().contains(name);
+    // If a member's node was deleted, the member keeps what was known about that node.
+    var withDeletedNode = previous.filter(member -> !hasNode && isManaged(member));
+    var zone =
+        nodeMetadata
+            .zoneOf(name, observation.tags())
+            .or(() -> withDeletedNode.map(ObservedMember::zone));
+    var unchanged = previous.filter(member -> member.status() == observation.status());
+    var writtenRtt = previous.map(ObservedMember::rtt).orElse(null);
     return ObservedMemberBuilder.builder()
         .name(name)
         .address(observation.address())
         .status(observation.status())
         .unreachable(observation.isUnreachable() ? Boolean.TRUE : null)
         .failureCause(observation.failureCause())
-        .lastTransitionTime(
-            isSameStatus ? previous.map(ObservedMember::lastTransitionTime).orElse(now) : now)
-        .joinTime(
-            wasInCluster || !isAliveOrLeaving(observation.status())
-                ? previous.map(ObservedMember::joinTime).orElse(now)
-                : now)
-        .external(managed ? null : Boolean.TRUE)
-        .node(managed ? name : null)
-        .zone(
-            nodeMetadata
-                .zoneOf(name, observation.tags())
-                .or(() -> deletedNodeMember.map(ObservedMember::zone))
-                .orElse(null))
-        .rtt(
-            RttText.update(
-                previous.map(ObservedMember::rtt).orElse(null),
-                nodeMetadata.rttEstimates().medianOf(name)))
-        .version(
-            nodeMetadata
-                .versionOf(name)
-                .or(() -> deletedNodeMember.map(ObservedMember::version))
-                .orElse(null))
-        .protocol(observation.protocol())
+        .lastTransitionTime(unchanged.map(ObservedMember::lastTransitionTime).orElse(now))
+        .external(hasNode || withDeletedNode.isPresent() ? null : Boolean.TRUE)
+        .zone(zone.orElse(null))
+        .rtt(RttText.update(writtenRtt, nodeMetadata.rttEstimates().medianOf(name)))
         .tags(observation.tags())
         .build();
   }
@@ -160,33 +144,25 @@ public record MemberList(List<ObservedMember> members, List<MembershipChange> ch
     if (current.isEmpty()) {
       return previous.map(member -> new MembershipChange(MembershipChange.Kind.FORGOTTEN, member));
     }
-    var previousStatus = previous.map(ObservedMember::status);
+    var before = previous.map(ObservedMember::status).orElse(null);
+    var kind =
+        switch (current.get().status()) {
+          case FAILED -> MembershipChange.Kind.FAILED;
+          case LEFT -> MembershipChange.Kind.LEFT;
+          case ALIVE, LEAVING ->
+              before == ObservedMemberStatus.FAILED
+                  ? MembershipChange.Kind.RECOVERED
+                  : MembershipChange.Kind.JOINED;
+        };
+    // No Event reports that a member is leaving, so none reports that it stays after all.
     return current
-        .filter(member -> !previousStatus.equals(Optional.of(member.status())))
-        .flatMap(
+        .filter(
+            member -> member.status() != before && member.status() != ObservedMemberStatus.LEAVING)
+        .filter(
             member ->
-                kind(previousStatus, member.status())
-                    .map(kind -> new MembershipChange(kind, member)));
-  }
-
-  private static Optional<MembershipChange.Kind> kind(
-      Optional<ObservedMemberStatus> previous, ObservedMemberStatus current) {
-    return switch (current) {
-      case FAILED -> Optional.of(MembershipChange.Kind.FAILED);
-      case LEFT -> Optional.of(MembershipChange.Kind.LEFT);
-      case LEAVING -> Optional.empty();
-      case ALIVE ->
-          previous
-              .map(
-                  status ->
-                      switch (status) {
-                        case FAILED -> Optional.of(MembershipChange.Kind.RECOVERED);
-                        case LEFT -> Optional.of(MembershipChange.Kind.JOINED);
-                        // No Event has reported that it was leaving, so none is needed.
-                        case LEAVING, ALIVE -> Optional.<MembershipChange.Kind>empty();
-                      })
-              .orElse(Optional.of(MembershipChange.Kind.JOINED));
-    };
+                before != ObservedMemberStatus.LEAVING
+                    || member.status() != ObservedMemberStatus.ALIVE)
+        .map(member -> new MembershipChange(kind, member));
   }
 
   private static boolean isAliveOrLeaving(ObservedMemberStatus status) {
@@ -201,26 +177,21 @@ public record MemberList(List<ObservedMember> members, List<MembershipChange> ch
   record MembershipChange(Kind kind, ObservedMember member) {
     /** Kinds of changes; each is the reason of a Kubernetes Event. */
     enum Kind {
-      JOINED("MemberJoined", "joined"),
-      RECOVERED("MemberRecovered", "is alive again"),
-      FAILED("MemberFailed", "failed"),
-      LEFT("MemberLeft", "left"),
-      FORGOTTEN("MemberForgotten", "is forgotten");
+      JOINED("joined"),
+      RECOVERED("is alive again"),
+      FAILED("failed"),
+      LEFT("left"),
+      FORGOTTEN("was removed from the list");
 
-      private final String reason;
       private final String verb;
 
-      Kind(String reason, String verb) {
-        this.reason = reason;
+      Kind(String verb) {
+
         this.verb = verb;
       }
 
       String reason() {
-        return reason;
-      }
-
-      boolean isWarning() {
-        return this == FAILED;
+        return "Member" + Json.nameOf(this);
       }
     }
 

@@ -81,8 +81,8 @@ public final class MemberSliceStore {
 
   private static SerfMemberSlice of(SerfCluster cluster, int index, List<ObservedMember> members) {
     var slice = new SerfMemberSlice();
-    slice.setMetadata(ResourceNames.meta(cluster, ResourceNames.slice(cluster, index)));
-    slice.getMetadata().setOwnerReferences(List.of(ResourceNames.ownerReferenceTo(cluster)));
+    slice.setMetadata(ResourceNames.ownedMeta(cluster, ResourceNames.slice(cluster, index)));
+
     slice.setMembers(members);
     return slice;
   }

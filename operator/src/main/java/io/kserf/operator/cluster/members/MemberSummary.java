@@ -61,16 +61,7 @@ public final class MemberSummary {
 
   /** Without the fields that only slices have. */
   private static ObservedMember brief(ObservedMember member) {
-    return ObservedMemberBuilder.builder()
-        .name(member.name())
-        .address(member.address())
-        .status(member.status())
-        .lastTransitionTime(member.lastTransitionTime())
-        .unreachable(member.unreachable())
-        .failureCause(member.failureCause())
-        .external(member.external())
-        .tags(member.tags())
-        .build();
+    return ObservedMemberBuilder.builder(member).zone(null).rtt(null).build();
   }
 
   private static int size(ObservedMember member) {

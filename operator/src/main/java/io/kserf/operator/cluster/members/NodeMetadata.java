@@ -1,6 +1,5 @@
 package io.kserf.operator.cluster.members;
 
-import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.membership.RttEstimates;
 import java.util.List;
@@ -8,30 +7,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the operator adds to the agents' view of members: nodes, zones, versions and round trips.
  *
  * @param agents names of the nodes that run an agent, which are the agents' names in the cluster
  * @param zones of nodes that have one
- * @param versions of agents that are known
  */
 public record NodeMetadata(
-    Set<String> agents,
-    Map<String, String> zones,
-    Map<String, String> versions,
-    RttEstimates rttEstimates) {
+    Set<String> agents, Map<String, String> zones, RttEstimates rttEstimates) {
+
   /** Tags that hold a member's zone; the first one present counts. */
   private static final List<String> ZONE_TAGS = List.of(ClusterNode.ZONE_LABEL, "zone");
 
-  public static NodeMetadata of(
-      List<ClusterNode> nodes, List<AgentPod> pods, RttEstimates rttEstimates) {
+  public static NodeMetadata of(List<ClusterNode> nodes, RttEstimates rttEstimates) {
     return new NodeMetadata(
         nodes.stream().map(ClusterNode::name).collect(Collectors.toSet()),
         zonesOf(nodes),
-        pods.stream()
-            .filter(pod -> pod.version().isPresent())
-            .collect(Collectors.toMap(AgentPod::node, pod -> pod.version().orElseThrow())),
         rttEstimates);
   }
 
@@ -44,21 +37,15 @@ public record NodeMetadata(
 
   /** Only the names of the nodes that run agents. */
   public static NodeMetadata of(Set<String> agents) {
-    return new NodeMetadata(agents, Map.of(), Map.of(), RttEstimates.unknown());
+    return new NodeMetadata(agents, Map.of(), RttEstimates.unknown());
   }
 
   /** The zone of a member with these tags. */
   Optional<String> zoneOf(String member, Map<String, String> tags) {
-    return Optional.ofNullable(zones.get(member))
-        .or(
-            () ->
-                ZONE_TAGS.stream()
-                    .map(tag -> tags.getOrDefault(tag, ""))
-                    .filter(zone -> !zone.isEmpty())
-                    .findFirst());
-  }
-
-  Optional<String> versionOf(String member) {
-    return Optional.ofNullable(versions.get(member));
+    return Stream.concat(
+            Stream.of(zones.getOrDefault(member, "")),
+            ZONE_TAGS.stream().map(tag -> tags.getOrDefault(tag, "")))
+        .filter(zone -> !zone.isEmpty())
+        .findFirst();
   }
 }

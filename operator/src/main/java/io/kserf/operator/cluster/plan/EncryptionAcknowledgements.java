@@ -1,7 +1,7 @@
 package io.kserf.operator.cluster.plan;
 
 import io.kserf.operator.agents.AgentCommand;
-import io.kserf.operator.agents.AgentConnections;
+import io.kserf.operator.agents.AgentCommandExecutor;
 import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.encryption.KeyringContent;
 import io.kserf.operator.encryption.KeyringState;
@@ -21,15 +21,15 @@ import java.util.TreeMap;
 public record EncryptionAcknowledgements(
     SortedMap<String, Instant> confirmed, List<String> refusals) {
   public static EncryptionAcknowledgements of(
-      KeyringState keys, Collection<AgentPod> pods, AgentConnections connections) {
+      KeyringState keys, Collection<AgentPod> pods, AgentCommandExecutor executor) {
     var confirmed = new TreeMap<String, Instant>();
     var refusals = new ArrayList<String>();
     var changing = keys.stored().filter(stored -> !stored.content().stage().settled());
     for (var command : changing.map(stored -> commands(stored.content(), pods)).orElse(List.of())) {
-      connections.succeededAt(command).ifPresent(at -> confirmed.put(command.agent(), at));
-      connections
+      executor.succeededAt(command).ifPresent(at -> confirmed.put(command.agent(), at));
+      executor
           .failure(command)
-          .ifPresent(why -> refusals.add(command.agent() + " says: " + why));
+          .ifPresent(e -> refusals.add(command.agent() + " reports: " + e.getMessage()));
     }
     return new EncryptionAcknowledgements(confirmed, List.copyOf(refusals));
   }

@@ -7,7 +7,6 @@ import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.AgentCommand;
 import io.kserf.operator.agents.KeyringClient;
 import io.kserf.operator.cluster.members.MemberList;
-import io.kserf.operator.cluster.members.MembershipEventRecorder;
 import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.config.OperatorSettings;
 import io.kserf.operator.encryption.KeyRotationEvent;
@@ -17,7 +16,7 @@ import io.kserf.operator.encryption.KeyringSecret;
 import io.kserf.operator.encryption.KeyringState;
 import io.kserf.operator.encryption.ManagedKeyring;
 import io.kserf.operator.encryption.MigrationPlan;
-import java.time.Duration;
+import io.kserf.operator.kubernetes.EventRecorder;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,10 +30,10 @@ import java.util.stream.Collectors;
  * before any member gets it.
  */
 public final class KeyringPlanExecutor {
-  private final MembershipEventRecorder membershipEventRecorder;
+  private final EventRecorder events;
 
-  public KeyringPlanExecutor(MembershipEventRecorder membershipEventRecorder) {
-    this.membershipEventRecorder = membershipEventRecorder;
+  public KeyringPlanExecutor(EventRecorder events) {
+    this.events = events;
   }
 
   /** What to do about keys; both are empty if gossip is not encrypted and will not be. */
@@ -54,11 +53,9 @@ public final class KeyringPlanExecutor {
       ObservedState observed, MemberList memberList, boolean updating, OperatorSettings settings) {
     var stored = observed.keys().stored();
     var migration =
-        stored.flatMap(
-            secret ->
-                MigrationPlan.of(
-                    migrationSituation(
-                        secret.content(), observed, memberList, updating, settings.mountDelay())));
+        stored
+            .map(it -> migrationSituation(it.content(), observed, memberList, updating, settings))
+            .flatMap(MigrationPlan::of);
     var keyring =
         stored
             .filter(secret -> migration.isEmpty())
@@ -72,7 +69,7 @@ public final class KeyringPlanExecutor {
       ObservedState observed,
       MemberList memberList,
       boolean updating,
-      Duration mountDelay) {
+      OperatorSettings settings) {
     var agents =
         observed.pods().stream().map(AgentPod::node).collect(Collectors.toCollection(TreeSet::new));
     return new MigrationPlan.Situation(
@@ -85,29 +82,25 @@ public final class KeyringPlanExecutor {
         outsiders(memberList, agents),
         updating,
         observed.now(),
-        mountDelay);
+        settings.mountDelay());
   }
 
   /** The commands for agents now. */
   public static List<AgentCommand> commands(ObservedState observed, Plans plans) {
-    return plans.migration().filter(MigrationPlan::sendToAgents).isPresent()
-        ? observed
-            .keys()
-            .stored()
-            .map(stored -> EncryptionAcknowledgements.commands(stored.content(), observed.pods()))
-            .orElse(List.of())
-        : List.of();
+    return plans
+        .migration()
+        .filter(MigrationPlan::sendToAgents)
+        .flatMap(_ -> observed.keys().stored())
+        .map(stored -> EncryptionAcknowledgements.commands(stored.content(), observed.pods()))
+        .orElse(List.of());
   }
 
   private static List<String> outsiders(MemberList memberList, Collection<String> agents) {
     return memberList.members().stream()
         .filter(member -> !agents.contains(member.name()))
+        .filter(member -> member.status() != ObservedMemberStatus.LEFT)
         .filter(
-            member ->
-                member.status() == ObservedMemberStatus.ALIVE
-                    || member.status() == ObservedMemberStatus.LEAVING
-                    || (member.status() == ObservedMemberStatus.FAILED
-                        && Boolean.TRUE.equals(member.external())))
+            it -> it.status() != ObservedMemberStatus.FAILED || Boolean.TRUE.equals(it.external()))
         .map(ObservedMember::name)
         .toList();
   }
@@ -150,17 +143,14 @@ public final class KeyringPlanExecutor {
         newContent.isPresent()
             ? Optional.empty()
             : plans.keyring().flatMap(KeyringPlan::operation));
-    newContent.ifPresent(content -> write(observed, content, client));
-    event(keys, plans)
-        .ifPresent(event -> membershipEventRecorder.record(observed.cluster(), event, client));
+    var version = keys.stored().map(KeyringSecret.StoredKeyring::version).orElse("");
+    newContent.ifPresent(
+        content -> KeyringSecret.write(observed.cluster(), content, version, client));
+    if (event(keys, plans).orElse(null) instanceof KeyRotationEvent event) {
+      events.record(observed.cluster(), event.reason(), event.isWarning(), event.text(), client);
+    }
     keyringClient.setPollRate(
         pollRate(observed, plans, newContent.isPresent()), lastMemberChange(memberList));
-  }
-
-  private static void write(
-      ObservedState observed, KeyringContent content, KubernetesClient client) {
-    var version = observed.keys().stored().map(KeyringSecret.StoredKeyring::version).orElse("");
-    KeyringSecret.write(observed.cluster(), content, version, client);
   }
 
   private static Optional<KeyRotationEvent> event(KeyringState keys, Plans plans) {

@@ -51,7 +51,6 @@ import java.util.stream.Collectors;
  * @param certificates of agents and operator
  * @param conflictingObjects objects of other owners with names that the cluster needs
  * @param rejectedWrite why the API server rejects an object that the cluster should own
- * @param outdatedCrds definitions of custom resources that are older than this operator
  * @param knownMembers the members as they were last written to slices
  */
 @RecordBuilder
@@ -77,7 +76,6 @@ public record ObservedState(
     List<HasMetadata> conflictingObjects,
     Optional<Problem> rejectedWrite,
     Optional<Problem> portConflict,
-    Optional<Problem> outdatedCrds,
     List<String> seeds,
     Collection<ObservedMember> knownMembers) {
 
@@ -98,7 +96,7 @@ public record ObservedState(
   }
 
   public NodeMetadata nodeMetadata() {
-    return NodeMetadata.of(nodes, pods, rttEstimates);
+    return NodeMetadata.of(nodes, rttEstimates);
   }
 
   Map<String, ClusterNode> nodesByName() {

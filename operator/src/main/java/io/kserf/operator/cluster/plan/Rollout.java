@@ -1,5 +1,6 @@
 package io.kserf.operator.cluster.plan;
 
+import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.cluster.UpdateStatus;
 import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.cluster.workload.ClusterNode;
@@ -63,8 +64,7 @@ public record Rollout(
                 .filter(pod -> readyNodes.contains(pod.node()) && isUpdated(pod, observed))
                 .count();
     var lastUpdate =
-        Optional.ofNullable(observed.cluster().getStatus())
-            .flatMap(status -> Optional.ofNullable(status.update()));
+        Optional.ofNullable(observed.cluster().getStatus()).map(SerfClusterStatus::update);
     if (!observed.template().seenByController() || observed.isConnecting()) {
       return new Rollout(updated, agents.size(), List.of(), lastUpdate);
     }
@@ -81,13 +81,10 @@ public record Rollout(
             .filter(update -> update.waitingFor().equals(waitingFor) && !observed.isSpecNew())
             .map(UpdateStatus::lastTransitionTime)
             .orElse(observed.now());
+    var update =
+        new UpdateStatus(zone.isEmpty() ? null : zone, updated, agents.size(), waitingFor, since);
     return new Rollout(
-        updated,
-        agents.size(),
-        nextPods(agents, zone, observed),
-        Optional.of(
-            new UpdateStatus(
-                zone.isEmpty() ? null : zone, updated, agents.size(), waitingFor, since)));
+        updated, agents.size(), nextPods(agents, zone, observed), Optional.of(update));
   }
 
   /** Nothing is under way, and no agent is missing. */
@@ -108,19 +105,12 @@ public record Rollout(
   /** The progress in one line. */
   public String progress() {
     var counted = "%d of %d agents run with the newest settings".formatted(updated, total);
-    return update
-        .map(
-            status ->
-                "%s; updating %s%s"
-                    .formatted(
-                        counted,
-                        Optional.ofNullable(status.zone())
-                            .map(zone -> "zone " + zone)
-                            .orElse("nodes without a zone"),
-                        status.waitingFor().isEmpty()
-                            ? ""
-                            : ", waiting for " + String.join(", ", status.waitingFor())))
-        .orElse(counted);
+    if (!(update.orElse(null) instanceof UpdateStatus status)) {
+      return counted;
+    }
+    var zone = status.zone() == null ? "nodes without a zone" : "zone " + status.zone();
+    var waiting = String.join(", ", status.waitingFor());
+    return counted + "; updating " + zone + (waiting.isEmpty() ? "" : ", waiting for " + waiting);
   }
 
   private static List<String> nextPods(
@@ -178,20 +168,16 @@ public record Rollout(
 
   private static AgentState agentState(
       ClusterNode node, Optional<AgentPod> pod, Set<String> inCluster, ObservedState observed) {
-    var stage =
-        pod.filter(current -> !current.deleting())
-            .map(
-                current -> {
-                  boolean alive = inCluster.contains(current.uid());
-                  if (isUpdated(current, observed)) {
-                    return current.ready() && alive ? Stage.UPDATED : Stage.STARTING;
-                  }
-                  return !current.ready()
-                      ? Stage.NOT_READY
-                      : alive ? Stage.OUTDATED : Stage.NOT_IN_CLUSTER;
-                })
-            .orElse(Stage.STARTING);
+    var stage = pod.map(current -> stageOf(current, inCluster, observed)).orElse(Stage.STARTING);
     return new AgentState(node.name(), node.zone(), stage, pod.map(AgentPod::name).orElse(""));
+  }
+
+  private static Stage stageOf(AgentPod pod, Set<String> inCluster, ObservedState observed) {
+    boolean alive = inCluster.contains(pod.uid());
+    if (pod.deleting() || isUpdated(pod, observed)) {
+      return !pod.deleting() && pod.ready() && alive ? Stage.UPDATED : Stage.STARTING;
+    }
+    return !pod.ready() ? Stage.NOT_READY : alive ? Stage.OUTDATED : Stage.NOT_IN_CLUSTER;
   }
 
   /**

@@ -115,23 +115,16 @@ public final class ClusterStatusFactory {
         countByStatus.getOrDefault(ObservedMemberStatus.FAILED, 0L).intValue(),
         countByStatus.getOrDefault(ObservedMemberStatus.LEFT, 0L).intValue(),
         members.size(),
-        (int) members.stream().filter(ClusterStatusFactory::isExternal).count());
+        (int) members.stream().filter(it -> Boolean.TRUE.equals(it.external())).count());
   }
 
   private static @Nullable RoundTrips roundTrips(
       ObservedState observed, SerfClusterStatus previous) {
-    var written = Optional.ofNullable(previous.rtt());
-    return observed
-        .rttEstimates()
-        .spread()
-        .map(
-            spread ->
-                written
-                    .filter(rtt -> isNear(rtt, spread))
-                    .orElseGet(
-                        () -> new RoundTrips(RttText.of(spread.p50()), RttText.of(spread.p99()))))
-        .or(() -> written)
-        .orElse(null);
+    var written = previous.rtt();
+    var spread = observed.rttEstimates().spread().orElse(null);
+    return spread == null || (written != null && isNear(written, spread))
+        ? written
+        : new RoundTrips(RttText.of(spread.p50()), RttText.of(spread.p99()));
   }
 
   /** For both at once: an old p99 could be below a new p50. */
@@ -166,7 +159,7 @@ public final class ClusterStatusFactory {
     addReconciling(others, observed, leftToDo);
     addConverged(others, observed, plan);
     KeyStatusFactory.addKeyringSynced(others, observed, keys);
-    addDegraded(others, observed, plan, memberList);
+    addDegraded(others, DegradedReasons.of(observed, plan.rollout(), memberList));
     return Stream.concat(ready.list().stream(), others.list().stream()).toList();
   }
 
@@ -185,7 +178,7 @@ public final class ClusterStatusFactory {
   private static long countAlive(ObservedState observed, MemberList memberList) {
     var nodes = observed.nodeNames();
     return memberList.members().stream()
-        .filter(ClusterStatusFactory::isAlive)
+        .filter(member -> member.status() == ObservedMemberStatus.ALIVE)
         .filter(member -> nodes.contains(member.name()))
         .count();
   }
@@ -197,23 +190,17 @@ public final class ClusterStatusFactory {
   private static Optional<Problem> whyNotReady(ObservedState observed, long alive) {
     int desired = observed.nodes().size();
     if (desired == 0) {
-      return Optional.of(
-          Problem.temporary(
-              "NoNodes", "no node matches spec.nodes: kubectl get nodes --show-labels shows why"));
+      return Optional.of(Problem.temporary("NoNodes", "no node matches spec.nodes"));
     }
     if (observed.view().isUnknown()) {
-      return objectProblem(observed)
-          .or(
-              () ->
-                  Optional.of(
-                      Problem.temporary(
-                          NoReachableAgentException.REASON, noAnswer(observed, desired))));
+      var silence =
+          Problem.temporary(NoReachableAgentException.REASON, noAnswer(observed, desired));
+      return Optional.of(objectProblem(observed).orElse(silence));
     }
+    var message = aliveText(observed, alive) + ", and a majority is needed";
     return alive * 2 > desired
         ? Optional.empty()
-        : Optional.of(
-            Problem.temporary(
-                "TooFewAgentsAlive", aliveText(observed, alive) + ", and a majority is needed"));
+        : Optional.of(Problem.temporary("TooFewAgentsAlive", message));
   }
 
   /** Why no agent can run with this spec. */
@@ -322,9 +309,8 @@ public final class ClusterStatusFactory {
             .formatted(Listing.ofFirst(MAX_LISTED, seeds, ", "));
   }
 
-  private static void addDegraded(
-      Conditions conditions, ObservedState observed, AgentPlan plan, MemberList memberList) {
-    var problems = DegradedReasons.of(observed, plan.rollout(), memberList);
+  /** Adds the condition Degraded, with the reason of the first problem. */
+  public static void addDegraded(Conditions conditions, List<Problem> problems) {
     if (problems.isEmpty()) {
       conditions.setFalse(DEGRADED, "AsExpected", "no problems were found");
     } else {
@@ -333,13 +319,5 @@ public final class ClusterStatusFactory {
           problems.getFirst().reason(),
           Listing.ofFirst(MAX_LISTED, problems.stream().map(Problem::message).toList(), "; "));
     }
-  }
-
-  private static boolean isAlive(ObservedMember member) {
-    return member.status() == ObservedMemberStatus.ALIVE;
-  }
-
-  private static boolean isExternal(ObservedMember member) {
-    return Boolean.TRUE.equals(member.external());
   }
 }

@@ -1,7 +1,6 @@
 package io.kserf.operator.cluster.status;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.cluster.members.MemberList;
@@ -13,8 +12,10 @@ import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -32,16 +33,33 @@ public final class DegradedReasons {
     observed.keys().warning().ifPresent(problems::add);
     observed.certificates().problem().ifPresent(problems::add);
     observed.portConflict().ifPresent(problems::add);
-    observed.outdatedCrds().ifPresent(problems::add);
+
     observed.conflictingObjects().forEach(object -> problems.add(nameConflict(object)));
     observed.rejectedWrite().ifPresent(problems::add);
     noPods(observed).ifPresent(problems::add);
+    // Each node is reported once, with its most specific problem.
     var reportedNodes = new HashSet<String>();
-    stoppedAgents(observed, reportedNodes, problems);
-    overdueAgents(observed, rollout, reportedNodes, problems);
+    BiConsumer<String, Problem> report =
+        (node, problem) -> {
+          if (reportedNodes.add(node)) {
+            problems.add(problem);
+          }
+        };
+    for (var pod : observed.pods()) {
+      pod.failure().ifPresent(message -> report.accept(pod.node(), stopped(pod.node(), message)));
+    }
+    if (rollout.isOverdue(observed)) {
+      rollout
+          .update()
+          .orElseThrow()
+          .waitingFor()
+          .forEach(node -> report.accept(node, overdue(node, observed)));
+    }
     problems.addAll(GossipConnectivity.of(observed, memberList));
-    failedAgents(observed, memberList, reportedNodes, problems);
-    silentAgents(observed, reportedNodes, problems);
+    failedAgents(observed, memberList).forEach(report);
+    observed.reports().stream()
+        .filter(observed::isUnresponsive)
+        .forEach(silent -> report.accept(silent.agent().name(), unreachable(silent)));
     failedExternalMembers(memberList).ifPresent(problems::add);
     observed
         .commandFailures()
@@ -58,7 +76,7 @@ public final class DegradedReasons {
         : Optional.of(
             Problem.temporary(
                 "MemberFailed",
-                "external members have failed: %s; start them again, or remove them with force-leave"
+                "external members have failed: %s; restart them, or remove them from the cluster"
                     .formatted(Listing.ofFirst(ClusterStatusFactory.MAX_LISTED, names, ", "))));
   }
 
@@ -69,10 +87,8 @@ public final class DegradedReasons {
         .managedKeyring()
         .map(managed -> managed.rotationState().refusal())
         .filter(refusal -> !refusal.isEmpty())
-        .map(
-            refusal ->
-                Problem.temporary(
-                    "KeyRotationRolledBack", "the last key rotation was rolled back: " + refusal));
+        .map(refusal -> "the last key rotation was rolled back: " + refusal)
+        .map(message -> Problem.temporary("KeyRotationRolledBack", message));
   }
 
   /** A policy or quota prevents pods. The DaemonSet's Events say which. */
@@ -83,7 +99,7 @@ public final class DegradedReasons {
         : Optional.of(
             Problem.temporary(
                 "NoPods",
-                "Kubernetes makes no pods for the agents: kubectl describe daemonset %s shows why (the namespace has to allow the host's network and spec.agent.priorityClassName)"
+                "DaemonSet %s has no pods, and its Events show why: the namespace must allow the host network and spec.agent.priorityClassName"
                     .formatted(ResourceNames.agents(observed.cluster()))));
   }
 
@@ -93,18 +109,6 @@ public final class DegradedReasons {
         "NameTaken",
         "%s %s is not this SerfCluster's, and is left alone: delete or rename it, or give the SerfCluster another name"
             .formatted(object.getKind(), ResourceNames.nameOf(object)));
-  }
-
-  private static void stoppedAgents(
-      ObservedState observed, Set<String> reportedNodes, List<Problem> problems) {
-    for (var pod : observed.pods()) {
-      pod.failure()
-          .ifPresent(
-              message -> {
-                reportedNodes.add(pod.node());
-                problems.add(stopped(pod.node(), message));
-              });
-    }
   }
 
   /** The agent and the scheduler have different messages for a port that is in use. */
@@ -124,68 +128,34 @@ public final class DegradedReasons {
             "AgentStopped", "the agent on node %s stopped: %s".formatted(node, message));
   }
 
-  private static void overdueAgents(
-      ObservedState observed, Rollout rollout, Set<String> reportedNodes, List<Problem> problems) {
-    if (!rollout.isOverdue(observed)) {
-      return;
-    }
-    var view = observed.view();
-    rollout.update().stream()
-        .flatMap(update -> update.waitingFor().stream())
-        .filter(reportedNodes::add)
-        .forEach(
-            node ->
-                problems.add(
-                    Problem.temporary(
-                        "UpdateStalled",
-                        "the agent on node %s was replaced and is not %s again: the update waits for it; see kubectl describe pod on that node, or change spec.agent back"
-                            .formatted(
-                                node, view.isAlive(node) ? "ready" : "alive in the cluster"))));
+  private static Problem overdue(String node, ObservedState observed) {
+    return Problem.temporary(
+        "UpdateStalled",
+        "the agent on node %s was replaced and is not %s again: the update waits for it; check its pod, or revert spec.agent"
+            .formatted(node, observed.view().isAlive(node) ? "ready" : "alive in the cluster"));
   }
 
-  private static void failedAgents(
-      ObservedState observed,
-      MemberList memberList,
-      Set<String> reportedNodes,
-      List<Problem> problems) {
+  private static Map<String, Problem> failedAgents(ObservedState observed, MemberList memberList) {
     var nodes = observed.nodeNames();
-    var silent =
+    var causes =
         observed.reports().stream()
-            .filter(report -> !report.answers())
-            .collect(Collectors.toMap(report -> report.agent().name(), DegradedReasons::problemOf));
-    memberList.members().stream()
-        .filter(member -> member.status() == ObservedMemberStatus.FAILED)
-        .map(ObservedMember::name)
-        .filter(nodes::contains)
-        .filter(reportedNodes::add)
-        .forEach(
-            name ->
-                problems.add(
-                    Problem.temporary(
-                        "AgentFailed",
-                        "the agent on node %s has failed%s"
-                            .formatted(
-                                name,
-                                Optional.ofNullable(silent.get(name))
-                                    .map(why -> " (" + why + ")")
-                                    .orElse("")))));
+            .filter(report -> report.problem() != null)
+            .collect(Collectors.toMap(it -> it.agent().name(), it -> " (" + it.problem() + ")"));
+    var problems = new TreeMap<String, Problem>();
+    for (var member : memberList.members()) {
+      var name = member.name();
+      if (member.status() == ObservedMemberStatus.FAILED && nodes.contains(name)) {
+        var message = "the agent on node " + name + " has failed" + causes.getOrDefault(name, "");
+        problems.put(name, Problem.temporary("AgentFailed", message));
+      }
+    }
+    return problems;
   }
 
-  private static void silentAgents(
-      ObservedState observed, Set<String> reportedNodes, List<Problem> problems) {
-    observed.reports().stream()
-        .filter(observed::isUnresponsive)
-        .filter(report -> reportedNodes.add(report.agent().name()))
-        .forEach(
-            report ->
-                problems.add(
-                    Problem.temporary(
-                        "AgentUnreachable",
-                        "the agent on node %s does not answer the operator: %s"
-                            .formatted(report.agent().name(), problemOf(report)))));
-  }
-
-  private static String problemOf(AgentReport report) {
-    return Optional.ofNullable(report.problem()).orElse("it was not reached yet");
+  private static Problem unreachable(AgentReport report) {
+    return Problem.temporary(
+        "AgentUnreachable",
+        "the agent on node %s does not answer the operator: %s"
+            .formatted(report.agent().name(), report.problem()));
   }
 }

@@ -10,17 +10,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds agents whose gossip is blocked on the network, such as by a host's firewall. Pure.
@@ -42,6 +41,9 @@ final class GossipConnectivity {
 
   private static final int MIN_SECONDS = 60;
 
+  private static final String CAUSES =
+      "possible causes are a firewall or security group that blocks port %s, packet loss, and CPU starvation of the agents";
+
   private GossipConnectivity() {}
 
   static List<Problem> of(ObservedState observed, MemberList memberList) {
@@ -55,9 +57,9 @@ final class GossipConnectivity {
             .filter(path -> unreachable.stream().noneMatch(agent -> involves(agent, path)))
             .toList();
     var problems = new ArrayList<Problem>();
-    unreachable.forEach(
-        agent ->
-            problems.add(Problem.temporary("GossipBlocked", unreachableMessage(agent, observed))));
+    if (!unreachable.isEmpty()) {
+      problems.add(gossipProblem(unreachable, observed));
+    }
     problems.addAll(transportProblems(observed, others.stream().filter(BlockedPath::udp).toList()));
     problems.addAll(
         transportProblems(observed, others.stream().filter(path -> !path.udp()).toList()));
@@ -83,56 +85,51 @@ final class GossipConnectivity {
         .filter(report -> report.answers())
         .filter(report -> report.since().plus(SETTLE_TIME).isBefore(observed.now()))
         .map(report -> report.agent().name())
-        .filter(
-            agent -> {
-              var member = Optional.ofNullable(members.get(agent));
-              return isLost(member, observed)
-                  || member.filter(known -> isFlapping(known, paths, recent)).isPresent();
-            })
-        .filter(
-            agent ->
-                observed.commandFailures().stream()
-                    .noneMatch(why -> isEncryptionFailure(agent, why)))
+        .filter(agent -> isCutOff(members.get(agent), observed, paths, recent))
+        .filter(agent -> !hasOtherKeys(agent, observed))
         .toList();
   }
 
   /**
-   * Whether the member has just failed or returned, receives no datagrams, and no other member
-   * reaches it by TCP: that one would report a broken path.
+   * Whether the member is unlisted, has been failed for a while, or flaps. It flaps if it has just
+   * failed or recovered, receives no UDP packets, and no other member reaches it by TCP; such a
+   * member would report a broken path.
    */
-  private static boolean isFlapping(
-      ObservedMember member, List<BlockedPath> paths, Instant recent) {
-    return Optional.ofNullable(member.lastTransitionTime())
-            .filter(since -> !since.isBefore(recent))
-            .isPresent()
+  private static boolean isCutOff(
+      @Nullable ObservedMember member,
+      ObservedState observed,
+      List<BlockedPath> paths,
+      Instant recent) {
+    if (member == null) {
+      return !observed.view().isUnknown();
+    }
+    if (!(member.lastTransitionTime() instanceof Instant since)) {
+      return false;
+    }
+    if (member.status() == ObservedMemberStatus.FAILED
+        && since.plus(SETTLE_TIME).isBefore(observed.now())) {
+      return true;
+    }
+    var own = paths.stream().filter(path -> path.udp() && path.from().equals(member.name()));
+    return !since.isBefore(recent)
         && paths.stream().noneMatch(path -> path.to().equals(member.name()))
-        && paths.stream()
-                .filter(path -> path.udp() && path.from().equals(member.name()))
-                .mapToInt(BlockedPath::failures)
-                .sum()
-            >= MIN_FAILURES;
-  }
-
-  private static boolean isLost(Optional<ObservedMember> member, ObservedState observed) {
-    return member
-        .map(
-            known ->
-                known.status() == ObservedMemberStatus.FAILED
-                    && Optional.ofNullable(known.lastTransitionTime())
-                        .filter(since -> since.plus(SETTLE_TIME).isBefore(observed.now()))
-                        .isPresent())
-        .orElse(!observed.view().isUnknown());
+        && own.mapToInt(BlockedPath::failures).sum() >= MIN_FAILURES;
   }
 
   /** Whether the keys are the cause, and not the network. */
-  private static boolean isEncryptionFailure(String agent, String commandFailure) {
-    return commandFailure.startsWith(agent + " ") && commandFailure.contains("encrypt");
+  private static boolean hasOtherKeys(String agent, ObservedState observed) {
+    return observed.commandFailures().stream()
+        .anyMatch(failure -> failure.startsWith(agent + " ") && failure.contains("encrypt"));
   }
 
-  private static String unreachableMessage(String agent, ObservedState observed) {
-    int port = observed.cluster().getSpec().ports().gossip();
-    return "the agent on node %s answers the operator, but the others do not receive its gossip: open port %d, UDP and TCP, on that node and between it and the others (host firewall, security group)"
-        .formatted(agent, port);
+  private static Problem gossipProblem(List<String> agents, ObservedState observed) {
+    var observation =
+        agents.size() == 1
+            ? "the agent on node %s answers the operator, but the others do not receive its gossip: "
+            : "%2$d agents, such as the one on node %1$s, answer the operator, but the others do not receive their gossip: ";
+    var causes = CAUSES.formatted(observed.cluster().getSpec().ports().gossip() + " (UDP and TCP)");
+    return Problem.temporary(
+        "GossipBlocked", observation.formatted(agents.getFirst(), agents.size()) + causes);
   }
 
   /**
@@ -143,16 +140,20 @@ final class GossipConnectivity {
    */
   private static List<Problem> transportProblems(ObservedState observed, List<BlockedPath> paths) {
     var unexplained = paths;
-    var problems = new ArrayList<Problem>();
+    var culprits = new LinkedHashMap<String, List<BlockedPath>>();
     while (!unexplained.isEmpty()) {
       var culprit = mostAffectedMember(unexplained);
       var explained = unexplained.stream().filter(path -> involves(culprit, path)).toList();
       if (explained.stream().mapToInt(BlockedPath::failures).sum() >= MIN_FAILURES) {
-        problems.add(transportProblem(culprit, explained, observed));
+        culprits.put(culprit, explained);
       }
       unexplained = unexplained.stream().filter(path -> !involves(culprit, path)).toList();
     }
-    return problems;
+    return Stream.ofNullable(culprits.firstEntry())
+        .map(
+            worst ->
+                transportProblem(worst.getKey(), worst.getValue(), culprits.size() - 1, observed))
+        .toList();
   }
 
   private static boolean involves(String member, BlockedPath path) {
@@ -179,29 +180,20 @@ final class GossipConnectivity {
   }
 
   private static Problem transportProblem(
-      String culprit, List<BlockedPath> paths, ObservedState observed) {
+      String member, List<BlockedPath> paths, int moreMembers, ObservedState observed) {
     boolean udp = paths.getFirst().udp();
-    int port = observed.cluster().getSpec().ports().gossip();
-    var reporters = names(paths, path -> path.to().equals(culprit), BlockedPath::from);
-    var reported = names(paths, path -> path.from().equals(culprit), BlockedPath::to);
-    boolean isReported = !reporters.isEmpty();
-    boolean isPair =
-        udp && Stream.concat(reporters.stream(), reported.stream()).distinct().count() == 1;
+    var peers =
+        paths.stream().map(it -> it.to().equals(member) ? it.from() : it.to()).distinct().toList();
+    var observation =
+        (udp
+                ? "UDP probes between %s and %s get no answer, although TCP works"
+                : "TCP connections between %s and %s fail")
+            .formatted(
+                member, peers.size() == 1 ? peers.getFirst() : peers.size() + " other members");
+    var extent = moreMembers == 0 ? "" : " (more members with such failures: " + moreMembers + ")";
+    var port = observed.cluster().getSpec().ports().gossip() + (udp ? "/udp" : "/tcp");
     return Problem.temporary(
         udp ? "DatagramsBlocked" : "StreamsBlocked",
-        "%s %s %s by %s: open port %d/%s on %s (host firewall, security group)"
-            .formatted(
-                isReported ? String.join(", ", reporters) : culprit,
-                reporters.size() > 1 ? "do not reach" : "does not reach",
-                isReported ? culprit : String.join(", ", reported),
-                udp ? "UDP, only by TCP" : "TCP",
-                port,
-                udp ? "udp" : "tcp",
-                isPair ? "both and between them" : culprit + " and between it and the others"));
-  }
-
-  private static SortedSet<String> names(
-      List<BlockedPath> paths, Predicate<BlockedPath> which, Function<BlockedPath, String> name) {
-    return paths.stream().filter(which).map(name).collect(Collectors.toCollection(TreeSet::new));
+        observation + extent + ": " + CAUSES.formatted(port));
   }
 }

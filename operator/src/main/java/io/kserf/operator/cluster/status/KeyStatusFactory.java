@@ -12,6 +12,7 @@ import io.kserf.operator.cluster.plan.ObservedState;
 import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.encryption.GossipKeyring;
+import io.kserf.operator.encryption.KeyringContent;
 import io.kserf.operator.encryption.KeyringPlan;
 import io.kserf.operator.encryption.ManagedKeyring;
 import io.kserf.operator.encryption.MigrationPlan;
@@ -92,12 +93,9 @@ final class KeyStatusFactory {
     var migration = plans.migration().map(plan -> Problem.temporary(plan.reason(), plan.message()));
     boolean hasUserKeys =
         observed.cluster().getSpec().encryption().mode() == Encryption.Mode.SECRET;
+    var rotation = plans.keyring().filter(plan -> hasUserKeys && !plan.isIdle());
     return migration.or(
-        () ->
-            plans
-                .keyring()
-                .filter(plan -> hasUserKeys && !plan.isIdle())
-                .map(plan -> Problem.temporary(plan.reason(), plan.message())));
+        () -> rotation.map(plan -> Problem.temporary(plan.reason(), plan.message())));
   }
 
   static void addKeyringSynced(
@@ -115,16 +113,8 @@ final class KeyStatusFactory {
         conditions.keepPrevious(SYNCED);
         return;
       }
-      switch (current.synced()) {
-        case TRUE -> conditions.setTrue(SYNCED, current.reason(), current.message());
-        case FALSE -> conditions.setFalse(SYNCED, current.reason(), current.message());
-        case UNKNOWN -> conditions.setUnknown(SYNCED, current.reason(), current.message());
-      }
-    } else if (observed
-        .keys()
-        .desired()
-        .filter(content -> content.keys().isPresent())
-        .isPresent()) {
+      conditions.set(SYNCED, current.synced(), current.reason(), current.message());
+    } else if (observed.keys().desired().flatMap(KeyringContent::keys).isPresent()) {
       conditions.setUnknown(SYNCED, "Creating", "the keys are being made");
     } else if (observed.keys().stored().isPresent()) {
       conditions.setTrue(SYNCED, "Disabled", "gossip is in clear, and no agent has a key");

@@ -23,8 +23,8 @@ public final class ScriptFailures {
   /** The keys of the problems for which an Event was recorded. */
   private final ClusterCache<Set<String>> recorded = new ClusterCache<>();
 
-  public ScriptFailures(String instance) {
-    eventRecorder = new EventRecorder(instance);
+  public ScriptFailures(EventRecorder eventRecorder) {
+    this.eventRecorder = eventRecorder;
   }
 
   /**
@@ -43,25 +43,23 @@ public final class ScriptFailures {
       return problems;
     }
     var errors = new TreeMap<String, SortedMap<String, String>>();
-    agents.forEach(
-        (node, stats) ->
-            stats
-                .failures()
-                .forEach(
-                    (script, why) ->
-                        errors.computeIfAbsent(script, _ -> new TreeMap<>()).put(node, why)));
-    errors.forEach(
-        (script, byNode) ->
-            problems.put(
-                script,
-                Problem.temporary(
-                    "HandlerFailed",
-                    "the latest run of script '%s' failed on %s (%s): correct spec.agent.handlers"
-                        .formatted(
-                            script,
-                            Listing.ofFirst(MAX_LISTED_NODES, byNode.keySet(), ", "),
-                            byNode.firstEntry().getValue()))));
+    for (var agent : agents.entrySet()) {
+      for (var failure : agent.getValue().failures().entrySet()) {
+        errors
+            .computeIfAbsent(failure.getKey(), _ -> new TreeMap<>())
+            .put(agent.getKey(), failure.getValue());
+      }
+    }
+    errors.forEach((script, byNode) -> problems.put(script, failed(script, byNode)));
     return problems;
+  }
+
+  private static Problem failed(String script, SortedMap<String, String> byNode) {
+    var nodes = Listing.ofFirst(MAX_LISTED_NODES, byNode.keySet(), ", ");
+    return Problem.temporary(
+        "HandlerFailed",
+        "the latest run of script '%s' failed on %s (%s): correct spec.agent.handlers"
+            .formatted(script, nodes, byNode.firstEntry().getValue()));
   }
 
   /** Records an Event for each problem that is new. */

@@ -51,7 +51,7 @@ final class AgentConfiguration {
   }
 
   static Secret rpcSecret(DesiredState desired) {
-    return secret(
+    return Secrets.owned(
         desired.cluster(),
         ResourceNames.rpc(desired.cluster()),
         Map.of(
@@ -91,7 +91,7 @@ final class AgentConfiguration {
 
   private static Secret secretForClients(DesiredState desired, String name, String token) {
     var cluster = desired.cluster();
-    return secret(
+    return Secrets.owned(
         cluster,
         name,
         Map.of(
@@ -105,17 +105,6 @@ final class AgentConfiguration {
             desired.certificates().operatorKey(),
             TLS_CA,
             desired.certificates().trusted()));
-  }
-
-  private static Secret secret(SerfCluster cluster, String name, Map<String, String> texts) {
-    return new SecretBuilder()
-        .withMetadata(ResourceNames.meta(cluster, name))
-        .editMetadata()
-        .withOwnerReferences(ResourceNames.ownerReferenceTo(cluster))
-        .endMetadata()
-        .withType("Opaque")
-        .withData(Secrets.data(texts))
-        .build();
   }
 
   /**

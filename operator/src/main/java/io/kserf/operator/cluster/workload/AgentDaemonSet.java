@@ -2,6 +2,7 @@ package io.kserf.operator.cluster.workload;
 
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.ConfigMapVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -16,7 +17,6 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Toleration;
-import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -30,8 +30,8 @@ import io.kserf.operator.encryption.GossipKeyring;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.ResourceNames;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +60,8 @@ final class AgentDaemonSet {
   static DaemonSet of(DesiredState desired) {
     var cluster = desired.cluster();
     var template = template(desired);
+    var hash = Digest.of(Json.write(template), AgentConfiguration.restartHash(desired));
+    template.getMetadata().setAnnotations(Map.of(PodTemplateRevision.HASH_ANNOTATION, hash));
     return new DaemonSetBuilder()
         .withMetadata(ResourceNames.meta(cluster, ResourceNames.agents(cluster)))
         .withNewSpec()
@@ -70,14 +72,7 @@ final class AgentDaemonSet {
         // See Rollout.
         .withType("OnDelete")
         .endUpdateStrategy()
-        .withTemplate(
-            new PodTemplateSpecBuilder(template)
-                .editMetadata()
-                .addToAnnotations(
-                    PodTemplateRevision.HASH_ANNOTATION,
-                    Digest.of(Json.write(template), AgentConfiguration.restartHash(desired)))
-                .endMetadata()
-                .build())
+        .withTemplate(template)
         .endSpec()
         .build();
   }
@@ -146,7 +141,8 @@ final class AgentDaemonSet {
         .withDrop("ALL")
         .endCapabilities()
         .endSecurityContext()
-        .withVolumeMounts(mounts())
+        .withVolumeMounts(readOnlyMount("config"), readOnlyMount("rpc"), readOnlyMount("keyring"))
+        .addToVolumeMounts(new VolumeMountBuilder().withName("tmp").withMountPath("/tmp").build())
         .build();
   }
 
@@ -197,7 +193,7 @@ final class AgentDaemonSet {
         .build();
   }
 
-  private static List<ContainerPort> ports(Ports ports) {
+  static List<ContainerPort> ports(Ports ports) {
     return List.of(
         port("gossip", ports.gossip(), "TCP"),
         port("gossip-udp", ports.gossip(), "UDP"),
@@ -228,18 +224,12 @@ final class AgentDaemonSet {
 
   private static List<Volume> volumes(DesiredState desired) {
     var cluster = desired.cluster();
-    var volumes = new ArrayList<Volume>();
-    volumes.add(
-        new VolumeBuilder()
-            .withName("config")
-            .withNewConfigMap()
-            .withName(ResourceNames.config(cluster))
-            .endConfigMap()
-            .build());
-    volumes.add(secretVolume("rpc", ResourceNames.rpc(cluster)));
-    volumes.add(keyringVolume(ResourceNames.keyring(cluster)));
-    volumes.add(new VolumeBuilder().withName("tmp").withNewEmptyDir().endEmptyDir().build());
-    return volumes;
+    var config = new ConfigMapVolumeSourceBuilder().withName(ResourceNames.config(cluster)).build();
+    return List.of(
+        new VolumeBuilder().withName("config").withConfigMap(config).build(),
+        secretVolume("rpc", ResourceNames.rpc(cluster)),
+        keyringVolume(ResourceNames.keyring(cluster)),
+        new VolumeBuilder().withName("tmp").withNewEmptyDir().endEmptyDir().build());
   }
 
   private static Volume secretVolume(String name, String secret) {
@@ -259,29 +249,18 @@ final class AgentDaemonSet {
   private static Volume keyringVolume(String secret) {
     return new VolumeBuilder(secretVolume("keyring", secret))
         .editSecret()
-        .addNewItem()
-        .withKey(GossipKeyring.FILE)
-        .withPath(KEYRING_PATH)
-        .endItem()
-        .addNewItem()
-        .withKey(EncryptionStage.FILE)
-        .withPath(EncryptionStage.FILE)
-        .endItem()
+        .addNewItem(GossipKeyring.FILE, null, KEYRING_PATH)
+        .addNewItem(EncryptionStage.FILE, null, EncryptionStage.FILE)
         .endSecret()
         .build();
   }
 
-  private static List<VolumeMount> mounts() {
-    var mounts = new ArrayList<VolumeMount>();
-    mounts.add(readOnlyMount("config", "/etc/kserf/config"));
-    mounts.add(readOnlyMount("rpc", "/etc/kserf/rpc"));
-    mounts.add(readOnlyMount("keyring", "/etc/kserf/keyring"));
-    mounts.add(new VolumeMountBuilder().withName("tmp").withMountPath("/tmp").build());
-    return mounts;
-  }
-
-  private static VolumeMount readOnlyMount(String volume, String path) {
-    return new VolumeMountBuilder().withName(volume).withMountPath(path).withReadOnly(true).build();
+  private static VolumeMount readOnlyMount(String volume) {
+    return new VolumeMountBuilder()
+        .withName(volume)
+        .withMountPath("/etc/kserf/" + volume)
+        .withReadOnly(true)
+        .build();
   }
 
   private static @Nullable Affinity affinity(SerfCluster cluster) {
@@ -290,12 +269,7 @@ final class AgentDaemonSet {
       return null;
     }
     var requirements =
-        expressions.stream()
-            .map(
-                expression ->
-                    new NodeSelectorRequirement(
-                        expression.key(), expression.operator().text(), expression.values()))
-            .toList();
+        expressions.stream().map(it -> Json.convert(it, NodeSelectorRequirement.class)).toList();
     return new AffinityBuilder()
         .withNewNodeAffinity()
         .withNewRequiredDuringSchedulingIgnoredDuringExecution()
@@ -309,17 +283,7 @@ final class AgentDaemonSet {
 
   private static List<Toleration> tolerations(SerfCluster cluster) {
     return cluster.getSpec().nodes().tolerations().stream()
-        .map(
-            toleration ->
-                new TolerationBuilder()
-                    .withKey(toleration.key())
-                    .withOperator(
-                        Optional.ofNullable(toleration.operator()).map(o -> o.text()).orElse(null))
-                    .withValue(toleration.value())
-                    .withEffect(
-                        Optional.ofNullable(toleration.effect()).map(e -> e.text()).orElse(null))
-                    .withTolerationSeconds(toleration.tolerationSeconds())
-                    .build())
+        .map(toleration -> Json.convert(toleration, Toleration.class))
         .toList();
   }
 }

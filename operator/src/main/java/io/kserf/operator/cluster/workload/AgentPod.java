@@ -1,7 +1,6 @@
 package io.kserf.operator.cluster.workload;
 
 import io.fabric8.kubernetes.api.model.Affinity;
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -19,8 +18,6 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param node the node's name, which is the agent's in the cluster
  * @param address of the node; empty until the kubelet reports it
  * @param tls whether its RPC port uses TLS: pods from before an update may not
- * @param version the tag of its image; empty if that has none
  * @param deleting whether it is being deleted
  * @param templateId of the {@link PodTemplateRevision} that it was made from
  * @param failure why the agent does not run: its last message before it stopped, or why its pod
@@ -46,10 +42,7 @@ public record AgentPod(
     boolean deleting,
     String templateId,
     boolean ready,
-    Optional<String> version,
     Optional<String> failure) {
-  /** The text after the last colon, unless that colon precedes a registry's port. */
-  private static final Pattern IMAGE_TAG = Pattern.compile("[^@]*:([^:@/]+)(@.*)?");
 
   /**
    * One pod per node, sorted by the node's name. If a node has several, one that is not being
@@ -91,32 +84,23 @@ public record AgentPod(
   }
 
   private static AgentPod of(Pod pod, String node) {
-    var status = Optional.ofNullable(pod.getStatus());
+    var status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
     return new AgentPod(
         pod.getMetadata().getName(),
         node,
-        status.map(known -> known.getHostIP()).filter(Predicate.not(String::isEmpty)),
+        Optional.ofNullable(status.getHostIP()).filter(Predicate.not(String::isEmpty)),
         rpcPort(pod),
         pod.getSpec().getContainers().stream()
             .anyMatch(container -> container.getArgs().contains(AgentDaemonSet.RPC_TLS_FLAG)),
         pod.getMetadata().getUid(),
         pod.getMetadata().getDeletionTimestamp() != null,
         PodTemplateRevision.idOf(pod.getMetadata()),
-        status.stream()
-            .flatMap(known -> known.getConditions().stream())
+        status.getConditions().stream()
             .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus())),
-        pod.getSpec().getContainers().stream()
-            .map(Container::getImage)
-            .filter(Objects::nonNull)
-            .map(IMAGE_TAG::matcher)
-            .filter(Matcher::matches)
-            .map(image -> image.group(1))
-            .findFirst(),
-        status.stream()
-            .flatMap(known -> known.getContainerStatuses().stream())
+        status.getContainerStatuses().stream()
             .flatMap(container -> failure(container).stream())
             .findFirst()
-            .or(() -> status.flatMap(AgentPod::schedulingFailure)));
+            .or(() -> schedulingFailure(status)));
   }
 
   /** Why the scheduler cannot place it. */

@@ -1,9 +1,12 @@
 package io.kserf.operator.cluster.workload;
 
+import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.kserf.operator.kubernetes.ResourceNames;
 
 /** The agents' Service and ServiceAccount. */
@@ -13,32 +16,13 @@ final class AgentServiceAndAccount {
   /** Headless: its name resolves to the addresses of the ready agents. */
   static Service service(DesiredState desired) {
     var cluster = desired.cluster();
-    var ports = cluster.getSpec().ports();
+    var ports = AgentDaemonSet.ports(cluster.getSpec().ports());
     return new ServiceBuilder()
         .withMetadata(ResourceNames.meta(cluster, ResourceNames.service(cluster)))
         .withNewSpec()
         .withClusterIP("None")
         .withSelector(ResourceNames.selector(cluster))
-        .addNewPort()
-        .withName("gossip")
-        .withPort(ports.gossip())
-        .withProtocol("TCP")
-        .endPort()
-        .addNewPort()
-        .withName("gossip-udp")
-        .withPort(ports.gossip())
-        .withProtocol("UDP")
-        .endPort()
-        .addNewPort()
-        .withName("rpc")
-        .withPort(ports.rpc())
-        .withProtocol("TCP")
-        .endPort()
-        .addNewPort()
-        .withName("http")
-        .withPort(ports.http())
-        .withProtocol("TCP")
-        .endPort()
+        .withPorts(ports.stream().map(AgentServiceAndAccount::servicePort).toList())
         .endSpec()
         .build();
   }
@@ -49,6 +33,14 @@ final class AgentServiceAndAccount {
     return new ServiceAccountBuilder()
         .withMetadata(ResourceNames.meta(cluster, ResourceNames.agents(cluster)))
         .withAutomountServiceAccountToken(false)
+        .build();
+  }
+
+  private static ServicePort servicePort(ContainerPort port) {
+    return new ServicePortBuilder()
+        .withName(port.getName())
+        .withPort(port.getContainerPort())
+        .withProtocol(port.getProtocol())
         .build();
   }
 }

@@ -1,7 +1,6 @@
 package io.kserf.operator.cluster.workload;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.InformerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.dependent.Matcher;
@@ -12,7 +11,6 @@ import io.kserf.operator.kubernetes.ClusterCache;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * One object that a SerfCluster owns, as a function of the {@link DesiredState}. It is written by
@@ -52,33 +50,24 @@ final class OwnedResource<R extends HasMetadata>
 
   /** Another owner's object of this kind and name; it is left alone. */
   Optional<HasMetadata> conflictingObject(SerfCluster cluster, Context<SerfCluster> context) {
-    var name = objectName.apply(cluster);
-    boolean exists =
+    if (context
+        .getSecondaryResourcesAsStream(resourceType())
+        .anyMatch(it -> hasKindAndNameOf(it, cluster) && ResourceNames.isOwnedBy(cluster, it))) {
+      return Optional.empty();
+    }
+    var objects =
         context
-            .getSecondaryResourcesAsStream(resourceType())
-            .anyMatch(
-                object ->
-                    object.getMetadata().getName().equals(name)
-                        && ResourceNames.isOwnedBy(cluster, object));
-    return exists
-        ? Optional.empty()
-        : find(cluster, name, context.getClient())
-            .filter(Predicate.not(object -> ResourceNames.isOwnedBy(cluster, object)));
+            .getClient()
+            .resources(resourceType())
+            .inNamespace(cluster.getMetadata().getNamespace());
+    return Optional.<HasMetadata>ofNullable(objects.withName(objectName.apply(cluster)).get())
+        .filter(object -> !ResourceNames.isOwnedBy(cluster, object));
   }
 
   /** Whether an object has the name and the kind of this one. */
   boolean hasKindAndNameOf(HasMetadata object, SerfCluster cluster) {
     return resourceType().isInstance(object)
         && ResourceNames.nameOf(object).equals(objectName.apply(cluster));
-  }
-
-  Optional<HasMetadata> find(SerfCluster cluster, String name, KubernetesClient client) {
-    return Optional.<HasMetadata>ofNullable(
-        client
-            .resources(resourceType())
-            .inNamespace(cluster.getMetadata().getNamespace())
-            .withName(name)
-            .get());
   }
 
   /**

@@ -22,12 +22,10 @@ public record PodTemplateRevision(boolean seenByController, String id) {
   private static final String RESTART_ANNOTATION = "kubectl.kubernetes.io/restartedAt";
 
   public static PodTemplateRevision of(Optional<DaemonSet> daemonSet) {
-    return daemonSet
-        .map(
-            set ->
-                new PodTemplateRevision(
-                    isSeen(set), idOf(set.getSpec().getTemplate().getMetadata())))
-        .orElse(new PodTemplateRevision(false, ""));
+    if (!(daemonSet.orElse(null) instanceof DaemonSet set)) {
+      return new PodTemplateRevision(false, "");
+    }
+    return new PodTemplateRevision(isSeen(set), idOf(set.getSpec().getTemplate().getMetadata()));
   }
 
   private static boolean isSeen(DaemonSet set) {

@@ -13,14 +13,12 @@ import static io.kserf.operator.membership.Views.left;
 import static io.kserf.operator.membership.Views.seen;
 import static io.kserf.operator.membership.Views.view;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberBuilder;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
 import io.kserf.operator.membership.RttEstimates;
-import io.kserf.operator.membership.Views;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,8 +37,8 @@ class MemberListTest {
     var memberList = next(List.of(), alive("a"));
 
     assertThat(memberList.members())
-        .extracting(ObservedMember::joinTime, ObservedMember::lastTransitionTime)
-        .containsExactly(tuple(NOON, NOON));
+        .extracting(ObservedMember::lastTransitionTime)
+        .containsExactly(NOON);
     assertThat(changes(memberList)).containsExactly("MemberJoined a");
   }
 
@@ -65,8 +63,7 @@ class MemberListTest {
 
   @Test
   void anUnreachableMemberIsMarkedButHasNotChangedItsStatus() {
-    var unreachable =
-        new MemberObservation("b", "b:7946", ALIVE, null, Map.of(), Views.PROTOCOL, true);
+    var unreachable = new MemberObservation("b", "b:7946", ALIVE, null, Map.of(), true);
 
     var memberList = next(List.of(member("a", ALIVE), member("b", ALIVE)), alive("a"), unreachable);
 
@@ -78,8 +75,7 @@ class MemberListTest {
 
   @Test
   void aFailureIsReportedWithItsCause() {
-    var unreachable =
-        new MemberObservation("b", "b:7946", FAILED, UNREACHABLE, Map.of(), Views.PROTOCOL);
+    var unreachable = new MemberObservation("b", "b:7946", FAILED, UNREACHABLE, Map.of());
 
     var memberList = next(List.of(member("a", ALIVE), member("b", ALIVE)), alive("a"), unreachable);
 
@@ -100,7 +96,7 @@ class MemberListTest {
     var memberList = next(List.of(member("a", FAILED)), alive("a"));
 
     assertThat(changes(memberList)).containsExactly("MemberRecovered a");
-    assertThat(memberList.members().getFirst().joinTime()).isEqualTo(NOON);
+    assertThat(memberList.members().getFirst().lastTransitionTime()).isEqualTo(NOON);
   }
 
   @Test
@@ -199,44 +195,38 @@ class MemberListTest {
   }
 
   @Test
-  void aMemberOnANodeHasItsNodeZoneVersionAndRoundTripTime() {
+  void aMemberOnANodeHasItsZoneAndRoundTripTime() {
     var around =
         new NodeMetadata(
             Set.of("a"),
             Map.of("a", "z1"),
-            Map.of("a", "0.1.0"),
             new RttEstimates(Map.of("a", Duration.ofMillis(12)), Optional.empty()));
 
     var member = MemberList.merge(List.of(), two(alive("a")), around, NOON).members().getFirst();
 
-    assertThat(member.node()).isEqualTo("a");
     assertThat(member.zone()).isEqualTo("z1");
-    assertThat(member.version()).isEqualTo("0.1.0");
+
     assertThat(member.rtt()).isEqualTo("12ms");
-    assertThat(member.protocol()).isEqualTo(Views.PROTOCOL);
   }
 
   @Test
   void aMemberWhoseNodeIsGoneKeepsWhatWasKnownOfIt() {
-    var before =
-        ObservedMemberBuilder.builder(member("d", ALIVE)).zone("z1").version("0.1.0").build();
+    var before = ObservedMemberBuilder.builder(member("d", ALIVE)).zone("z1").build();
 
     var member =
         MemberList.merge(List.of(before), two(failed("d")), AGENTS, NOON).members().getFirst();
 
-    assertThat(member)
-        .extracting(ObservedMember::node, ObservedMember::zone, ObservedMember::version)
-        .containsExactly("d", "z1", "0.1.0");
+    assertThat(member.zone()).isEqualTo("z1");
+    assertThat(member.external()).isNull();
   }
 
   @Test
-  void anExternalMemberHasTheZoneOfItsTagAndNoNode() {
-    var tagged =
-        new MemberObservation("vm", "vm:7946", ALIVE, null, Map.of("zone", "z9"), Views.PROTOCOL);
+  void anExternalMemberHasTheZoneOfItsTag() {
+    var tagged = new MemberObservation("vm", "vm:7946", ALIVE, null, Map.of("zone", "z9"));
 
     var member = MemberList.merge(List.of(), two(tagged), AGENTS, NOON).members().getFirst();
 
-    assertThat(member.node()).isNull();
+    assertThat(member.external()).isTrue();
     assertThat(member.zone()).isEqualTo("z9");
     assertThat(
             MemberList.merge(List.of(member), two(alive("vm")), AGENTS, NOON).members().getFirst())

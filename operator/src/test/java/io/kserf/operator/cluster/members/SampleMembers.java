@@ -109,10 +109,7 @@ public final class SampleMembers {
         .address(name + ":7946")
         .status(status)
         .lastTransitionTime(since)
-        .joinTime(NOON.minusSeconds(7200))
         .external(external)
-        .node(Boolean.TRUE.equals(external) ? null : name)
-        .protocol(Views.PROTOCOL)
         .tags(Map.of())
         .build();
   }

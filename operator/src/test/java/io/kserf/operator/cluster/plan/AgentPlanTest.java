@@ -8,7 +8,6 @@ import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.AgentCommand;
 import io.kserf.operator.cluster.members.SampleMembers;
 import io.kserf.operator.membership.MemberObservation;
-import io.kserf.operator.membership.Views;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -144,12 +143,10 @@ class AgentPlanTest {
   }
 
   private static MemberObservation at(String name, String address) {
-    return new MemberObservation(
-        name, address, ObservedMemberStatus.ALIVE, null, Map.of(), Views.PROTOCOL);
+    return new MemberObservation(name, address, ObservedMemberStatus.ALIVE, null, Map.of());
   }
 
   private static MemberObservation tagged(String name, Map<String, String> tags) {
-    return new MemberObservation(
-        name, name + ":7946", ObservedMemberStatus.ALIVE, null, tags, Views.PROTOCOL);
+    return new MemberObservation(name, name + ":7946", ObservedMemberStatus.ALIVE, null, tags);
   }
 }

@@ -73,7 +73,6 @@ public final class Observed {
             false,
             "new",
             true,
-            Optional.empty(),
             Optional.empty()));
     return this;
   }
@@ -150,7 +149,6 @@ public final class Observed {
                     deleting,
                     mark.apply(pod),
                     ready,
-                    Optional.empty(),
                     complaint)
                 : pod);
     return this;
@@ -288,7 +286,6 @@ public final class Observed {
         .conflictingObjects(strangers)
         .rejectedWrite(Optional.empty())
         .portConflict(portClash)
-        .outdatedCrds(Optional.empty())
         .seeds(SeedList.of(cluster, nodes, known))
         .knownMembers(known)
         .build();

@@ -26,7 +26,10 @@ class GossipConnectivityTest {
             problem -> {
               assertThat(problem.reason()).isEqualTo("GossipBlocked");
               assertThat(problem.message())
-                  .contains("agent on node c answers the operator", "open port 7946, UDP and TCP");
+                  .contains(
+                      "agent on node c answers the operator",
+                      "blocks port 7946 (UDP and TCP)",
+                      "CPU starvation");
             });
   }
 
@@ -99,7 +102,8 @@ class GossipConnectivityTest {
             problem -> {
               assertThat(problem.reason()).isEqualTo("DatagramsBlocked");
               assertThat(problem.message())
-                  .startsWith("a, b do not reach c by UDP, only by TCP: open port 7946/udp");
+                  .startsWith("UDP probes between c and 2 other members get no answer")
+                  .contains("firewall", "7946/udp", "CPU starvation");
             });
   }
 
@@ -114,7 +118,7 @@ class GossipConnectivityTest {
 
     assertThat(problems(observed))
         .singleElement()
-        .satisfies(problem -> assertThat(problem.message()).contains("reach c by UDP"));
+        .satisfies(problem -> assertThat(problem.message()).contains("between c and 2 other"));
   }
 
   @Test
@@ -124,9 +128,7 @@ class GossipConnectivityTest {
 
     assertThat(problems(observed))
         .singleElement()
-        .satisfies(
-            problem ->
-                assertThat(problem.message()).contains("open port 7946/udp on c and between it"));
+        .satisfies(problem -> assertThat(problem.message()).contains("between c and 2 other"));
   }
 
   @Test
@@ -136,8 +138,23 @@ class GossipConnectivityTest {
         .satisfies(
             problem ->
                 assertThat(problem.message())
-                    .startsWith("c does not reach a by UDP, only by TCP")
-                    .contains("open port 7946/udp on both and between them"));
+                    .startsWith("UDP probes between a and c get no answer"));
+  }
+
+  @Test
+  void manyAffectedMembersAreCountedAndNotListed() {
+    var observed = healthy();
+    for (int i = 0; i < 50; i++) {
+      observed.path(path("peer-" + i, "c", 3));
+    }
+    observed.path(path("a", "b", 3));
+
+    assertThat(problems(observed))
+        .extracting(Problem::message)
+        .singleElement()
+        .asString()
+        .contains("between c and 50 other members", "more members with such failures: 1")
+        .doesNotContain("peer-");
   }
 
   @Test
@@ -159,7 +176,8 @@ class GossipConnectivityTest {
             problem -> {
               assertThat(problem.reason()).isEqualTo("StreamsBlocked");
               assertThat(problem.message())
-                  .startsWith("a does not reach c by TCP: open port 7946/tcp");
+                  .startsWith("TCP connections between c and a fail")
+                  .contains("7946/tcp");
             });
   }
 

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class AgentPodTest {
   @Test
@@ -36,21 +34,6 @@ class AgentPodTest {
     var pod = pod("uid", p -> p.editStatus().withHostIP(null).endStatus());
 
     assertThat(watched(pod).orElseThrow().endpoint()).isEmpty();
-  }
-
-  @ParameterizedTest(name = "{0} is {1}")
-  @CsvSource({
-    "ghcr.io/kserf/kserf:0.1.0, 0.1.0",
-    "registry:5000/kserf, ''",
-    "registry:5000/kserf:1.2, 1.2",
-    "kserf:1.2@sha256:0123456789abcdef, 1.2",
-    "kserf@sha256:0123456789abcdef, ''",
-  })
-  void anAgentsVersionIsTheTagOfItsImage(String image, String version) {
-    var pod =
-        pod("uid", p -> p.editSpec().editContainer(0).withImage(image).endContainer().endSpec());
-
-    assertThat(watched(pod).orElseThrow().version().orElse("")).isEqualTo(version);
   }
 
   @Test
