@@ -15,9 +15,9 @@ import io.kserf.api.v1alpha1.messages.SerfQuery;
 import io.kserf.api.v1alpha1.service.SerfService;
 
 /**
- * The custom resources of one namespace, and the SerfHealingPolicies, typed. Thread-safe. Every
- * call goes to the API server, and throws {@link
- * io.fabric8.kubernetes.client.KubernetesClientException} if that fails.
+ * Typed access to the custom resources of one namespace and to the cluster-scoped healing
+ * resources. Thread-safe. Every call goes to the API server, and throws {@link
+ * io.fabric8.kubernetes.client.KubernetesClientException} if the request fails.
  */
 public final class KserfClient {
   private final KubernetesClient client;
@@ -69,14 +69,14 @@ public final class KserfClient {
     return client.resources(SerfHealingPolicy.class);
   }
 
-  /** Created by the operator only. Deleting a healing undoes it. */
+  /** Only the operator creates SerfHealings. Deleting one undoes its steps. */
   public NonNamespaceOperation<
           SerfHealing, KubernetesResourceList<SerfHealing>, Resource<SerfHealing>>
       healings() {
     return client.resources(SerfHealing.class);
   }
 
-  /** Written by the operator only. */
+  /** Only the operator writes SerfMemberSlices. */
   public NonNamespaceOperation<
           SerfMemberSlice, KubernetesResourceList<SerfMemberSlice>, Resource<SerfMemberSlice>>
       memberSlices() {

@@ -9,7 +9,7 @@ public sealed interface AgentCommand {
   /** The agent's name. */
   String agent();
 
-  /** The command in words, to continue "node-1 cannot". */
+  /** Describes the command so that it completes the sentence "node-1 cannot ...". */
   String description();
 
   /** Sends the command, and waits for the response. */
@@ -39,8 +39,8 @@ public sealed interface AgentCommand {
   /**
    * Sets the agent's keys, and whether it sends and accepts unencrypted gossip.
    *
-   * @param podUid of the agent's pod: a new pod needs the command again
-   * @param keys base64, the primary first; none if gossip is not encrypted
+   * @param podUid the UID of the agent's pod, because a new pod needs the command again
+   * @param keys the keys in base64, primary key first; empty if gossip is not encrypted
    */
   record Encrypt(
       String agent, String podUid, List<String> keys, boolean acceptClear, boolean sendClear)
@@ -51,7 +51,7 @@ public sealed interface AgentCommand {
 
     @Override
     public String description() {
-      return "change how it encrypts";
+      return "change its encryption settings";
     }
 
     @Override

@@ -16,11 +16,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes each command on its own thread, and waits before it repeats one, so that the last
- * attempt can take effect. Thread-safe; no method blocks.
+ * Executes each command on its own thread. A command is repeated only after a pause, so that the
+ * previous attempt can take effect. Thread-safe; no method blocks.
  */
 public final class AgentCommandExecutor {
-  /** Concurrent commands. A change for thousands of agents is carried out in batches. */
+  /**
+   * The maximum number of concurrent commands. A change for thousands of agents runs in batches.
+   */
   static final int MAX_CONCURRENT = 64;
 
   private static final Duration REPEAT_AFTER_SUCCESS = Duration.ofSeconds(3);

@@ -44,10 +44,12 @@ import java.util.stream.Stream;
  * {@link NodePortProber#probe} wait for the network, up to a deadline.
  */
 public final class AgentConnections implements AutoCloseable {
-  /** How many agents report their view: enough that no single one decides. */
+  /**
+   * The number of agents that report their view. It is large enough that no single agent decides.
+   */
   public static final int MAX_OBSERVERS = 5;
 
-  /** Concurrent attempts to connect to an agent for a message. */
+  /** The number of agents that are tried concurrently when a message needs a connection. */
   private static final int CONCURRENT_ATTEMPTS = 3;
 
   /** The delay before another agent is tried in parallel. */
@@ -56,10 +58,13 @@ public final class AgentConnections implements AutoCloseable {
   private static final Executor VIRTUAL_THREADS =
       task -> Thread.ofVirtual().name("agent-session").start(task);
 
-  /** The most partitions in which keys are still requested and changed. */
+  /** If the cluster has more partitions than this, its keys are neither queried nor changed. */
   private static final int MAX_PARTITIONS = 8;
 
-  /** Answers of polled agents are reported together: a new operator gets 100 per second. */
+  /**
+   * Answers of polled agents are reported in batches, because a new operator receives 100 per
+   * second.
+   */
   private static final Duration ANSWER_BATCH = Duration.ofSeconds(1);
 
   private final AgentTimeouts timeouts;
@@ -105,16 +110,16 @@ public final class AgentConnections implements AutoCloseable {
     nodePortProber.start();
   }
 
-  /** When the operator began to watch this cluster. */
+  /** When the operator started to watch this cluster. */
   public Instant openedAt() {
     return openedAt;
   }
 
   /**
-   * Sets the current agents and the credentials for them. Has no effect after {@link #close}: the
-   * SerfCluster may be deleted while it is reconciled.
+   * Sets the current agents and their credentials. Has no effect after {@link #close}, because the
+   * SerfCluster may be deleted during a reconciliation.
    *
-   * @param zones by agent; without agents that have none
+   * @param zones the zone of each agent that has one
    */
   public synchronized void update(
       Collection<AgentEndpoint> agents, Map<String, String> zones, RpcCredentials credentials) {
@@ -161,8 +166,9 @@ public final class AgentConnections implements AutoCloseable {
   }
 
   /**
-   * Names of the agents that have not accepted these credentials yet; after {@link #close}, of all
-   * agents. They are tried from now on, and the cluster is reconciled whenever one accepts them.
+   * Returns the names of the agents that have not accepted these credentials yet, or of all agents
+   * after {@link #close}. The credentials are probed from now on, and the cluster is reconciled
+   * whenever an agent accepts them.
    */
   public synchronized List<String> agentsNotAccepting(RpcCredentials credentials) {
     return closed ? agentsWhenClosed : certificateTrustProbe.agentsNotAccepting(credentials, all());
@@ -183,7 +189,7 @@ public final class AgentConnections implements AutoCloseable {
     return AgentReport.views(chosenObservers.stream().map(AgentConnection::report).toList());
   }
 
-  /** Stops trying credentials. */
+  /** Stops probing new credentials. */
   public void stopTrustProbe() {
     certificateTrustProbe.stop();
   }
@@ -192,7 +198,10 @@ public final class AgentConnections implements AutoCloseable {
     return List.copyOf(connections.values());
   }
 
-  /** Checks now whether these agents still answer, as others report them failed. */
+  /**
+   * Checks immediately whether these agents still answer, because other agents report them as
+   * failed.
+   */
   public synchronized void verifyAlive(Collection<String> agents) {
     agents.stream()
         .map(connections::get)
@@ -229,7 +238,7 @@ public final class AgentConnections implements AutoCloseable {
     return problems;
   }
 
-  /** Round trips between members, as far as they were measured. */
+  /** The round-trip times between members that have been estimated so far. */
   public RttEstimates rttEstimates() {
     return coordinateCollector.rttEstimates();
   }
@@ -272,7 +281,7 @@ public final class AgentConnections implements AutoCloseable {
             try {
               var session = new AgentSession(agent);
               if (!first.complete(session)) {
-                session.close(); // Another agent was faster, or the time is over.
+                session.close(); // Another agent was faster, or the deadline has passed.
               }
             } catch (RpcException e) {
               agent.check();
@@ -309,8 +318,8 @@ public final class AgentConnections implements AutoCloseable {
   }
 
   /**
-   * Asks the first agent of each partition. An agent that cannot be asked counts as a member that
-   * failed.
+   * Sends a request to the first agent of each partition. An unreachable agent counts as a member
+   * that responded with an error.
    */
   private List<RpcKeys> askEachPartition(Function<RpcClient, RpcKeys> work) {
     var agents = answering();
@@ -323,7 +332,7 @@ public final class AgentConnections implements AutoCloseable {
             agents.stream().flatMap(agent -> agent.report().viewIfAsked().stream()).toList());
     if (partitions.size() > MAX_PARTITIONS) {
       throw new NoReachableAgentException(
-          "the cluster is in %d parts, which are joined first".formatted(partitions.size()));
+          "the cluster has %d partitions, which must be joined first".formatted(partitions.size()));
     }
     return partitions.stream()
         .flatMap(
@@ -376,7 +385,7 @@ public final class AgentConnections implements AutoCloseable {
     }
   }
 
-  /** Agents that answer, observers first: their answers are the most recent. */
+  /** The agents that answer. Observers come first, because they have answered most recently. */
   private synchronized List<AgentConnection> answering() {
     return connections.values().stream()
         .filter(connection -> connection.report().answers())

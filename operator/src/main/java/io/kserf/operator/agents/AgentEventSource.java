@@ -52,7 +52,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
     this.timeouts = timeouts;
   }
 
-  /** The agents of a cluster, which are watched from now on. */
+  /** Returns the connections to a cluster's agents, and opens them on first use. */
   public AgentConnections of(SerfCluster cluster) {
     return open(
         cluster,
@@ -91,17 +91,17 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
     return all().stream().anyMatch(connections -> LostMachines.isGone(node, connections.views()));
   }
 
-  /** The agents of a cluster if it is known. */
+  /** The connections to a cluster's agents, if they are open. */
   public Optional<AgentConnections> find(String namespace, String name) {
     return find(new ResourceID(name, namespace));
   }
 
-  /** How many clusters there are. */
+  /** The number of clusters. */
   public int size() {
     return all().size();
   }
 
-  /** How many agents of all clusters answer, or do not answer. */
+  /** Counts the agents of all clusters that answer, or those that do not. */
   public long agents(boolean answering) {
     return all().stream()
         .flatMap(connections -> connections.reports().stream())
@@ -140,7 +140,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
       reconcile(id);
       listeners.forEach(listener -> listener.accept(id));
     } catch (RuntimeException e) {
-      // The next resync makes up for it.
+      // The next resync picks up the change.
       LOG.warn("SerfCluster {}: a change of its agents was not processed", id, e);
     }
   }

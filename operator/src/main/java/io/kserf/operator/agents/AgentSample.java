@@ -19,12 +19,12 @@ public final class AgentSample {
   static final int SIZE = 100;
 
   /**
-   * If the operator reaches at most half of all agents, the chance that so many agents of the
-   * sample answer is below one in a billion.
+   * If the operator reaches at most half of all agents, the probability that this many sampled
+   * agents answer is below one in a billion.
    */
   static final int MIN_ANSWERS = 80;
 
-  /** An order that is unrelated to zones and racks, which names often contain. */
+  /** A pseudo-random order. Sorting by name would group agents by zone or rack. */
   static final Comparator<AgentEndpoint> RANDOM_ORDER =
       Comparator.comparingLong(agent -> new SplittableRandom(agent.name().hashCode()).nextLong());
 

@@ -31,8 +31,8 @@ public final class AgentSession implements AutoCloseable {
   /**
    * Sends a user event.
    *
-   * @throws RpcException if the agent refused the message, or did not answer: then it may have been
-   *     sent
+   * @throws RpcException if the agent refused the event or did not answer; in the latter case the
+   *     event may have been sent
    */
   public Receipt broadcast(String name, byte[] payload, boolean coalesce) {
     client.userEvent(name, payload, coalesce);

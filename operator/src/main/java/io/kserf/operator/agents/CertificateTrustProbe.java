@@ -15,13 +15,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which agents accept certificates that are not in use yet, by connecting with them.
- * Retries agents that refuse until it is stopped or gets other certificates. Thread-safe.
+ * Finds out which agents accept new certificates by connecting with them. Agents that refuse are
+ * retried until the probe is stopped or receives other certificates. Thread-safe.
  */
 final class CertificateTrustProbe implements AutoCloseable {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
-  /** Enough that one that hangs hardly delays the others; thousands would fill the memory. */
+  /**
+   * Large enough that an unresponsive agent hardly delays the others, and small enough to bound
+   * memory.
+   */
   private static final int MAX_CONNECTIONS = 64;
 
   private final Supplier<List<AgentConnection>> connections;
@@ -60,7 +63,6 @@ final class CertificateTrustProbe implements AutoCloseable {
         .toList();
   }
 
-  /** Stops trying. */
   synchronized void stop() {
     if (thread != null) {
       thread.interrupt();
@@ -89,7 +91,7 @@ final class CertificateTrustProbe implements AutoCloseable {
     try (var client = connection.newClient(files.clientFor(wanted))) {
       client.stats();
     } catch (RpcException e) {
-      return; // Not yet.
+      return; // The agent does not accept the certificates yet.
     }
     synchronized (this) {
       if (!wanted.equals(credentials) || !accepted.add(connection.agent())) {

@@ -51,7 +51,6 @@ final class CoordinateCollector implements AutoCloseable {
     thread.start();
   }
 
-  /** The latest estimates. */
   RttEstimates rttEstimates() {
     return rttEstimates;
   }
@@ -77,7 +76,7 @@ final class CoordinateCollector implements AutoCloseable {
     Thread.sleep(pause(members.size()));
   }
 
-  /** The first round is fast, so that estimates exist soon. */
+  /** The first round is fast, so that estimates are available soon after startup. */
   private Duration pause(int members) {
     long even = isFirstRound ? 0 : ROUND_DURATION.toMillis() / Math.max(1, members);
     return Duration.ofMillis(Math.clamp(even, MIN_PAUSE.toMillis(), MAX_PAUSE.toMillis()));
@@ -103,7 +102,7 @@ final class CoordinateCollector implements AutoCloseable {
           break;
         }
       } catch (RpcException e) {
-        LOG.debug("agent {}: it returned no coordinate of {}", agent.agent().name(), member, e);
+        LOG.debug("agent {}: could not read the coordinate of {}", agent.agent().name(), member, e);
       }
     }
     nextAgent = (nextAgent + 1) & Integer.MAX_VALUE;

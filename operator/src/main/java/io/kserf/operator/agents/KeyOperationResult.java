@@ -12,13 +12,13 @@ import java.util.TreeMap;
 /**
  * The responses of all members to a key operation.
  *
- * @param askedAt when the members were asked
- * @param nodes how many members were alive then
- * @param responses how many answered
- * @param errors how many answered with an error
- * @param holders how many members hold each key, by key in base64; empty if that was not asked
- * @param users how many members encrypt with each key; empty if that was not asked
- * @param messages the members' messages, by name
+ * @param askedAt when the request was sent
+ * @param nodes the number of members that were alive at that time
+ * @param responses the number of members that responded
+ * @param errors the number of members that responded with an error
+ * @param holders the number of members that hold each base64 key; empty unless keys were listed
+ * @param users the number of members that encrypt with each key; empty unless keys were listed
+ * @param messages the message of each member that sent one
  */
 public record KeyOperationResult(
     Instant askedAt,
@@ -54,7 +54,7 @@ public record KeyOperationResult(
     return new KeyOperationResult(at, nodes, responses, errors, holders, users, messages);
   }
 
-  /** Every member answered, and none with an error. */
+  /** Whether every member responded, and none with an error. */
   public boolean isUnanimous() {
     return nodes > 0 && responses == nodes && errors == 0;
   }

@@ -18,18 +18,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls which keys the members of a cluster hold, and executes key operations, one at a time. A
- * thread of its own waits for the network, up to deadlines; all methods return at once.
- * Thread-safe.
+ * Polls which keys the members of a cluster hold, and executes key operations one at a time. A
+ * dedicated thread does the network calls, so all methods return immediately. Thread-safe.
  */
 public final class KeyringClient implements AutoCloseable {
-  /** How often the members are asked. */
+  /** How often the members are polled. */
   public enum PollRate {
-    /** Not at all: there are no keys. */
+    /** Never, because the cluster has no keys. */
     OFF,
-    /** Soon after a change of members or keys, then less and less often. */
+    /** Soon after members or keys change, and then with exponential backoff. */
     SLOW,
-    /** Every second: something waits for the answer. */
+    /** Every second, because a key change is waiting for the result. */
     FAST
   }
 
@@ -44,7 +43,7 @@ public final class KeyringClient implements AutoCloseable {
 
   private static final Duration FAST_INTERVAL = Duration.ofSeconds(1);
 
-  /** Members often change one after another, and not all agents learn of it at the same time. */
+  /** Members often change in quick succession, and agents learn of a change at different times. */
   private static final Duration MIN_SLOW_INTERVAL = Duration.ofSeconds(3);
 
   private static final Duration MAX_INTERVAL = Duration.ofMinutes(2);
@@ -63,14 +62,15 @@ public final class KeyringClient implements AutoCloseable {
   private volatile KeyringObservation observation;
 
   /**
-   * @param changed called when the facts have changed, and after each poll at rate {@code FAST}:
-   *     must not block
+   * @param changed called when the observation has changed, and after each poll at rate {@code
+   *     FAST}; must not block
    */
   KeyringClient(PartitionCalls partitionCalls, Runnable changed, Clock clock) {
     this.partitionCalls = partitionCalls;
     this.changed = changed;
     this.clock = clock;
-    this.observation = KeyringObservation.unknown(clock.instant(), "the agents were not asked yet");
+    this.observation =
+        KeyringObservation.unknown(clock.instant(), "the agents have not been polled yet");
   }
 
   void start() {
@@ -94,7 +94,7 @@ public final class KeyringClient implements AutoCloseable {
     }
   }
 
-  /** Sets the operation for the next tick. Replaces one that has not begun. */
+  /** Sets the operation to execute before the next poll, replacing any that has not started. */
   public void setNextOperation(Optional<KeyOperation> operation) {
     nextOperation.set(operation.orElse(null));
   }

@@ -6,11 +6,11 @@ import java.util.Optional;
 /**
  * The keys that members hold, as the operator last observed them.
  *
- * @param since when the uninterrupted series of answers began
- * @param keyUsage what the members held when they were last asked
+ * @param since when the current run of successful polls started
+ * @param keyUsage the result of the last poll
  * @param lastFailure the last operation that failed on some member and has not succeeded since
- * @param lastOperation the last operation that members were asked for, whatever its result
- * @param problem why the keys are unknown now
+ * @param lastOperation the last operation that was sent to the members, whatever its result
+ * @param problem why the keys are currently unknown
  */
 public record KeyringObservation(
     Instant since,

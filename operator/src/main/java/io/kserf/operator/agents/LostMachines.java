@@ -8,13 +8,13 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What gossip says about the machines on which the operator itself depends: those of the API
- * servers and of the leading operator. These rules need neither a policy nor the API server. Pure.
+ * Interprets what gossip reports about the machines that the operator itself depends on: the API
+ * servers and the leading operator. These rules need neither a policy nor the API server. Pure.
  */
 final class LostMachines {
   private LostMachines() {}
 
-  /** Those of the nodes whose machines at least one observer cannot reach. */
+  /** Returns the nodes whose machines at least one observer cannot reach. */
   static List<String> suspected(Collection<String> nodes, List<AgentView> views) {
 
     return nodes.stream()

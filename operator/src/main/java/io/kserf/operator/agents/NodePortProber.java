@@ -26,23 +26,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets agents probe a TCP port of nodes, such as the kubelet's. A thread of its own regularly
+ * Has agents probe a TCP port of nodes, such as the kubelet port. A dedicated thread regularly
  * probes the registered ports of all alive members. Thread-safe.
  */
 public final class NodePortProber implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodePortProber.class);
   private static final long PROBE_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
 
-  /** The first pause before ports that have never answered are probed again; it doubles. */
+  /**
+   * The initial delay before a port that has never answered is probed again. It doubles each time.
+   */
   private static final long MIN_RETRY_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** The pause between the first new member and its round, because many may come at once. */
+  /** The delay before new members are probed, because many may join at once. */
   private static final Duration SETTLE = Duration.ofMillis(200);
 
-  /** Longer than an agent waits for a node. */
+  /** Longer than an agent's own timeout for a probe. */
   private static final Duration PROBE_TIMEOUT = Duration.ofMillis(1500);
 
-  /** If a port is silent for longer while its node's member is alive, it is closed to agents. */
+  /**
+   * If a port is silent for longer than this while its member is alive, the port is considered
+   * closed to agents.
+   */
   private static final long MEMORY_NANOS = Duration.ofMinutes(2).toNanos();
 
   private final Supplier<Collection<AgentConnection>> agents;
@@ -53,12 +58,12 @@ public final class NodePortProber implements AutoCloseable {
   private volatile int probedMembers;
 
   /**
-   * When each node last answered at all of its addresses. Agents remember that, too, for the next
-   * operator; but an agent that was replaced has forgotten it.
+   * When each node last answered at all of its addresses. Agents also remember this, which helps
+   * the next operator, but a replaced agent does not.
    */
   private final Map<PortProbeTarget, Map<String, Long>> lastAnswers = new ConcurrentHashMap<>();
 
-  // Only the thread uses these.
+  // Only the probing thread uses the following fields.
   private long nextFullRound = System.nanoTime() + PROBE_INTERVAL_NANOS;
   private long nextRound = nextFullRound;
   private long retryDelayNanos = MIN_RETRY_DELAY_NANOS;
@@ -74,7 +79,9 @@ public final class NodePortProber implements AutoCloseable {
     thread.start();
   }
 
-  /** Probes new members soon: if a port has never answered, its silence means nothing. */
+  /**
+   * Probes new members soon, because silence is evidence only for a port that has answered before.
+   */
   void onViewChange(AgentView view) {
     if (!targetsByPolicy.isEmpty() && view.members().size() != probedMembers) {
       wakeSignal.signal();
@@ -94,11 +101,10 @@ public final class NodePortProber implements AutoCloseable {
   }
 
   /**
-   * Lets agents probe nodes whose members have failed; blocks for 1.5 s at most.
+   * Has agents probe the nodes of failed members. Blocks for at most 1.5 s.
    *
-   * @param nodes at most 100
-   * @return results by node, without nodes that have never answered there; empty if no agent can
-   *     probe
+   * @param nodes at most 100 node names
+   * @return the result for each node whose port has answered before; empty if no agent can probe
    */
   public Map<String, PortProbeResult> probe(PortProbeTarget target, Collection<String> nodes) {
     if (nodes.isEmpty()) {
@@ -175,10 +181,10 @@ public final class NodePortProber implements AutoCloseable {
   }
 
   /**
-   * Probes all ports of the alive members, or only those that have not answered yet: if a port has
-   * never answered, its silence means nothing.
+   * Probes the ports of all alive members in a full round, and otherwise only the ports that have
+   * not answered yet.
    *
-   * @return whether all of them have answered, now or before
+   * @return whether every port has answered, now or before
    */
   private boolean probeMembers(boolean isFullRound) {
     var probers = new ArrayList<>(agents.get());

@@ -19,10 +19,11 @@ public final class ObserverSelection {
   public record Candidate(String name, String zone, boolean answers, boolean reportsView) {}
 
   /**
-   * Keeps observers that answer, and adds others by name. Zones take turns: observers of a single
-   * zone could not distinguish a fault of their own zone from one of the others.
+   * Keeps the observers that answer, and adds others in name order. Observers are spread across
+   * zones, because observers in a single zone could not tell a fault in their zone from a fault in
+   * the others.
    *
-   * @return names of at most {@link AgentConnections#MAX_OBSERVERS}
+   * @return the names of at most {@link AgentConnections#MAX_OBSERVERS} agents
    */
   public static Set<String> choose(Collection<Candidate> agents) {
     var bestFirst =

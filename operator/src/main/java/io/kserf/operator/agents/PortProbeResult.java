@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The result of probing a TCP port of a node that has answered there before.
+ * The result of probing a TCP port of a node that has answered on that port before.
  *
- * @param agents how many agents probed it, 1 or more
- * @param answered how many of them got an answer; a refusal is one
+ * @param agents the number of agents that probed the port, at least 1
+ * @param answered the number of agents that got an answer; a refused connection counts as an answer
  */
 public record PortProbeResult(int port, int agents, int answered) {
   public boolean isSilentForSome() {
@@ -20,8 +20,8 @@ public record PortProbeResult(int port, int agents, int answered) {
   }
 
   /**
-   * The nodes that an agent probes: these and, to prove that its probes work, those of other
-   * agents.
+   * The nodes that an agent probes: the given nodes and, to prove that its probes work, the nodes
+   * of the other agents.
    */
   public static List<String> targets(List<String> nodes, List<String> agents, String agent) {
     return Stream.concat(nodes.stream(), agents.stream().filter(other -> !other.equals(agent)))
@@ -29,12 +29,13 @@ public record PortProbeResult(int port, int agents, int answered) {
   }
 
   /**
-   * One answer at any address counts. Silence counts only if the node has answered at all of its
-   * addresses before, and only for agents that reach another node at all addresses now.
+   * Counts the probes for each node. An answer at any address counts. Silence counts only if the
+   * node has answered at all of its addresses before, and only for agents that currently reach
+   * another node at all of its addresses.
    *
-   * @param probes one of each agent
-   * @param answered nodes of which the operator knows that they have answered at all addresses
-   * @return results by node, without those for which nothing counts
+   * @param probes one probe from each agent
+   * @param answered the nodes that are known to have answered at all of their addresses
+   * @return the result for each node for which at least one probe counts
    */
   public static Map<String, PortProbeResult> count(
       int port, Collection<String> nodes, Collection<RpcPortProbe> probes, Set<String> answered) {

@@ -3,10 +3,10 @@ package io.kserf.operator.agents;
 import java.util.List;
 
 /**
- * What agents probe of each node.
+ * What agents probe on each node.
  *
- * @param port TCP
- * @param addressTags tags of its member with further addresses of the node
+ * @param port a TCP port
+ * @param addressTags the member tags that hold additional addresses of the node
  */
 public record PortProbeTarget(int port, List<String> addressTags) {
   public PortProbeTarget {

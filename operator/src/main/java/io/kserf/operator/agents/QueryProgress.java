@@ -10,11 +10,12 @@ import java.util.TreeSet;
 /**
  * The responses to a query so far.
  *
- * @param expected the alive members that matched when it was sent, as the sending agent saw them
- * @param acked those that have acknowledged it
- * @param answered those that have answered
- * @param answers their answers, as far as they are kept
- * @param truncated whether some answers were not kept
+ * @param expected the alive members that matched when the query was sent, as the sending agent saw
+ *     them
+ * @param acked the members that have acknowledged the query
+ * @param answered the members that have answered
+ * @param answers the answers that were kept, by member
+ * @param truncated whether some answers were dropped
  */
 public record QueryProgress(
     State state,
@@ -24,13 +25,15 @@ public record QueryProgress(
     SortedMap<String, byte[]> answers,
     boolean truncated) {
 
-  /** How far a query has come. */
   public enum State {
-    /** Answers may come. */
+    /** More answers may arrive. */
     RUNNING,
-    /** No more answers will come. */
+    /** No more answers will arrive. */
     OVER,
-    /** The connection to the agent was lost before the end, and further answers with it. */
+    /**
+     * The connection to the agent was lost before the query finished, so later answers are lost
+     * too.
+     */
     LOST
   }
 
@@ -41,12 +44,12 @@ public record QueryProgress(
     answers = Collections.unmodifiableSortedMap(new TreeMap<>(answers));
   }
 
-  /** Those that were expected and have not acknowledged it. */
+  /** The expected members that have not acknowledged the query. */
   public SortedSet<String> unacknowledged() {
     return without(acked);
   }
 
-  /** Those that were expected and have not answered. */
+  /** The expected members that have not answered. */
   public SortedSet<String> unanswered() {
     return without(answered);
   }

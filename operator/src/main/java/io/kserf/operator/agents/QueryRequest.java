@@ -36,7 +36,10 @@ public record QueryRequest(
         name, payload, wholeValueFilters(target), target.nodes(), true, 0, Duration.ZERO);
   }
 
-  /** Serf's filters may match a part of a value; a target must match the whole value. */
+  /**
+   * Anchors the expressions, because Serf's filters also match substrings and a target must match
+   * the whole value.
+   */
   private static Map<String, String> wholeValueFilters(MemberSelector target) {
     return target.tags().entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, tag -> "^(?:" + tag.getValue() + ")$"));

@@ -4,7 +4,9 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Work that a virtual thread repeats until it is interrupted, whatever one pass throws. */
+/**
+ * Repeats a task on a virtual thread until the thread is interrupted. Exceptions do not stop it.
+ */
 final class RepeatedWork {
   private static final Logger LOG = LoggerFactory.getLogger(RepeatedWork.class);
   private static final Duration RETRY_AFTER_FAILURE = Duration.ofSeconds(1);
@@ -15,7 +17,7 @@ final class RepeatedWork {
     void run() throws InterruptedException;
   }
 
-  /** A thread that is not started yet. */
+  /** Returns an unstarted thread. */
   static Thread thread(String name, Pass pass) {
     return Thread.ofVirtual().name(name).unstarted(() -> repeat(name, pass));
   }

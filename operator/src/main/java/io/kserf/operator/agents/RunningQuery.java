@@ -13,11 +13,11 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that an agent has sent for the operator, on its own connection, which is closed at the
- * end. Thread-safe; a bounded part of the answers is kept.
+ * A query that an agent has sent on behalf of the operator. It has its own connection, which is
+ * closed when the query finishes. The number and size of stored answers are bounded. Thread-safe.
  */
 public final class RunningQuery implements AutoCloseable {
-  /** How many answers are kept: as many as fit into a status. */
+  /** The maximum number of stored answers, which is as many as fit into a status. */
   static final int MAX_ANSWERS = 100;
 
   static final int MAX_ANSWER_BYTES = 32 << 10;
@@ -95,7 +95,7 @@ public final class RunningQuery implements AutoCloseable {
     closeIfOver();
   }
 
-  /** All responses may arrive before {@link #start} has asked for the Lamport time. */
+  /** All responses may arrive before {@link #start} has read the Lamport time. */
   private void closeIfOver() {
     boolean isOver;
     synchronized (this) {
@@ -107,7 +107,7 @@ public final class RunningQuery implements AutoCloseable {
   }
 
   private synchronized void keep(String from, byte[] payload) {
-    // The operator reads the answers of pods from their agents, where they are complete.
+    // The operator reads the answers of pods directly from their agents, which have them in full.
     if (!answered.add(from) || HandlerSync.isPodAnswers(payload)) {
       return;
     }
@@ -119,7 +119,9 @@ public final class RunningQuery implements AutoCloseable {
     answerBytes += payload.length;
   }
 
-  /** All expected members have responded, so its deadline need not be waited for. */
+  /**
+   * Whether all expected members have responded, so that the query can finish before its deadline.
+   */
   private synchronized boolean isComplete() {
     return acked.containsAll(expected) && (!answersWanted || answered.containsAll(expected));
   }

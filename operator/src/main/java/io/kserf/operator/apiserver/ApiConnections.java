@@ -58,7 +58,10 @@ public final class ApiConnections implements HttpClient.Factory {
   private static final Duration BUSY_PAUSE = Duration.ofSeconds(1);
   private static final int CONNECT_ATTEMPTS = 6;
 
-  /** For so long after connections were dropped, a dead server may still receive new ones. */
+  /**
+   * For this long after connections were dropped, new connections may still be routed to a dead
+   * server.
+   */
   private static final Duration FAILOVER_PERIOD = Duration.ofSeconds(30);
 
   /**
@@ -73,7 +76,7 @@ public final class ApiConnections implements HttpClient.Factory {
   private volatile long failoverEndsAt = System.nanoTime();
 
   /**
-   * @param silence after which a connection is closed; whole seconds
+   * @param silence how long a connection may be idle before it is closed, in whole seconds
    */
   public ApiConnections(Vertx vertx, Duration silence) {
     this.vertx = vertx;
@@ -95,9 +98,9 @@ public final class ApiConnections implements HttpClient.Factory {
   }
 
   /**
-   * Closes all connections. Requests that wait for an answer fail. Does not block.
+   * Closes all connections, which fails any pending requests. Does not block.
    *
-   * @param cause for the log
+   * @param cause the reason to log
    */
   public void dropAll(String cause) {
     LOG.info("reconnecting to the API server, because {}", cause);
@@ -106,12 +109,12 @@ public final class ApiConnections implements HttpClient.Factory {
   }
 
   /**
-   * Drops all connections after a small request has timed out, unless they were dropped lately: if
-   * the API server is only overloaded, new connections add to its load.
+   * Drops all connections after a small request has timed out, unless they were dropped recently.
+   * If the API server is merely overloaded, new connections add to its load.
    */
   public void onTimeout() {
     if (!isFailingOver()) {
-      dropAll("a request was not answered in time");
+      dropAll("a request timed out");
     }
   }
 

@@ -22,29 +22,31 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes in one line why an object could not be reconciled. Leaves out objects that the API
- * server or a library cites: they may hold passwords.
+ * Classifies API server errors and describes them in one line. Objects that the API server or a
+ * library quotes are omitted, because they may contain passwords.
  */
 public final class ApiServerErrors {
   private static final int MAX_CAUSES = 10;
   private static final int TOO_MANY_REQUESTS = 429;
 
-  /** Denied by a webhook, by RBAC or a quota, or an invalid object. */
+  /** The status codes for an invalid object, or for a denial by a webhook, RBAC or a quota. */
   private static final Set<Integer> REJECTION_CODES = Set.of(400, 403, 422);
 
   /**
-   * A map or list in a rejection. Single values are kept: they are short, and help to find the
-   * field.
+   * Matches a map or list that a rejection quotes. Single values are kept, because they are short
+   * and help to find the field.
    */
   private static final Pattern CITED_OBJECT =
       Pattern.compile("(Invalid value: )[^\"\\s]*[{\\[].*[}\\]]: ");
 
   public static final String RIGHTS_ADVICE =
-      "helm upgrade, or kubectl apply -k deploy/base, deploy/namespaced or deploy/healing, gives the operator its permissions";
+      "upgrade the Helm release or apply the current manifests to grant the operator its permissions";
 
   private ApiServerErrors() {}
 
-  /** The API server's message if there is one, else what happened to the connection. */
+  /**
+   * Returns the API server's message if there is one, and otherwise describes the connection error.
+   */
   public static String of(Throwable failure) {
     var causes = causes(failure);
     return causes.stream()
@@ -115,7 +117,7 @@ public final class ApiServerErrors {
         : Optional.empty();
   }
 
-  /** Policies and quotas have the same code, but other messages. */
+  /** Admission policies and quotas use the same status code, but different messages. */
   private static boolean isMissingRight(Throwable failure) {
     return causes(failure).stream()
         .anyMatch(
@@ -139,19 +141,19 @@ public final class ApiServerErrors {
     if (REJECTION_CODES.contains(failure.getCode())) {
       return Problem.permanent(
           "ObjectRejected",
-          "%s; correct the spec of this %s, or ask who has set that rule"
+          "%s; correct the spec of this %s, or contact the owner of the rule that rejects it"
               .formatted(of(failure), kind));
     }
     // Webhooks may take as long as the client waits for an answer.
     if (isWebhookFailure(failure) || isTimeout(failure)) {
       return Problem.temporary(
           "ObjectRejected",
-          of(failure) + "; it is tried again, see whether an admission webhook hangs");
+          of(failure) + "; the operator will retry; check whether an admission webhook hangs");
     }
     throw failure;
   }
 
-  /** Whether server-side apply has refused a field that the kind's definition lacks. */
+  /** Whether server-side apply rejected a field that is missing from the installed CRD. */
   public static boolean isUnknownField(KubernetesClientException failure) {
     return String.valueOf(failure.getMessage()).contains("field not declared in schema");
   }
@@ -177,7 +179,7 @@ public final class ApiServerErrors {
         && of(failure).contains("failed calling webhook");
   }
 
-  /** The failure, then what caused it, and so on. */
+  /** The failure, followed by its chain of causes. */
   public static List<Throwable> causes(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, ApiServerErrors::cause)
         .limit(MAX_CAUSES)

@@ -10,13 +10,14 @@ public final class RequestTimeout {
   public static final Duration USUAL = Duration.ofSeconds(1);
 
   /**
-   * An admission webhook has 30 s at most; then the API server ignores it, or rejects the request.
+   * An admission webhook has at most 30 s, after which the API server ignores it or rejects the
+   * request.
    */
   public static final Duration LONGEST = Duration.ofSeconds(35);
 
   private RequestTimeout() {}
 
-  /** The same client with another timeout. It need not be closed. */
+  /** Returns a view of the client with a different timeout. The view does not need to be closed. */
   public static KubernetesClient withTimeout(KubernetesClient client, Duration timeout) {
     var config =
         new RequestConfigBuilder(client.getConfiguration().getRequestConfig())

@@ -22,10 +22,10 @@ public final class UrgentRequests {
   private UrgentRequests() {}
 
   /**
-   * Sends a request until it succeeds or is refused, four times at most. Blocks.
+   * Sends a request until it succeeds or is refused, at most four times. Blocks.
    *
-   * @param request runs on other threads, and must be safe to send several times at once
-   * @throws KubernetesClientException of a refusal, or of the attempt that failed last
+   * @param request runs on other threads, and must be safe to send several times concurrently
+   * @throws KubernetesClientException if the request was refused, or if the last attempt failed
    */
   public static <T> T send(Supplier<T> request) {
     try {

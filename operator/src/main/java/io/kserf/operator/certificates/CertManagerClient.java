@@ -46,14 +46,15 @@ final class CertManagerClient {
   /** How often the Certificate objects are checked. */
   private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(15);
 
-  /** Without it, an admission webhook that hangs would hold up the reconcile for 10 s. */
+  /**
+   * Without this limit, an unresponsive admission webhook would block the reconciliation for 10 s.
+   */
   private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
   private static final Problem REQUEST_PENDING =
       Problem.temporary(
           "CertificatesPending",
-          "cert-manager has not taken the requests for certificates yet: its admission webhook may"
-              + " hang");
+          "cert-manager has not accepted the certificate requests yet: its admission webhook may be hanging");
 
   private static final Logger LOG = LoggerFactory.getLogger(CertManagerClient.class);
 
@@ -63,7 +64,10 @@ final class CertManagerClient {
   private final SecretCache secrets;
   private final Clock clock;
 
-  /** The last requests, by the cluster's UID and issuer; without issuer those to delete them. */
+  /**
+   * The latest requests, keyed by the cluster's UID and issuer. Deletions are keyed by the UID
+   * alone.
+   */
   private final Map<String, Request> requests = new ConcurrentHashMap<>();
 
   /**
@@ -115,8 +119,9 @@ final class CertManagerClient {
   }
 
   /**
-   * Requests certificates from cert-manager, if the SerfCluster names an issuer; again now and
-   * then, in case the requests were changed. Waits for a second at most.
+   * Requests certificates from cert-manager if the SerfCluster names an issuer. The request is
+   * repeated periodically, in case someone has changed the Certificates. Waits for at most one
+   * second.
    */
   void request(SerfCluster cluster, KubernetesClient client) {
     var tls = cluster.getSpec().agent().tls();
@@ -170,8 +175,7 @@ final class CertManagerClient {
           e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
               ? Problem.temporary(
                   "CertManagerMissing",
-                  "spec.agent.tls.issuerRef needs cert-manager, which this API server does not know:"
-                      + " install it, or remove spec.agent.tls")
+                  "spec.agent.tls.issuerRef needs cert-manager, which is not installed: install it, or remove spec.agent.tls")
               : Problem.temporary(
                   "CertificatesPending",
                   "certificates cannot be requested: " + ApiServerErrors.of(e)));

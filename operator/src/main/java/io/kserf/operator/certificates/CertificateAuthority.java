@@ -33,7 +33,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  * are P-256.
  */
 final class CertificateAuthority {
-  /** How long before its creation a certificate is valid, as clocks differ. */
+  /** Certificates are backdated by this much to allow for clock skew. */
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(10);
 
   private static final int SERIAL_BITS = 120;
@@ -129,7 +129,6 @@ final class CertificateAuthority {
     }
   }
 
-  /** The DNS names of a certificate. */
   static List<String> dnsNames(X509Certificate certificate) {
     try {
       var names = certificate.getSubjectAlternativeNames();

@@ -30,10 +30,13 @@ public final class CertificateRotation {
   /** The annotation that requests a new authority whenever its value changes. */
   public static final String RENEW_ANNOTATION = "kserf.io/renew-authority";
 
-  /** How long a step may take, beyond the kubelets' delay, before the status reports it. */
+  /**
+   * How long a step may take before the status reports it. This allows for the kubelet's delay in
+   * updating Secrets.
+   */
   private static final Duration STEP_TIMEOUT = Duration.ofMinutes(3);
 
-  /** How often the expiry of certificates is checked. They are renewed days before it. */
+  /** How often certificates are checked for expiry. They are renewed days before they expire. */
   private static final Duration EXPIRY_CHECK_INTERVAL = Duration.ofMinutes(1);
 
   private static final int LISTED_NAMES = 10;
@@ -50,10 +53,10 @@ public final class CertificateRotation {
   private final ClusterCache<CachedState> lastRead = new ClusterCache<>();
 
   /**
-   * The certificates in a cluster's Secret, cached: to check them means to verify signatures, and a
-   * busy cluster is reconciled ten times a second.
+   * The cached certificates of a cluster. Checking them means verifying signatures, and a busy
+   * cluster is reconciled ten times per second.
    *
-   * @param version of the Secret
+   * @param version the resource version of the Secret
    */
   private record CachedState(
       String version, String request, Instant checkedAt, CertificateState certificateState) {
@@ -73,8 +76,8 @@ public final class CertificateRotation {
   }
 
   /**
-   * Requests certificates from cert-manager, if the SerfCluster names an issuer. If it no longer
-   * does, the requests are deleted as long as those certificates are in use.
+   * Requests certificates from cert-manager if the SerfCluster names an issuer. If the issuer was
+   * removed while its certificates are still in use, deletes the Certificate objects.
    */
   public void request(SerfCluster cluster, KubernetesClient client) {
     certManagerClient.request(cluster, client);
@@ -90,7 +93,7 @@ public final class CertificateRotation {
         .isPresent();
   }
 
-  /** Reads the certificates as they are. */
+  /** Reads the current certificates, and renews them if necessary. */
   public CertificateState read(SerfCluster cluster, KubernetesClient client) {
     var now = clock.instant();
     var secret = secrets.find(cluster, ResourceNames.certificates(cluster), client);
@@ -123,10 +126,9 @@ public final class CertificateRotation {
   }
 
   /**
-   * Takes the next step if all agents have followed the last one. It must be written before any
-   * agent gets it.
+   * Takes the next step if all agents have completed the previous one. The result must be written
+   * before any agent receives it.
    *
-   * @param connections to all agents
    * @return the certificates to write, present and trust from now on
    */
   public CertificateState advance(
@@ -191,9 +193,10 @@ public final class CertificateRotation {
   /**
    * The certificates of a cluster, and the Secret that holds them.
    *
-   * @param certificates as they should be written
-   * @param version of the Secret that they were read from; empty if there is none
-   * @param problem for users
+   * @param certificates the certificates to write
+   * @param version the resource version of the Secret that they were read from; empty if there is
+   *     none
+   * @param problem the problem to report in the status
    */
   public record CertificateState(
       ClusterCertificates certificates, String version, Optional<Problem> problem) {}

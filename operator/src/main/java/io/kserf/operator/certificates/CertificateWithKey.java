@@ -28,7 +28,7 @@ record CertificateWithKey(List<X509Certificate> chain, PrivateKey key) {
     chain = List.copyOf(chain);
   }
 
-  /** Empty if either is missing or unreadable. */
+  /** Parses a certificate and its key. Empty if either is missing or unreadable. */
   static Optional<CertificateWithKey> read(@Nullable String certificate, @Nullable String key) {
     if (key == null) {
       return Optional.empty();
@@ -84,7 +84,7 @@ record CertificateWithKey(List<X509Certificate> chain, PrivateKey key) {
     }
   }
 
-  /** Whether it is valid now and stays valid for this long. */
+  /** Whether the chain is valid now and stays valid for at least the given duration. */
   boolean isValidFor(Instant now, Duration atLeast) {
     return chain.stream()
         .allMatch(
@@ -93,17 +93,15 @@ record CertificateWithKey(List<X509Certificate> chain, PrivateKey key) {
                     && !each.getNotBefore().toInstant().isAfter(now));
   }
 
-  /** In PEM. */
   String certificatePem() {
     return toPem(chain);
   }
 
-  /** In PEM, as PKCS#8. */
+  /** The private key in PKCS#8 PEM. */
   String keyPem() {
     return pem("PRIVATE KEY", key.getEncoded());
   }
 
-  /** In PEM. */
   static String toPem(List<X509Certificate> certificates) {
     var text = new StringBuilder();
     try {
@@ -121,7 +119,7 @@ record CertificateWithKey(List<X509Certificate> chain, PrivateKey key) {
     return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
   }
 
-  /** Without the key. */
+  /** Omits the key. */
   @Override
   public String toString() {
     return "CertificateWithKey[%s]".formatted(certificate().getSubjectX500Principal());

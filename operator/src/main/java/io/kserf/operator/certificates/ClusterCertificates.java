@@ -13,16 +13,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * All certificates of one SerfCluster. An authority is replaced in three steps: both are trusted;
- * the new one's certificates are presented; the old one is no longer trusted. Each step waits until
- * all agents have followed the last one. So no peer is ever presented a certificate that it does
- * not trust, even if it restarts.
+ * All certificates of one SerfCluster. An authority is replaced in three steps: first both
+ * authorities are trusted, then the certificates of the new authority are presented, and finally
+ * the old authority is no longer trusted. Each step waits until all agents have completed the
+ * previous one, so no peer ever receives a certificate that it does not trust, even after a
+ * restart.
  *
- * @param presented the certificates that agents and operator present
- * @param next certificates of a new authority, which peers begin to trust; not presented yet
+ * @param presented the certificates that the agents and the operator present
+ * @param next the certificates of a new authority, which is trusted but not presented yet
  * @param previousAuthority an authority whose certificates may still be presented
  * @param request the last value of the annotation that requests a new authority; empty if none
- * @param since when the current step began
+ * @param since when the current step started
  */
 public record ClusterCertificates(
     IssuedCertificates presented,
@@ -36,8 +37,8 @@ public record ClusterCertificates(
   private static final String SINCE = "since";
 
   /**
-   * An agent has followed a step if it accepts this certificate and presents one that {@code
-   * trusted} has signed.
+   * An agent has completed a step if it accepts this certificate and presents a certificate that
+   * {@code trusted} has signed.
    */
   public record Proof(String trusted, String certificate, String key) {}
 
@@ -67,11 +68,11 @@ public record ClusterCertificates(
   }
 
   /**
-   * Certificates of the operator's own authority. Certificates and authority are renewed before
-   * they expire, and the authority on request.
+   * Returns certificates of the operator's own authority. The certificates and the authority are
+   * renewed before they expire, and the authority also on request.
    *
-   * @param current empty if there are none yet
-   * @param request a new authority is created whenever this changes to a value that is not empty
+   * @param current the certificates in use, if any
+   * @param request a new authority is created whenever this changes to a non-empty value
    */
   public static ClusterCertificates selfIssued(
       Optional<ClusterCertificates> current,
@@ -101,12 +102,12 @@ public record ClusterCertificates(
   }
 
   /**
-   * Certificates that another authority issued.
+   * Returns certificates that an external authority has issued.
    *
-   * @param current empty if there are none yet
-   * @param agents certificate, key and authority under the keys of a TLS Secret
-   * @param operator as agents
-   * @return empty if they cannot be used, or do not fit together
+   * @param current the certificates in use, if any
+   * @param agents the contents of the agents' TLS Secret
+   * @param operator the contents of the operator's TLS Secret
+   * @return empty if the certificates are invalid or do not have the same authority
    */
   public static Optional<ClusterCertificates> externallyIssued(
       Optional<ClusterCertificates> current,
@@ -135,8 +136,8 @@ public record ClusterCertificates(
   }
 
   /**
-   * Begins a change to these certificates. The presented ones are replaced at once if the new ones
-   * have the same authority, or if no peer can accept the presented ones any more.
+   * Starts a change to these certificates. The presented certificates are replaced immediately if
+   * the new ones have the same authority, or if no peer can accept the presented ones any more.
    */
   ClusterCertificates changeTo(IssuedCertificates wanted, String serverName, Instant now) {
     if (!presented.areValid(serverName, now, Duration.ZERO)) {
@@ -148,7 +149,7 @@ public record ClusterCertificates(
       return new ClusterCertificates(wanted, Optional.empty(), previousAuthority, request, since);
     }
     if (previousAuthority.isPresent()) {
-      return this; // One change after the other.
+      return this; // The previous change must finish first.
     }
     boolean isUnderWay = next.filter(wanted::hasSameAuthorityAs).isPresent();
     return new ClusterCertificates(
@@ -174,23 +175,23 @@ public record ClusterCertificates(
         trusted, certificates.operator().certificatePem(), certificates.operator().keyPem());
   }
 
-  /** The next step, after all agents have given the {@link #proof}. */
+  /** Returns the next step. Call it after all agents have given the {@link #proof}. */
   public ClusterCertificates nextStep(Instant now) {
     var replaced = next.map(_ -> presented.authority());
     return new ClusterCertificates(
         next.orElse(presented), Optional.empty(), replaced, request, now);
   }
 
-  /** In words, for a log. */
+  /** Describes the current step for the log. */
   public String stepDescription() {
     return next.isPresent()
-        ? "trusting a new authority beside the old one"
+        ? "trusting a new authority in addition to the old one"
         : previousAuthority.isPresent()
             ? "presenting certificates of the new authority"
             : "settled";
   }
 
-  /** For a Secret of the operator's own. */
+  /** The contents of the Secret in which the operator stores the certificates. */
   public Map<String, String> toData() {
     var data = new TreeMap<String, String>();
     presented.write(data, "");

@@ -28,8 +28,8 @@ public record IssuedCertificates(
   static final String AUTHORITY_KEY = "ca.key";
 
   /**
-   * Lifetime of the agents' and the operator's certificates, which are renewed when a third is
-   * left.
+   * The lifetime of the agents' and the operator's certificates. They are renewed when a third of
+   * it is left.
    */
   public static final Duration LIFETIME = Duration.ofDays(90);
 
@@ -45,9 +45,10 @@ public record IssuedCertificates(
     return "operator." + serverName;
   }
 
-  /** Certificates of a new authority. */
+  /** Creates a new authority and issues certificates with it. */
   static IssuedCertificates create(String serverName, Instant now, SecureRandom random) {
-    // Users and TLS could hardly distinguish two authorities of one name.
+    // The name has a random suffix, because users and TLS libraries confuse authorities with the
+    // same name.
     var name = new byte[NAME_BYTES];
     random.nextBytes(name);
     return issue(
@@ -91,7 +92,7 @@ public record IssuedCertificates(
             : issueForOperator(issuer, serverName, now));
   }
 
-  /** Whether the authority is the operator's own and may sign for a while. */
+  /** Whether the authority is the operator's own and is not due for renewal. */
   boolean canSign(Instant now) {
     return signer != null
         && authority.getNotAfter().toInstant().isAfter(now.plus(AUTHORITY_RENEWAL))
@@ -121,7 +122,7 @@ public record IssuedCertificates(
         "kserf operator", operatorName(serverName), KeyPurposeId.id_kp_clientAuth, now, LIFETIME);
   }
 
-  /** Empty if a part of it is missing or damaged. */
+  /** Reads the result of {@link #write}. Empty if any part is missing or damaged. */
   static Optional<IssuedCertificates> read(Map<String, String> data, String prefix) {
     var authority = CertificateWithKey.parseCertificates(data.get(prefix + "ca.crt"));
     var signer =
@@ -157,7 +158,7 @@ public record IssuedCertificates(
     data.put(name + ".key", identity.keyPem());
   }
 
-  /** Without keys. */
+  /** Omits the keys. */
   @Override
   public String toString() {
     return "IssuedCertificates[%s]".formatted(authority.getSubjectX500Principal());

@@ -33,11 +33,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports the members of a SerfCluster with {@code spec.external} in its status and slices. It has
- * no agents and owns nothing else. If no member answers, the last state stays.
+ * Reports the members of a SerfCluster with {@code spec.external} in its status and slices. Such a
+ * SerfCluster has no agents and owns no other objects. If no member answers, the last known state
+ * is kept.
  */
 final class ExternalClusterReconciler {
-  /** No event tells that members have stopped answering, or answer again. */
+  /**
+   * No event signals that members have stopped or resumed answering, so the cluster is rechecked
+   * periodically.
+   */
   private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
   private static final NodeMetadata NO_NODES = NodeMetadata.of(Set.of());

@@ -66,15 +66,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps a SerfCluster's agents running in one cluster, and reports their view in its status. Runs
- * when the resource, an owned object, a node or an agent's report has changed, and at every resync.
+ * Keeps the agents of a SerfCluster running and joined, and reports their view in its status. It
+ * runs when the SerfCluster, an owned object, a node or an agent's report changes, and at every
+ * resync.
  */
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
 @ControllerConfiguration(
     name = "serfcluster",
     fieldManager = ResourceNames.MANAGER,
-    // Annotations start a rotation. The operator's own status writes trigger no reconcile.
+    // Annotations start rotations, so metadata changes must trigger a reconciliation. The
+    // operator's own status writes do not.
     generationAwareEventProcessing = false)
 public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private static final Duration RETRY_SOON = Duration.ofSeconds(2);
@@ -140,7 +142,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
       return standBy(cluster, connections, context);
     }
     if (hasStoodBy.getAndSet(false)) {
-      secrets.clear(); // The previous leader may have written since they were read.
+      secrets.clear(); // The previous leader may have changed the cached Secrets.
     }
     if (!cluster.getSpec().suspend()) {
       certificateRotation.request(cluster, context.getClient());
@@ -188,7 +190,9 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     return UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(settings.resync());
   }
 
-  /** Reports a missing right or definition, without which a reconcile may not reach the status. */
+  /**
+   * Reports a missing permission, which can make a reconciliation fail before it writes the status.
+   */
   @Override
   public ErrorStatusUpdateControl<SerfCluster> updateErrorStatus(
       SerfCluster cluster, Context<SerfCluster> context, Exception failure) {
@@ -202,7 +206,10 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     return ErrorStatusUpdateControl.defaultErrorProcessing();
   }
 
-  /** Until the next reconcile. No watch reports passing time or what a user has fixed. */
+  /**
+   * The delay until the next reconciliation. No watch reports timeouts, or that a user has fixed a
+   * problem.
+   */
   private Duration nextReconcileIn(
       ObservedState observed, AgentPlan plan, KeyringPlanExecutor.Plans keyPlans) {
     boolean isWaiting =
@@ -327,7 +334,10 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         observed, keyPlans, memberList, connections.keyringClient(), context.getClient());
   }
 
-  /** The new keys were not written. If the status named them, they would count as lost. */
+  /**
+   * Keeps the previous keys in the status. The new keys were not written, and would count as lost
+   * if the status named them.
+   */
   private static SerfClusterStatus withPreviousKeys(SerfClusterStatus status, SerfCluster cluster) {
     var previous = Objects.requireNonNullElse(cluster.getStatus(), SerfClusterStatus.empty());
     return SerfClusterStatusBuilder.builder(status)

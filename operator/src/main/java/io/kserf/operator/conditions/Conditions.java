@@ -17,16 +17,18 @@ import org.jspecify.annotations.Nullable;
  * >kstatus</a>.
  */
 public final class Conditions {
-  /** Whether the resource is what its spec says. */
+  /** True if the resource matches its spec. */
   public static final String READY = "Ready";
 
-  /** Whether the operator still works on it, or waits for something. */
+  /** True while the operator is working on the resource or waiting for something. */
   public static final String RECONCILING = "Reconciling";
 
-  /** Present if the operator cannot go on until a user changes something. */
+  /** Present if the operator cannot continue until a user changes something. */
   public static final String STALLED = "Stalled";
 
-  /** What {@code kubectl get} can show; the API server accepts more. */
+  /**
+   * The longest message that {@code kubectl get} can usefully show. The API server accepts more.
+   */
   private static final int MESSAGE_LENGTH = 1024;
 
   private final Collection<Condition> previous;
@@ -56,7 +58,7 @@ public final class Conditions {
     return holds ? setTrue(type, reason, message) : setFalse(type, reason, message);
   }
 
-  /** The resource is what its spec says. */
+  /** Reports that the resource matches its spec. */
   public Conditions setReady(String reason, String message) {
     return setTrue(READY, reason, message).setReconciled(reason, "");
   }
@@ -65,12 +67,12 @@ public final class Conditions {
     return setFalse(READY, problem.reason(), problem.message()).setUnfinished(problem);
   }
 
-  /** Nothing is left to do. */
+  /** Reports that no work remains. */
   public Conditions setReconciled(String reason, String message) {
     return setFalse(RECONCILING, reason, message);
   }
 
-  /** What is left to do waits for the end of a problem. */
+  /** Reports that the remaining work is blocked by a problem. */
   public Conditions setUnfinished(Problem problem) {
     return problem.isPermanent()
         ? setReconciled(problem.reason(), "").setTrue(STALLED, problem.reason(), problem.message())
@@ -83,7 +85,8 @@ public final class Conditions {
         .filter(condition -> condition.type().equals(type))
         .findFirst()
         .ifPresentOrElse(
-            conditions::add, () -> setUnknown(type, "NotChecked", "it was not checked yet"));
+            conditions::add,
+            () -> setUnknown(type, "NotChecked", "this condition has not been evaluated yet"));
     return this;
   }
 

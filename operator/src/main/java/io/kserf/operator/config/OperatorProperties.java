@@ -6,10 +6,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** The operator's own properties; {@code KSERF_AGENT_IMAGE} and so on in the environment. */
+/**
+ * The operator's configuration properties. As environment variables they are named like {@code
+ * KSERF_AGENT_IMAGE}.
+ */
 @ConfigMapping(prefix = "kserf")
 public interface OperatorProperties {
-  /** Image of the agents of SerfClusters that name none. */
+  /** The agent image for SerfClusters that do not name one. */
   String agentImage();
 
   /** How often a SerfCluster is reconciled when nothing happens. */
@@ -17,13 +20,13 @@ public interface OperatorProperties {
   Duration resync();
 
   /**
-   * How long a kubelet may take to update a changed Secret in its pods: its sync period, a minute
-   * by default plus up to half of that at random, and the delay of its watch.
+   * How long a kubelet may take to update a changed Secret in its pods. This covers its sync period
+   * (one minute by default, plus up to 50% jitter) and the delay of its watch.
    */
   @WithDefault("2m")
   Duration mountDelay();
 
-  /** How long a key change may be stuck, because a member cannot apply it, until it is undone. */
+  /** How long a key change may be blocked by a member before it is rolled back. */
   @WithDefault("10m")
   Duration keyPatience();
 
@@ -35,16 +38,17 @@ public interface OperatorProperties {
   @WithDefault("15s")
   Duration leaseDuration();
 
-  /** The node on which the operator runs. If it is gone, another operator takes over sooner. */
+  /**
+   * The node that the operator runs on. If that node is lost, another operator takes over sooner.
+   */
   Optional<String> nodeName();
 
-  /** Where the operator runs. */
+  /** The namespace that the operator runs in. */
   @WithDefault("kserf-system")
   String namespace();
 
   /**
-   * The only namespaces whose SerfClusters and other resources are managed, separated by commas;
-   * empty for all.
+   * A comma-separated list of the namespaces to manage. If it is empty, all namespaces are managed.
    */
   Optional<Set<String>> watchNamespaces();
 

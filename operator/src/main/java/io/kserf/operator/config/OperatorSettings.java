@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * What the reconcilers need of the operator's properties.
+ * The operator properties that the reconcilers need.
  *
- * @param agentImage of the agents where a SerfCluster names none
+ * @param agentImage the agent image for SerfClusters that do not name one
  * @param instance the operator's name in Kubernetes Events
- * @param resync how often a cluster is reconciled when nothing happens
- * @param mountDelay how long a kubelet may take to bring a changed Secret to its pods
+ * @param resync how often a cluster is reconciled when nothing changes
+ * @param mountDelay how long a kubelet may take to update a changed Secret in its pods
  * @param keyPatience how long a key rotation may make no progress before it is rolled back
  * @param namespaces the namespaces that the operator watches; all if empty
  */

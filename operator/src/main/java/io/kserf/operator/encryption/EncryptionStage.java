@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A stage of the migration from unencrypted to encrypted gossip, or back. Agents that are one step
- * apart can communicate, so all agents are always at the same step or at two adjacent ones.
+ * A stage of the migration between unencrypted and encrypted gossip. Agents that are one step apart
+ * can communicate, so all agents are always at the same step or at two adjacent steps.
  *
- * @param settled whether all agents are at this step, and no other one is wanted
- * @param since when the Secret contains this stage
+ * @param settled whether all agents are at this step and it is the goal
+ * @param since when this stage was written to the Secret
  */
 public record EncryptionStage(Step step, boolean settled, Instant since) {
-  /** The annotation of the Secret that stores it for the operator. */
+  /** The Secret annotation that stores the stage for the operator. */
   public static final String ANNOTATION = "kserf.io/encryption";
 
-  /** The key of the Secret that stores it for agents, as a file of their configuration. */
+  /** The Secret key that stores the stage as a configuration file for the agents. */
   public static final String FILE = "encryption.json";
 
   /** A completed stage: no migration is under way. */

@@ -13,26 +13,26 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The keys that gossip is encrypted with, as Serf's keyring file has them.
+ * The keys that encrypt gossip, in the format of Serf's keyring file.
  *
- * @param keys base64, the primary key first; never empty
+ * @param keys the keys in base64, primary key first; never empty
  */
 public record GossipKeyring(List<String> keys) {
   /** The key of a Secret that holds a keyring, and the name of the agents' file. */
   public static final String FILE = "keyring.json";
 
-  /** For AES-128, AES-192 and AES-256. */
+  /** The key lengths of AES-128, AES-192 and AES-256. */
   private static final Set<Integer> KEY_BYTES = Set.of(16, 24, 32);
 
   private static final int NEW_KEY_BYTES = 32;
 
   /**
-   * The most keys that are read. A member reports its keys in 1,024 bytes, about 20 keys, and holds
-   * old and new ones during a rotation.
+   * The maximum number of keys that are read. A member reports its keys in 1,024 bytes, which fits
+   * about 20, and it holds both old and new keys during a rotation.
    */
   public static final int MAX_KEYS = 32;
 
-  /** The most keys that a user may write. */
+  /** The maximum number of keys in a user's Secret. */
   public static final int MAX_USER_KEYS = 8;
 
   public GossipKeyring {
@@ -43,7 +43,7 @@ public record GossipKeyring(List<String> keys) {
   }
 
   /**
-   * @param random must be a cryptographic one
+   * @param random must be cryptographically secure
    */
   public static GossipKeyring generate(Random random) {
     var key = new byte[NEW_KEY_BYTES];
@@ -83,7 +83,7 @@ public record GossipKeyring(List<String> keys) {
     return keys.stream().filter(key -> !other.keys.contains(key)).toList();
   }
 
-  /** With these at the end. */
+  /** Returns this keyring with the given keys appended. */
   public GossipKeyring plus(Collection<String> more) {
     return new GossipKeyring(Stream.concat(keys.stream(), more.stream()).distinct().toList());
   }
@@ -93,7 +93,7 @@ public record GossipKeyring(List<String> keys) {
     return other.plus(keys);
   }
 
-  /** Those of its keys that have these fingerprints, in their order. */
+  /** Returns the keys that have these fingerprints, in the order of the fingerprints. */
   public Optional<GossipKeyring> select(List<String> fingerprints) {
     var chosen =
         fingerprints.stream()

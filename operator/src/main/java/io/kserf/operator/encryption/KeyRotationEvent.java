@@ -2,7 +2,7 @@ package io.kserf.operator.encryption;
 
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 
-/** A change of a cluster's keys, for users. Shows only fingerprints. */
+/** A Kubernetes Event about a change of a cluster's keys. It shows only fingerprints. */
 public record KeyRotationEvent(String reason, String text) {
   private static final String ROLLED_BACK = "KeyRotationRolledBack";
 
@@ -14,13 +14,12 @@ public record KeyRotationEvent(String reason, String text) {
     return new KeyRotationEvent(
         "KeyRotationStarted",
         next.changesPrimary()
-            ? "members are to encrypt with %s instead of %s"
+            ? "members will encrypt with %s instead of %s"
                 .formatted(next.target().fingerprint(), next.rotationState().before().getFirst())
-            : "members are to hold %s, and to encrypt with the first as before"
+            : "members will hold %s, and continue to encrypt with the first key"
                 .formatted(String.join(", ", next.target().fingerprints())));
   }
 
-  /** For a key change that has succeeded. */
   public static KeyRotationEvent finished(ManagedKeyring next) {
     return new KeyRotationEvent(
         "KeyRotationFinished", "all members encrypt with " + next.keyring().fingerprint());
@@ -37,15 +36,15 @@ public record KeyRotationEvent(String reason, String text) {
     return new KeyRotationEvent(
         "EncryptionChangeStarted",
         goal == Step.CLEAR
-            ? "agents are to send gossip in clear, one step after another"
-            : "agents are to encrypt gossip, one step after another");
+            ? "agents will switch to unencrypted gossip step by step"
+            : "agents will switch to encrypted gossip step by step");
   }
 
   static KeyRotationEvent migrated(Step goal) {
     return new KeyRotationEvent(
         "EncryptionChanged",
         goal == Step.CLEAR
-            ? "all agents send gossip in clear, and their keys are gone"
+            ? "all agents send unencrypted gossip, and their keys have been removed"
             : "all agents accept encrypted gossip only");
   }
 }

@@ -13,19 +13,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a key rotation, from which another operator can continue. It is an annotation of
- * the keyring's Secret, so that keys and progress change together. Holds only fingerprints.
+ * The progress of a key rotation, from which another operator can continue. It is stored in an
+ * annotation of the keyring Secret, so that the keys and the progress change atomically. It holds
+ * only fingerprints.
  *
- * @param target what the keyring is to become; empty while no change is under way
- * @param before the keyring when the change began, which a rollback restores
- * @param refused the last target that was given up, until another one is begun
- * @param refusal why
- * @param mixed whether members may encrypt with another key than before the change began
- * @param begun when the last change began
- * @param since when its current step began
+ * @param target the desired keyring; empty while no change is in progress
+ * @param before the keyring when the change started, which a rollback restores
+ * @param refused the last abandoned target, until another change starts
+ * @param refusal why that target was abandoned
+ * @param mixed whether some members may already encrypt with a different key than before the change
+ * @param begun when the last change started
+ * @param since when the current step started
  * @param written when the keys in the Secret last changed
- * @param rotated when all members last began to use another key
- * @param request the user's last request that was carried out
+ * @param rotated when all members last switched to a new key
+ * @param request the last user request that was carried out
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -42,7 +43,7 @@ public record KeyRotationState(
     @Nullable Instant rotated,
     String request)
     implements KeyRotationStateBuilder.With {
-  /** The annotation that stores it. */
+  /** The annotation that stores the state. */
   public static final String ANNOTATION = "kserf.io/key-rotation";
 
   private static final ObjectMapper MAPPER =
@@ -62,7 +63,7 @@ public record KeyRotationState(
     return KeyRotationStateBuilder.builder().build();
   }
 
-  /** If the text is malformed, no change is under way. */
+  /** Parses the annotation. Malformed text means that no change is in progress. */
   public static KeyRotationState parse(String text) {
     try {
       return MAPPER.readValue(text, KeyRotationState.class);

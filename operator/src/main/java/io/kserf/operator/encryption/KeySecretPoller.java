@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 
 /**
- * Notices changes of the Secret in which a user keeps a cluster's keys. It is read by name every
- * few seconds: a right to watch one Secret would be a right to read all of them.
+ * Detects changes to the Secret in which a user keeps a cluster's keys. The Secret is read by name
+ * every few seconds, because permission to watch one Secret would allow reading all of them.
  */
 public final class KeySecretPoller {
-  /** So that a mistake in a Secret is reported within five seconds. */
+  /** Short enough that a mistake in a Secret is reported within five seconds. */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(4);
 
-  /** Concurrent reads: one that hangs must not delay those for other clusters. */
+  /** Reads are concurrent, so that one that hangs does not delay other clusters. */
   private static final int MAX_CONCURRENT_READS = 32;
 
   private KeySecretPoller() {}
@@ -65,7 +65,7 @@ public final class KeySecretPoller {
           .map(secret -> new SecretVersion(secret.getMetadata().getResourceVersion()))
           .orElse(new SecretVersion(""));
     } catch (KubernetesClientException e) {
-      // Polling continues, while an exception would end it.
+      // An exception would stop the polling permanently.
       return new SecretVersion("");
     }
   }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The content of the keyring's Secret.
+ * The content of the keyring Secret.
  *
- * @param keys empty at the step at which agents have none
+ * @param keys empty at the step Clear
  */
 public record KeyringContent(EncryptionStage stage, Optional<ManagedKeyring> keys) {
   public KeyringContent {
@@ -17,7 +17,7 @@ public record KeyringContent(EncryptionStage stage, Optional<ManagedKeyring> key
     }
   }
 
-  /** For a cluster that has no keys, or none any more. */
+  /** The content for a cluster without keys. */
   public static KeyringContent clear(Instant now) {
     return new KeyringContent(EncryptionStage.at(Step.CLEAR, now), Optional.empty());
   }

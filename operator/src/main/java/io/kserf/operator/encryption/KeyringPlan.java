@@ -15,19 +15,19 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The next step of a key rotation, and how it is reported. A pure function of the Secret and the
- * members' responses, so that an operator can continue after a restart.
+ * The next step of a key rotation, and how it is reported. It is a pure function of the Secret and
+ * the members' responses, so that an operator can continue after a restart.
  *
  * <p>Agents get their keys from the Secret when they start, and by RPC while they run. No member
- * may encrypt with a key that another one lacks. So a new key is written to the Secret first, then
- * installed on all members, then used, and only when all members use it is the old one removed. A
- * kubelet brings a changed Secret to its pods late: each step waits until no agent can start with
- * the old content any more.
+ * may encrypt with a key that another member lacks. So a new key is first written to the Secret,
+ * then installed on all members, and then used. The old key is removed only when all members use
+ * the new one. A kubelet updates a mounted Secret with a delay, so each step waits until no agent
+ * can start with the old content.
  *
- * @param newKeyring the new content of the Secret; there is no operation then
- * @param operation the operation for members
- * @param synced the status of condition KeyringSynced, with its reason
- * @param message for the status; it names keys by their fingerprints only
+ * @param newKeyring the new content of the Secret; if it is present, there is no operation
+ * @param operation the operation to send to the members
+ * @param synced the status of the KeyringSynced condition
+ * @param message the message for the status, which names keys only by their fingerprints
  */
 public record KeyringPlan(
     Optional<ManagedKeyring> newKeyring,
@@ -38,14 +38,14 @@ public record KeyringPlan(
     String reason,
     String message) {
   /**
-   * The plan's inputs.
+   * The inputs of the plan.
    *
-   * @param alive how many members are alive
+   * @param alive the number of alive members
    * @param lastMemberChange when the status of a member last changed
-   * @param failedExternalMembers names of failed members that come back with the keys that they
-   *     had, because no Secret is mounted where they run
-   * @param mountDelay after which every agent that starts has what the Secret holds
-   * @param stepTimeout how long a step may make no progress before it is given up
+   * @param failedExternalMembers failed members that will return with their old keys, because they
+   *     do not mount the Secret
+   * @param mountDelay the time after which every starting agent sees the current Secret
+   * @param stepTimeout how long a step may make no progress before it is abandoned
    */
   public record Situation(
       ManagedKeyring managed,
@@ -101,12 +101,12 @@ public record KeyringPlan(
           Condition.Status.UNKNOWN,
           NoReachableAgentException.REASON,
           "no agent reports which keys members hold: "
-              + situation.observation().problem().orElse("the agents were not asked yet"));
+              + situation.observation().problem().orElse("the agents have not been polled yet"));
     }
     return situation.managed().isSettled() ? settled(situation) : changing(situation);
   }
 
-  /** Whether nothing waits for the next poll. */
+  /** Whether no key change is in progress. */
   public boolean isIdle() {
     return phase == Phase.IDLE;
   }
@@ -130,7 +130,7 @@ public record KeyringPlan(
           situation,
           phase,
           "Mounting",
-          "waiting %s after the Secret changed, until every kubelet has brought it to its agents"
+          "waiting %s after the Secret changed, until every kubelet has updated it in the agent pods"
               .formatted(format(situation.mountDelay())));
     }
     if (!situation.failedExternalMembers().isEmpty()) {
@@ -138,7 +138,7 @@ public record KeyringPlan(
           situation,
           phase,
           "WaitingForMembers",
-          "%s failed and could not rejoin a cluster with another key: start it again, or give it up with kserf force-leave"
+          "%s failed and could not rejoin after a key change: restart it, or remove it from the cluster"
               .formatted(Listing.ofFirst(5, situation.failedExternalMembers(), ", ")));
     }
     if (!isTargetPrimaryWritten) {
@@ -151,7 +151,7 @@ public record KeyringPlan(
         managed.isRollingBack() ? Optional.empty() : Optional.of(KeyRotationEvent.finished(next)));
   }
 
-  /** Repeats an operation until all members carry it out, or until it is given up. */
+  /** Repeats an operation until all members have applied it, or rolls back if it is stuck. */
   private static KeyringPlan repeatOrRollBack(
       Situation situation, Phase phase, KeyOperation operation) {
     if (situation.isStuck(operation)) {
@@ -162,8 +162,8 @@ public record KeyringPlan(
   }
 
   /**
-   * A change of members alone is no reason to send keys: most have them from the Secret. Members
-   * are asked again soon after it, and the answers show whether one lacks them.
+   * A membership change alone does not cause keys to be sent, because most members get them from
+   * the Secret. The members are polled again soon afterwards, which shows whether any lacks a key.
    */
   private static KeyringPlan settled(Situation situation) {
     var managed = situation.managed();
@@ -188,7 +188,10 @@ public record KeyringPlan(
     }
     if (!situation.isCurrent(keyUsage)) {
       return waiting(
-          situation, Phase.REMOVING, "Removing", "members have changed, and are asked again");
+          situation,
+          Phase.REMOVING,
+          "Removing",
+          "the members have changed and are being polled again");
     }
     var retiredKey =
         managed.retired().stream().filter(key -> keyUsage.holders(key) > 0).findFirst();
@@ -209,7 +212,7 @@ public record KeyringPlan(
             situation,
             Phase.REMOVING,
             "Removing",
-            "no member holds the old key; agents that start may for another moment");
+            "no member holds the old key, but an agent that starts now may still get it");
   }
 
   private static KeyringPlan idle(ManagedKeyring managed, KeyOperationResult keyUsage) {
@@ -263,7 +266,7 @@ public record KeyringPlan(
         idle ? Phase.IDLE : phaseOf(situation, Phase.USING),
         Condition.Status.FALSE,
         "Rotating",
-        "the next step is being written down");
+        "the next step is being written to the Secret");
   }
 
   private static KeyringPlan waiting(

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds a cluster's keys, and decides whether others are wanted: generated ones or a user's. Writes
- * nothing.
+ * Finds a cluster's current keys, and decides whether they should be replaced by generated or
+ * user-provided keys. It writes nothing.
  */
 public final class KeyringResolver {
   private final SecureRandom random;
@@ -31,7 +31,7 @@ public final class KeyringResolver {
   }
 
   /**
-   * @param running whether agents run already
+   * @param running whether agents are already running
    */
   public KeyringState resolve(
       SerfCluster cluster,
@@ -112,7 +112,7 @@ public final class KeyringResolver {
         managed, interval, request, stored.createdAt(), now, () -> GossipKeyring.generate(random));
   }
 
-  /** There is no Secret: the cluster is new, or its Secret was deleted. */
+  /** Handles a missing Secret: either the cluster is new, or the Secret was deleted. */
   private KeyringState withoutSecret(
       Step goal,
       SerfCluster cluster,
@@ -124,7 +124,7 @@ public final class KeyringResolver {
     var primary = previousStatus.map(SerfClusterStatus::keys).map(Keys::primary);
     var step = previousStatus.map(SerfClusterStatus::encryption).map(EncryptionStatus::step);
     if (primary.isEmpty() && cluster.getSpec().suspend()) {
-      // Nothing is written now, so each call would generate another key.
+      // A suspended cluster is not written to, so each call would generate a different key.
       return KeyringState.none(goal);
     }
     boolean wasClear = step.map(last -> last == Step.CLEAR).orElse(running && primary.isEmpty());
@@ -147,7 +147,9 @@ public final class KeyringResolver {
         .orElseGet(() -> KeyringState.failed(goal, lost).withKeysLost(true));
   }
 
-  /** At the step that the status last reported, from which a migration continues. */
+  /**
+   * Creates the Secret at the step that the status last reported, so that a migration can continue.
+   */
   private static KeyringState createdWith(
       GossipKeyring keyring, Step goal, Optional<Step> step, SerfCluster cluster, Instant now) {
     var firstStep = step.orElse(Step.ENCRYPTED);

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The Secret with the agents' keys. It is read from the API server, as a watch may be late, and
- * written only if it is unchanged: if two operators write, one fails.
+ * The Secret with the agents' keys. It is read from the API server, because a watch may lag. Writes
+ * use optimistic locking, so if two operators write, one of them fails.
  */
 public final class KeyringSecret {
   private KeyringSecret() {}
@@ -23,9 +23,9 @@ public final class KeyringSecret {
   /**
    * The Secret as it was read.
    *
-   * @param version of the object; empty if there is none yet
-   * @param createdAt when it was created
-   * @param upToDate whether its file for agents is as this operator writes it
+   * @param version the resource version; empty if the Secret does not exist yet
+   * @param createdAt when the Secret was created
+   * @param upToDate whether the agents' configuration file matches what this operator would write
    */
   public record StoredKeyring(
       KeyringContent content, String version, Instant createdAt, boolean upToDate) {
@@ -38,7 +38,7 @@ public final class KeyringSecret {
     return Secrets.read(cluster, ResourceNames.keyring(cluster), client);
   }
 
-  /** Empty if its keyring cannot be read. */
+  /** Empty if the keyring in the Secret is malformed. */
   public static Optional<StoredKeyring> parse(Secret secret) {
     var state =
         KeyRotationState.parse(ResourceNames.annotation(secret, KeyRotationState.ANNOTATION));
@@ -67,14 +67,15 @@ public final class KeyringSecret {
         .isPresent();
   }
 
-  /** The keyring of a Secret, this one or a user's. */
+  /** Reads the keyring from the operator's Secret or from a user's Secret. */
   public static Optional<GossipKeyring> keyring(Secret secret) {
     return Secrets.text(secret, GossipKeyring.FILE).flatMap(GossipKeyring::parse);
   }
 
   /**
-   * @param version of the Secret that it replaces; empty to create it
+   * @param version the resource version to replace; empty to create the Secret
    * @throws io.fabric8.kubernetes.client.KubernetesClientException if the Secret has changed since
+   *     it was read
    */
   public static void write(
       SerfCluster cluster, KeyringContent content, String version, KubernetesClient client) {
@@ -104,7 +105,7 @@ public final class KeyringSecret {
     return secret;
   }
 
-  /** Skips malformed keys: the members report which keys they hold. */
+  /** Malformed keys are skipped, because the members report which keys they hold. */
   private static List<String> retired(Secret secret) {
     return Secrets.text(secret, ManagedKeyring.RETIRED_FILE)
         .flatMap(Json::read)

@@ -6,16 +6,15 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
- * The keys of a cluster, as its Secrets show them.
+ * The keys of a cluster, according to its Secrets.
  *
- * @param stored the Secret that agents mount; empty if there is none
- * @param goal whether gossip is to be encrypted in the end
- * @param desired what the Secret should hold from now on, because it is new or other keys are
- *     wanted
- * @param initialKeys the keys to begin with where there are none and some are wanted
- * @param problem why there are no keys although there should be
- * @param warning why the keys that a user wrote cannot be used; agents keep those that they have
- * @param keysLost whether the members have to be asked which keys there were
+ * @param stored the Secret that agents mount, if it exists
+ * @param goal the encryption step that the spec asks for
+ * @param desired what the Secret should hold from now on, if it is new or the keys should change
+ * @param initialKeys the keys to start with when encryption is turned on
+ * @param problem why required keys are missing
+ * @param warning why the user's keys cannot be used; the agents keep their current keys
+ * @param keysLost whether the keys have to be recovered from the members
  */
 @RecordBuilder
 public record KeyringState(
@@ -28,7 +27,7 @@ public record KeyringState(
     boolean keysLost)
     implements KeyringStateBuilder.With {
 
-  /** There is no Secret, and there will be none. */
+  /** The state of a cluster that has no Secret and will not get one. */
   public static KeyringState none(Step goal) {
     return KeyringStateBuilder.builder().goal(goal).build();
   }
@@ -45,12 +44,12 @@ public record KeyringState(
     return none(goal).withProblem(Optional.of(why));
   }
 
-  /** What the Secret holds, or will. */
+  /** What the Secret holds, or will hold once it is created. */
   public Optional<KeyringContent> content() {
     return stored.map(KeyringSecret.StoredKeyring::content).or(() -> desired);
   }
 
-  /** What an agent that starts is given, or will be. */
+  /** The keys that a starting agent receives. */
   public Optional<ManagedKeyring> managedKeyring() {
     return content().flatMap(KeyringContent::keys);
   }

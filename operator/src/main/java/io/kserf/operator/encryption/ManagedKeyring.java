@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The keys in the Secret that agents mount, as a value. Each method is one step of a key change,
- * and returns the next content of the Secret.
+ * The keys in the Secret that agents mount. Immutable: each method is one step of a key change, and
+ * returns the next content of the Secret.
  *
- * @param keyring the keys for agents that start
- * @param retired keys, base64, that agents may still hold and have to remove
+ * @param keyring the keys for starting agents
+ * @param retired base64 keys that agents may still hold and must remove
  */
 public record ManagedKeyring(
     GossipKeyring keyring, List<String> retired, KeyRotationState rotationState) {
@@ -29,30 +29,31 @@ public record ManagedKeyring(
         KeyRotationState.empty().withBegun(now).withRequest(request).withWritten(now));
   }
 
-  /** Whether no change is under way. Members may still have to remove retired keys. */
+  /** Whether no change is in progress. Members may still have to remove retired keys. */
   public boolean isSettled() {
     return keyring.select(rotationState.target()).isEmpty();
   }
 
-  /** Whether the change that is under way undoes another one. */
+  /** Whether the change in progress undoes another change. */
   public boolean isRollingBack() {
     return !isSettled() && !rotationState.refused().isEmpty();
   }
 
-  /** What the keyring is to become. */
+  /** The keyring that the current change leads to. */
   public GossipKeyring target() {
     return keyring.select(rotationState.target()).orElse(keyring);
   }
 
   /**
-   * Begins a change, or replaces the one that is under way. Agents that start get the keys of both.
+   * Starts a change, or replaces the change in progress. Starting agents get both the old and the
+   * new keys.
    */
   public ManagedKeyring begin(GossipKeyring target, String request, Instant now) {
     var kept = keyring;
     var stillRetired = new LinkedHashSet<>(retired);
     var previous = isSettled() ? keyring : keyring.select(rotationState.before()).orElse(keyring);
     if (!isSettled() && !rotationState.mixed()) {
-      // The keys of the replaced change, which no member uses yet.
+      // No member uses the keys of the replaced change yet, so they are retired.
       kept = previous;
       stillRetired.addAll(keyring.keysNotIn(previous));
     }
@@ -68,7 +69,7 @@ public record ManagedKeyring(
             .withWritten(now));
   }
 
-  /** An agent that starts now encrypts with the wanted primary key. */
+  /** Makes starting agents encrypt with the new primary key. */
   public ManagedKeyring withPrimary(Instant now) {
     return new ManagedKeyring(
         keyring.startingWith(target()),
@@ -76,7 +77,7 @@ public record ManagedKeyring(
         rotationState.withMixed(true).withSince(now).withWritten(now));
   }
 
-  /** All members use the wanted keys: they have to remove the others. */
+  /** Completes the change once all members use the new keys, and retires the old keys. */
   public ManagedKeyring finished(Instant now) {
     var target = target();
     var toRemove =
@@ -90,13 +91,13 @@ public record ManagedKeyring(
     return new ManagedKeyring(target, toRemove, changesPrimary() ? next.withRotated(now) : next);
   }
 
-  /** Whether the change that is under way replaces the primary key. */
+  /** Whether the change in progress replaces the primary key. */
   public boolean changesPrimary() {
     return !rotationState.before().isEmpty()
         && !rotationState.before().getFirst().equals(target().fingerprint());
   }
 
-  /** The change has failed: the previous keys are wanted again. */
+  /** Abandons the change, and makes the previous keys the target again. */
   public ManagedKeyring rolledBack(String why, Instant now) {
     return new ManagedKeyring(
         keyring,
@@ -106,18 +107,18 @@ public record ManagedKeyring(
             .withSince(now));
   }
 
-  /** The user no longer wants the keys that were refused. */
+  /** Forgets the abandoned keys, which the user no longer asks for. */
   public ManagedKeyring withoutRefusal() {
     return new ManagedKeyring(
         keyring, retired, rotationState.withTarget(List.of(), List.of(), List.of(), ""));
   }
 
-  /** The same keys; another request was carried out. */
+  /** Marks a request as carried out without changing the keys. */
   public ManagedKeyring withRequest(String request) {
     return new ManagedKeyring(keyring, retired, rotationState.withRequest(request));
   }
 
-  /** No member holds a retired key any more. */
+  /** Forgets the retired keys once no member holds them. */
   public ManagedKeyring withoutRetired() {
     return new ManagedKeyring(keyring, List.of(), rotationState.withSince(null));
   }

@@ -32,16 +32,16 @@ public record MigrationPlan(
   private static final int LISTED_NAMES = 5;
 
   /**
-   * The plan's inputs.
+   * The inputs of the plan.
    *
-   * @param goal where agents are to be in the end
-   * @param initialKeys the keys to begin with, if the Secret holds none
-   * @param agents names of all agents that have to follow
-   * @param confirmed when each agent was last sent the Secret's content and confirmed it
-   * @param refusals error messages of agents that could not apply it
+   * @param goal the step that the agents should reach
+   * @param initialKeys the keys to start with, if the Secret holds none
+   * @param agents the names of all agents that must apply each step
+   * @param confirmed when each agent last confirmed the Secret's content
+   * @param refusals the error messages of agents that could not apply the content
    * @param outsiders members that the operator cannot configure, including failed ones that may
    *     return
-   * @param updating whether agents are being replaced; a migration begins only afterwards
+   * @param updating whether agents are being replaced; a migration starts only afterwards
    */
   public record Situation(
       KeyringContent content,
@@ -83,7 +83,7 @@ public record MigrationPlan(
 
   private static MigrationPlan beginning(Situation situation) {
     if (situation.updating()) {
-      return waiting(false, "Updating", "waiting until all agents run with the newest settings");
+      return waiting(false, "Updating", "waiting until all agents run with the latest settings");
     }
     return nextStep(situation, Optional.of(KeyRotationEvent.migrationStarted(situation.goal())));
   }
@@ -106,7 +106,7 @@ public record MigrationPlan(
         false,
         Optional.of(KeyRotationEvent.migrated(situation.goal())),
         "Migrating",
-        "all agents have followed");
+        "all agents have completed the last step");
   }
 
   private static MigrationPlan nextStep(Situation situation, Optional<KeyRotationEvent> event) {
@@ -121,14 +121,14 @@ public record MigrationPlan(
       keys = situation.initialKeys();
     }
     if (next.step() != Step.CLEAR && keys.isEmpty()) {
-      return waiting(false, "WaitingForKeys", "there are no keys to begin with");
+      return waiting(false, "WaitingForKeys", "no keys are available to start with");
     }
     return new MigrationPlan(
         Optional.of(new KeyringContent(next, keys)),
         false,
         event,
         "Migrating",
-        "the next step is being written down");
+        "the next step is being written to the Secret");
   }
 
   private static MigrationPlan waiting(boolean sendToAgents, String reason, String message) {
@@ -146,10 +146,10 @@ public record MigrationPlan(
       return counted
           + ": "
           + Listing.ofFirst(LISTED_NAMES, situation.refusals(), "; ")
-          + "; no member is lost meanwhile, and spec.encryption.mode may be set back";
+          + "; no member is lost in the meantime, and spec.encryption.mode can be reverted";
     }
     if (situation.isMounting()) {
-      return "%s; confirmations count from %s after the Secret changed, when every kubelet has brought it to its agents"
+      return "%s; confirmations count from %s after the Secret changed, when every kubelet has updated it in the agent pods"
           .formatted(counted, KeyringPlan.format(situation.mountDelay()));
     }
     return behind.isEmpty()
@@ -158,18 +158,18 @@ public record MigrationPlan(
   }
 
   private static String outsiders(Situation situation, EncryptionStage next) {
-    return "%s cannot be told to %s: have it leave (serf leave, or kserf force-leave if it has failed), and start it again %s the key when status.encryption.step says %s"
+    return "the operator cannot make %s %s: remove it from the cluster, and restart it %s the key when status.encryption.step is %s"
         .formatted(
             Listing.ofFirst(LISTED_NAMES, situation.outsiders(), ", "),
-            next.sendsClear() ? "send in clear" : "encrypt",
+            next.sendsClear() ? "send unencrypted gossip" : "encrypt its gossip",
             next.sendsClear() ? "without" : "with",
             next.sendsClear() ? "AcceptsBoth" : "SendsEncrypted");
   }
 
   private static String text(EncryptionStage stage) {
     return switch (stage.step()) {
-      case CLEAR -> "have no key any more";
-      case ACCEPTS_BOTH -> "accept both encrypted and clear gossip, and send it in clear";
+      case CLEAR -> "have removed their keys";
+      case ACCEPTS_BOTH -> "accept both encrypted and unencrypted gossip, and send it unencrypted";
       case SENDS_ENCRYPTED -> "send encrypted gossip, and accept both";
       case ENCRYPTED -> "accept encrypted gossip only";
     };

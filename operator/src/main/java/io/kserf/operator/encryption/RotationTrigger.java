@@ -7,27 +7,25 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Decides when a key change begins, and which keys it brings. Pure, except for the supplier of new
+ * Decides when a key change starts, and what the new keys are. Pure, except for the supplier of new
  * keys.
  */
 public final class RotationTrigger {
   /** The annotation that requests a rotation whenever its value changes. */
   public static final String ROTATE_ANNOTATION = "kserf.io/rotate-keys";
 
-  /**
-   * The number of old keys, not yet removed by all members, from which on no new key is generated.
-   */
+  /** No new key is generated while members still have to remove this many old keys. */
   private static final int MAX_RETIRED = 8;
 
   private RotationTrigger() {}
 
   /**
-   * For keys that the operator generates.
+   * Rotates a generated key when it is due or requested.
    *
-   * @param interval how often; never if empty
-   * @param request the value of the annotation; empty without one
+   * @param interval the rotation interval; empty to rotate only on request
+   * @param request the value of the annotation; empty if there is none
    * @param secretCreatedAt when the Secret was created
-   * @return what the Secret is to hold, if a change begins now
+   * @return the new content of the Secret, if a change starts now
    */
   public static Optional<ManagedKeyring> rotateGenerated(
       ManagedKeyring managed,
@@ -47,7 +45,7 @@ public final class RotationTrigger {
         : Optional.empty();
   }
 
-  /** For keys that a user wrote: they are used as they are. */
+  /** Starts a change if the user's keys differ from the current keys. */
   public static Optional<ManagedKeyring> followUserKeys(
       ManagedKeyring managed, GossipKeyring userKeyring, String request, Instant now) {
     boolean isTarget = isSame(userKeyring, managed.target());

@@ -1,7 +1,6 @@
 package io.kserf.operator.external;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.api.v1alpha1.members.ProtocolVersions;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
@@ -17,7 +16,7 @@ import java.util.Optional;
 
 /** Follows one cluster. Thread-safe. */
 public final class ClusterSpectator implements AutoCloseable {
-  /** Each comparison asks every member for all that it knows. */
+  /** Comparisons are rare, because each one fetches the full state of every member. */
   private static final Duration COMPARISON_INTERVAL = Duration.ofMinutes(5);
 
   private final Spectator spectator;
@@ -40,34 +39,37 @@ public final class ClusterSpectator implements AutoCloseable {
         try {
           comparison = Optional.of(collector.compare());
         } catch (SerfException e) {
-          // No member answers: the spectator says why.
+          // No member answers. The spectator reports the cause.
         }
         Thread.sleep(COMPARISON_INTERVAL);
       }
     } catch (InterruptedException e) {
-      // Closed.
+      // The spectator was closed.
     }
   }
 
-  /** The cluster as it answered last; unknown until it has answered once. */
+  /** The last known state of the cluster. It is unknown until a member has answered. */
   public ClusterView view() {
     var members = spectator.members();
     return members.isEmpty()
         ? ClusterView.unknown()
         : ClusterView.merge(
             List.of(
-                // No member has an empty name.
+                // The spectator's view has an empty agent name, which no member can have.
                 AgentView.of(
                     "",
                     members.stream().flatMap(member -> observation(member).stream()).toList())));
   }
 
-  /** Why no member answers. Empty if one does, and until the seeds were tried. */
+  /** Why no member answers. Empty if a member answers, or if the seeds have not been tried yet. */
   public Optional<String> outage() {
     return spectator.outage().map(Throwable::getMessage);
   }
 
-  /** How the members saw the cluster some minutes ago. Empty until they have answered once. */
+  /**
+   * The latest comparison of the members' views, which may be a few minutes old. Empty until the
+   * first one has finished.
+   */
   public Optional<ViewComparison> comparison() {
     return comparison;
   }

@@ -24,7 +24,9 @@ public final class SpectatorEventSource extends PerClusterEventSource<ClusterSpe
     super(ClusterSpectator.class, "external-clusters", ClusterSpectator::close);
   }
 
-  /** Follows a cluster from now on; with another target or keyring it starts anew. */
+  /**
+   * Starts to follow a cluster. The spectator restarts if the target or the keyring has changed.
+   */
   public void follow(SerfCluster cluster, ExternalCluster target, Optional<GossipKeyring> keyring) {
     open(
         cluster,
@@ -43,7 +45,7 @@ public final class SpectatorEventSource extends PerClusterEventSource<ClusterSpe
     try {
       reconcile(id);
     } catch (RuntimeException e) {
-      // The next resync makes up for it.
+      // The next resync picks up the change.
       LOG.warn("SerfCluster {}: a change of its members was not processed", id, e);
     }
   }

@@ -26,20 +26,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the agents of one cluster in step with its SerfHandlers and running {@link Delivery
+ * Synchronizes the agents of one cluster with its SerfHandlers and running {@link Delivery
  * deliveries}. Whenever the operator polls an agent, it sends everything that the agent should
  * have, so an agent that has restarted or missed a request needs no special treatment. A change
  * only makes the next poll happen sooner. Thread-safe.
  */
 public final class ClusterHandlers {
-  /** The most messages that a request repeats for one endpoint. */
+  /** The maximum number of messages that a request carries for one endpoint. */
   private static final int MAX_MESSAGES_PER_ENDPOINT = 32;
 
   private static final Duration MIN_PAUSE = Duration.ofMillis(10);
   private static final Duration MAX_PAUSE_WHILE_DELIVERING = Duration.ofSeconds(2);
 
   /**
-   * Between two polls of an idle agent. The pause is longer if that exceeds ten polls per second.
+   * The interval between polls of an idle agent. It grows as needed to stay below ten polls per
+   * second in total.
    */
   private static final Duration IDLE_PAUSE = Duration.ofSeconds(15);
 
@@ -90,7 +91,7 @@ public final class ClusterHandlers {
 
   /**
    * @param stillHasAddress reads the pod from the API server, and may block or throw
-   * @param statusChanged gets each SerfHandler whose pods have another state; must not block
+   * @param statusChanged called for each SerfHandler whose pods have changed state; must not block
    */
   ClusterHandlers(
       Agents agents,
@@ -364,7 +365,7 @@ public final class ClusterHandlers {
     }
   }
 
-  /** While something is unfinished, the pause is a quarter of the time that it has taken so far. */
+  /** While work is pending, the delay is a quarter of the time that the work has taken so far. */
   private void scheduleNextPoll(String name, Node node) {
     var now = clock.instant();
     var timeLeft =
@@ -398,7 +399,9 @@ public final class ClusterHandlers {
     var _ = node.nextPoll.thenRun(() -> agents.poll(name));
   }
 
-  /** A result that is not read before the deadline counts as a failure. */
+  /**
+   * Polls must happen before the deadline, because a result that is read later counts as a failure.
+   */
   static long longestPauseMillis(Duration untilDeadline) {
     return Math.clamp(
         untilDeadline.toMillis() / 2, MIN_PAUSE.toMillis(), MAX_PAUSE_WHILE_DELIVERING.toMillis());

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One SerfEvent or SerfQuery on its way to pods and scripts. Its receivers are chosen once, when it
- * is sent. A pod that is deleted meanwhile no longer counts. Thread-safe: the lock of the cluster's
- * {@link ClusterHandlers} guards all state.
+ * The delivery of one SerfEvent or SerfQuery to pods and scripts. The receivers are chosen once,
+ * when the message is sent. A pod that is deleted in the meantime no longer counts. Thread-safe:
+ * the lock of the cluster's {@link ClusterHandlers} guards all state.
  */
 public final class Delivery implements AutoCloseable {
   private final ClusterHandlers cluster;
@@ -131,7 +131,10 @@ public final class Delivery implements AutoCloseable {
         .map(Target::endpoint);
   }
 
-  /** The agent of a node was asked to deliver, and has reported these results of any messages. */
+  /**
+   * Records the results that a node's agent has reported. They may include results of other
+   * messages.
+   */
   void onSync(String node, List<HandlerSync.Result> reported) {
     int before = results.size();
     for (var result : reported) {

@@ -41,7 +41,7 @@ public final class HandlerRegistry {
 
   /** The controller of SerfHandlers. */
   interface Source {
-    /** All SerfHandlers, as the watch has them. */
+    /** All SerfHandlers in the informer's cache. */
     Stream<SerfHandler> handlers();
 
     /**

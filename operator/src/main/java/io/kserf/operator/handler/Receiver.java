@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * One pod of one SerfHandler.
  *
- * @param id of its endpoint at the agent
+ * @param id the ID of the pod's endpoint at the agent
  */
 record Receiver(String id, Handler handler, SelectedPod pod) {
 

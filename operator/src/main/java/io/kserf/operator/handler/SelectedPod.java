@@ -89,8 +89,8 @@ record SelectedPod(
   }
 
   /**
-   * Kubernetes keeps only the last change of readiness, so a pod that has changed since {@code
-   * time} counts.
+   * Kubernetes records only the last change of readiness, so a pod whose readiness has changed
+   * since {@code time} may have been ready.
    */
   boolean mayHaveBeenReadyAt(Instant time) {
     return !createdAt.isAfter(time)

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Caches one value for each SerfCluster, and keeps those that were used last. Thread-safe. */
+/** A least-recently-used cache with one value for each SerfCluster. Thread-safe. */
 public final class ClusterCache<V> {
   private static final int MAX_ENTRIES = 1000;
 

@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The start of a SHA-256: identifies a value without showing it. */
+/** A truncated SHA-256 hash, which identifies a value without revealing it. */
 public final class Digest {
   private static final int SHOWN_BYTES = 8;
 

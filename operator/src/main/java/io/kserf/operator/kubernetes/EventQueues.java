@@ -18,17 +18,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes Kubernetes Events in the background. Each namespace has its own queue and thread, so an
- * admission webhook that hangs in one namespace delays no others. A status does not wait for
- * Events. Events wait while the API server is unreachable, and are lost in a crash; members' states
- * are not stored in them. Thread-safe.
+ * admission webhook that hangs in one namespace does not delay the others. Status writes do not
+ * wait for Events. Events are queued while the API server is unreachable and are lost in a crash,
+ * so no state depends on them. Thread-safe.
  */
 final class EventQueues {
   private static final Logger LOG = LoggerFactory.getLogger(EventQueues.class);
 
-  /** How many Events may wait, in all namespaces together. */
+  /** The maximum number of queued Events across all namespaces. */
   static final int CAPACITY = 1000;
 
-  /** Concurrent requests for namespaces that answer, and as many for those that hang. */
+  /**
+   * The limit on concurrent requests. It applies separately to responsive namespaces and to those
+   * that hang.
+   */
   static final int MAX_CONCURRENT_REQUESTS = 16;
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
@@ -44,7 +47,7 @@ final class EventQueues {
   private static final class NamespaceQueue {
     private final String namespace;
 
-    /** The first one is being written. Guarded by the {@link EventQueues}. */
+    /** The first Event is the one being written. Guarded by the {@link EventQueues}. */
     private final Deque<QueuedEvent> events = new ArrayDeque<>();
 
     private int dropped; // guarded by the EventQueues
@@ -71,7 +74,10 @@ final class EventQueues {
     return queue;
   }
 
-  /** Drops the newest of the longest queue, so that a namespace that hangs displaces no others. */
+  /**
+   * Drops the newest Event of the longest queue, so that a namespace that hangs does not crowd out
+   * the others.
+   */
   private void dropOne(NamespaceQueue added) {
     var longest = added;
     for (var queue : queues.values()) {
@@ -83,8 +89,7 @@ final class EventQueues {
     size--;
     if (longest.dropped++ == 0) {
       LOG.warn(
-          "Kubernetes Events in namespace {} are dropped, as {} wait already: does an admission"
-              + " webhook hang?",
+          "Kubernetes Events in namespace {} are dropped because {} are already queued: check whether an admission webhook hangs",
           longest.namespace,
           longest.events.size());
     }
@@ -104,13 +109,13 @@ final class EventQueues {
     }
   }
 
-  /** The next Event; empty if all are written, which ends the queue. */
+  /** Returns the next Event, or removes the queue if it is empty. */
   private synchronized Optional<QueuedEvent> nextOrEnd(NamespaceQueue queue) {
     if (queue.events.isEmpty()) {
       queues.remove(queue.namespace);
       if (queue.dropped > 0) {
         LOG.warn(
-            "{} Kubernetes Events in namespace {} were dropped; this log has their texts",
+            "{} Kubernetes Events in namespace {} were dropped; their messages are in this log",
             queue.dropped,
             queue.namespace);
       }
@@ -149,7 +154,7 @@ final class EventQueues {
       return true;
     } catch (KubernetesClientException e) {
       if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-        return true; // An earlier try was late, but was written.
+        return true; // An earlier attempt timed out, but succeeded.
       }
       boolean refused = e.getCode() >= 400 && e.getCode() < 500 && e.getCode() != TOO_MANY_REQUESTS;
       if (refused) {

@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
 public final class EventRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
 
-  /** Kubernetes' limit of an Event's note is 1024 bytes. */
+  /** Kubernetes limits the note of an Event to 1024 bytes. */
   private static final int NOTE_LENGTH = 1000;
 
-  /** The namespace of Events about objects that have none. */
+  /** The namespace for Events about cluster-scoped objects. */
   private static final String DEFAULT_NAMESPACE = "default";
 
   /** The API server requires exactly six digits. */
@@ -36,7 +36,7 @@ public final class EventRecorder {
   private final EventQueues events = new EventQueues();
 
   /**
-   * @param instance the operator that reports
+   * @param instance the name of the reporting operator
    */
   public EventRecorder(String instance) {
     this.instance = instance;
@@ -73,7 +73,8 @@ public final class EventRecorder {
   }
 
   /**
-   * Chosen by the operator, so that an Event that is sent again after a timeout is written once.
+   * The operator chooses the name, so that an Event that is retried after a timeout is written only
+   * once.
    */
   private static String uniqueName(HasMetadata about) {
     String name = about.getMetadata().getName();

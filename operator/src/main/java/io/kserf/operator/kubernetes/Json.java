@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The JSON files that agents read. Equal values give equal text. */
+/** Reads and writes JSON. Equal values always produce the same text. */
 public final class Json {
   private static final ObjectMapper MAPPER =
       new ObjectMapper()

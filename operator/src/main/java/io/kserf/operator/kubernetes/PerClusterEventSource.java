@@ -30,7 +30,7 @@ public abstract class PerClusterEventSource<R> extends TriggeringEventSource<R, 
     this.close = close;
   }
 
-  /** The object of a SerfCluster. A new one is opened if there is none with these settings. */
+  /** Returns the open object of a SerfCluster, and replaces it if its settings have changed. */
   protected final R open(SerfCluster cluster, Object settings, Function<ResourceID, R> opener) {
     var uid = cluster.getMetadata().getUid();
     return clusters

@@ -22,7 +22,7 @@ public final class ResourceNames {
   public static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
   public static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
 
-  /** Selects the objects that this operator owns, of all clusters. */
+  /** Selects the objects that the operator owns, across all SerfClusters. */
   public static final String OWNED_SELECTOR = MANAGED_BY_LABEL + "=" + MANAGER;
 
   private ResourceNames() {}
@@ -48,7 +48,7 @@ public final class ResourceNames {
     return nameOf(cluster) + "-client";
   }
 
-  /** As {@link #client}, with a token that can only read. */
+  /** Like {@link #client}, but with a read-only token. */
   public static String reader(SerfCluster cluster) {
     return nameOf(cluster) + "-reader";
   }
@@ -62,7 +62,7 @@ public final class ResourceNames {
     return nameOf(cluster) + "-agent-tls";
   }
 
-  /** As {@link #agentTls}, for the operator's certificate. */
+  /** Like {@link #agentTls}, but for the operator's certificate. */
   public static String operatorTls(SerfCluster cluster) {
     return nameOf(cluster) + "-operator-tls";
   }
@@ -75,7 +75,9 @@ public final class ResourceNames {
     return nameOf(cluster) + "-" + index;
   }
 
-  /** Selects a cluster's agents. It must never change, as a DaemonSet's selector cannot. */
+  /**
+   * Selects a cluster's agents. It must never change, because a DaemonSet's selector is immutable.
+   */
   public static Map<String, String> selector(SerfCluster cluster) {
     return Map.of("app.kubernetes.io/name", "kserf-agent", INSTANCE_LABEL, nameOf(cluster));
   }
@@ -109,7 +111,7 @@ public final class ResourceNames {
         .orElse("");
   }
 
-  /** For an object that is deleted with its owner. */
+  /** A controller reference, which makes Kubernetes delete an object with its owner. */
   public static OwnerReference ownerReferenceTo(HasMetadata owner) {
     return new OwnerReferenceBuilder()
         .withApiVersion(owner.getApiVersion())
@@ -121,8 +123,8 @@ public final class ResourceNames {
   }
 
   /**
-   * Whether an object belongs to a cluster: by its owner or, if it has none, by its labels, as
-   * Kubernetes' own controllers do. So an object that has lost its owner is adopted.
+   * Whether an object belongs to a cluster. As in Kubernetes' own controllers, an object without an
+   * owner is matched by its labels, so it is adopted.
    */
   public static boolean isOwnedBy(SerfCluster cluster, HasMetadata object) {
     var owners = Optional.ofNullable(object.getMetadata().getOwnerReferences()).orElse(List.of());
@@ -150,7 +152,7 @@ public final class ResourceNames {
     return object.getMetadata().getName();
   }
 
-  /** For messages: {@code namespace/name}, or the name alone if it is in no namespace. */
+  /** Returns {@code namespace/name}, or just the name of a cluster-scoped object. */
   public static String pathOf(HasMetadata object) {
     var namespace = object.getMetadata().getNamespace();
     return namespace == null ? nameOf(object) : namespace + "/" + nameOf(object);

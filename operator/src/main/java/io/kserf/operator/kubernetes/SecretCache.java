@@ -16,9 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the Secrets that the operator writes. They are read by name: a right to watch Secrets
- * would be a right to read all of them. A busy cluster is reconciled ten times a second, so a copy
- * is used for {@link #MAX_AGE}.
+ * Caches the Secrets that the operator writes. They are read by name, because permission to watch
+ * Secrets would allow reading all of them. A busy cluster is reconciled ten times per second, so a
+ * copy is reused for {@link #MAX_AGE}.
  */
 public final class SecretCache {
   static final Duration MAX_AGE = Duration.ofSeconds(5);
@@ -32,7 +32,6 @@ public final class SecretCache {
     this.clock = clock;
   }
 
-  /** Empty if there is none. */
   public Optional<Secret> find(SerfCluster cluster, String name, KubernetesClient client) {
     var oldest = clock.instant().minus(MAX_AGE);
     copies.values().removeIf(copy -> copy.readAt().isBefore(oldest));
@@ -45,7 +44,6 @@ public final class SecretCache {
     return copy.secret();
   }
 
-  /** Forgets all copies. */
   public void clear() {
     copies.clear();
   }
@@ -59,7 +57,7 @@ public final class SecretCache {
   /**
    * Writes a Secret, unless it is unchanged or has another owner.
    *
-   * @param secret with a resourceVersion if it must not have changed since
+   * @param secret the Secret, with a resourceVersion if the write should use optimistic locking
    */
   public void write(SerfCluster cluster, Secret secret, KubernetesClient client) {
     var name = secret.getMetadata().getName();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reads Secrets, and converts the texts in them. */
+/** Reads and builds Secrets that contain text. */
 public final class Secrets {
   private Secrets() {}
 

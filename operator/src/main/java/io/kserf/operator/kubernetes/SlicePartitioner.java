@@ -18,9 +18,9 @@ public final class SlicePartitioner {
   private SlicePartitioner() {}
 
   /**
-   * The slices of members as they should be, by index; a slice to delete is empty.
+   * Returns the desired member slices by index. A slice that should be deleted is empty.
    *
-   * @param current the slices as they are
+   * @param current the existing slices
    */
   public static SortedMap<Integer, List<ObservedMember>> distribute(
       Map<Integer, ? extends Collection<ObservedMember>> current,
@@ -31,12 +31,12 @@ public final class SlicePartitioner {
   }
 
   /**
-   * As above, for items of any type.
+   * Returns the desired slices by index. A slice that should be deleted is empty.
    *
-   * @param current the slices as they are
+   * @param current the existing slices
    * @param key identifies an item
-   * @param items the items as they should be, by key
-   * @param capacity how many a slice holds
+   * @param items the desired items, by key
+   * @param capacity the maximum number of items in a slice
    */
   public static <B, T> SortedMap<Integer, List<T>> distribute(
       Map<Integer, ? extends Collection<B>> current,

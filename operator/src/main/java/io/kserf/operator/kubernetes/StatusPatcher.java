@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * @param <S> its status
  */
 public final class StatusPatcher<P extends CustomResource<?, S>, S> {
-  /** How often a write is tried while other clients write the same object. */
+  /** The maximum number of attempts when a write conflicts with other clients. */
   private static final int ATTEMPTS = 10;
 
   private final Supplier<P> newObject;
@@ -31,7 +31,7 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
   private final boolean isUrgent;
 
   /**
-   * @param newObject makes an object of the kind
+   * @param newObject creates an empty object of the kind
    */
   public StatusPatcher(Supplier<P> newObject, Clock clock) {
     this(newObject, clock, false);
@@ -43,15 +43,15 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
     this.isUrgent = isUrgent;
   }
 
-  /** The same for a kind whose writes are {@link UrgentRequests}. */
+  /** Returns a patcher that sends its writes as {@link UrgentRequests}. */
   public StatusPatcher<P, S> urgent() {
     return new StatusPatcher<>(newObject, clock, true);
   }
 
   /**
-   * Writes at once, but only if the status has not changed since the object was read: otherwise
-   * another operator is working on it. If anything else has changed, such as a label, it tries
-   * again.
+   * Writes the status immediately, unless it has changed since the object was read, which means
+   * that another operator is working on the object. If anything else has changed, such as a label,
+   * the write is retried.
    *
    * @throws KubernetesClientException if the status has changed, the object is gone, or all
    *     attempts conflicted with other writes
@@ -75,7 +75,10 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
     }
   }
 
-  /** Goes through the SDK, so that its cache has the result and the write triggers no reconcile. */
+  /**
+   * Writes through the SDK, so that its cache has the result and the write does not trigger a
+   * reconciliation.
+   */
   private P serverSideApply(P patch, Context<P> context) {
     var options =
         new PatchContext.Builder()
@@ -108,9 +111,9 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
   }
 
   /**
-   * With an older definition of the kind, server-side apply refuses the whole status. A JSON patch
-   * loses only the fields that the definition lacks. It would overwrite another operator's changes,
-   * so {@link #patchIfUnchanged} does without.
+   * If the installed CRD is outdated, server-side apply rejects the whole status, whereas a JSON
+   * patch loses only the fields that the CRD lacks. A JSON patch would overwrite another operator's
+   * changes, so {@link #patchIfUnchanged} does not fall back to it.
    */
   private void apply(P object, S status, Context<P> context) {
     try {
@@ -133,7 +136,7 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
   /**
    * Deletes an object that has expired, or schedules its deletion.
    *
-   * @param expiry empty if it is to be kept
+   * @param expiry empty if the object never expires
    */
   public UpdateControl<P> deleteIfExpired(P object, Optional<Instant> expiry, Context<P> context) {
     if (expiry.isEmpty()) {
@@ -147,7 +150,7 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
     return UpdateControl.noUpdate();
   }
 
-  /** The API server rejects it if another object has taken the name. */
+  /** The patch carries the UID, so the API server rejects it if the object has been recreated. */
   P patch(P object, S status) {
     var patch = newObject.get();
     patch.getMetadata().setUid(object.getMetadata().getUid());

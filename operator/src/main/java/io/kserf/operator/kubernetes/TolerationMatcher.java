@@ -10,7 +10,7 @@ public final class TolerationMatcher {
   private TolerationMatcher() {}
 
   /**
-   * @param value the taint's; null if it has none
+   * @param value the value of the taint; null if it has none
    */
   public static boolean tolerates(
       Collection<Toleration> tolerations, String key, @Nullable String value, String effect) {

@@ -9,7 +9,8 @@ import java.util.Optional;
 /**
  * The content of a webhook's Secret.
  *
- * @param authorities that may sign the server's certificate, in PEM; empty for the public ones
+ * @param authorities the PEM certificates that may sign the server's certificate; empty to trust
+ *     the public authorities
  */
 public record WebhookSecret(String name, Optional<byte[]> key, Optional<byte[]> authorities) {
   private static final String KEY = "hmac";
@@ -35,7 +36,6 @@ public record WebhookSecret(String name, Optional<byte[]> key, Optional<byte[]> 
     return key.filter(bytes -> bytes.length >= MIN_KEY_BYTES).isPresent()
         ? Optional.empty()
         : Optional.of(
-            "Secret %s needs a key %s of at least %d bytes: openssl rand -base64 32 prints one"
-                .formatted(name, KEY, MIN_KEY_BYTES));
+            "Secret %s needs a key %s of at least %d bytes".formatted(name, KEY, MIN_KEY_BYTES));
   }
 }

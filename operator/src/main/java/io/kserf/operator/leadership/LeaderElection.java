@@ -71,15 +71,18 @@ public final class LeaderElection implements Leadership {
    */
   public record Candidate(String identity, String node) {}
 
-  /** What an operator has to do. */
+  /** The role of an operator. */
   public enum Role {
-    /** Observe. */
+    /** The operator only observes. */
     STANDBY,
-    /** Act. */
+    /** The operator acts. */
     LEADER,
-    /** Observe, until it is known whether another operator has taken over. */
+    /** The operator only observes until it knows whether another operator has taken over. */
     PAUSED,
-    /** Exit: another operator may have acted, so what this one remembers is outdated. */
+    /**
+     * The operator must exit, because another operator may have acted and its own state is
+     * outdated.
+     */
     DEPOSED
   }
 
@@ -87,18 +90,24 @@ public final class LeaderElection implements Leadership {
   public interface Store {
     Optional<Lease> read();
 
-    /** Creates a Lease without a version. Updates any other, unless it has changed since. */
+    /**
+     * Creates the Lease if it has no resource version. Otherwise updates it, unless it has changed
+     * since it was read.
+     */
     Lease write(Lease lease);
   }
 
   /** The times that follow from the duration of a Lease. */
   public record Timing(Duration lease) {
-    /** Between two polls of the leader. A candidate polls twice as often. */
+    /** The interval between two polls of the leader. A candidate polls twice as often. */
     public Duration renewInterval() {
       return lease.dividedBy(15);
     }
 
-    /** Also the timeout of requests, because a later answer would be of no use. */
+    /**
+     * How long a renewal makes the leader exclusive. This is also the request timeout, because a
+     * later answer would be useless.
+     */
     public Duration exclusive() {
       return lease.dividedBy(5);
     }
@@ -182,7 +191,9 @@ public final class LeaderElection implements Leadership {
     return updateRole();
   }
 
-  /** Releases the Lease, so that the next leader need not wait. No work may be under way. */
+  /**
+   * Releases the Lease, so that the next leader does not have to wait. No work may be in progress.
+   */
   public void release() {
     renewedAt = Instant.MIN;
     try {
@@ -195,7 +206,9 @@ public final class LeaderElection implements Leadership {
     }
   }
 
-  /** Also false if another operator has held it in between, or if it was deleted. */
+  /**
+   * False if another operator has held the Lease in the meantime, or if the Lease was recreated.
+   */
   private boolean isStillHeld(Lease lease) {
     return held != null
         && holderOf(lease).equals(self.identity())
@@ -214,7 +227,7 @@ public final class LeaderElection implements Leadership {
       return !isWithin(seenSince, timing.earlyTakeover());
     }
     var holder = holderOf(lease.get());
-    // The own name is in the Lease after a restart of the container, or if an answer was lost.
+    // The Lease already names this operator after a container restart, or if a response was lost.
     if (holder.isEmpty() || holder.equals(self.identity())) {
       return true;
     }
@@ -301,7 +314,7 @@ public final class LeaderElection implements Leadership {
     return Optional.ofNullable(lease.getSpec()).map(LeaseSpec::getHolderIdentity).orElse("");
   }
 
-  /** The first holder makes it 0, as in client-go. */
+  /** Returns -1 for a new Lease, so that the first holder writes 0, as in client-go. */
   private static int transitionsOf(Lease lease) {
     return Optional.ofNullable(lease.getSpec()).map(LeaseSpec::getLeaseTransitions).orElse(-1);
   }

@@ -14,11 +14,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster as a majority of the asked agents sees it.
+ * The cluster as a majority of the observers sees it.
  *
- * @param voters the agents that were asked and answered
- * @param members by name, each as a majority sees it
- * @param disputed names of members on whose status the voters disagree
+ * @param voters the observers that answered
+ * @param members the members by name, each as a majority sees it
+ * @param disputed the names of the members whose status the voters disagree on
  */
 public record ClusterView(
     SortedSet<String> voters, Map<String, MemberObservation> members, SortedSet<String> disputed) {
@@ -66,7 +66,7 @@ public record ClusterView(
     return merge(List.of());
   }
 
-  /** No agent answered, so nothing is known. */
+  /** Whether no agent has answered, so that nothing is known. */
   public boolean isUnknown() {
     return voters.isEmpty();
   }

@@ -20,9 +20,9 @@ public final class DisagreementTracker {
   private final Map<String, Instant> since = new HashMap<>(); // guarded by this
 
   /**
-   * Those of the disputed members that have been so for longer than {@link #SPREAD_TIME}.
+   * Returns the members that have been disputed for at least {@link #SPREAD_TIME}.
    *
-   * @param disputed all that are disputed now
+   * @param disputed all members that are currently disputed
    */
   public synchronized SortedSet<String> lasting(Set<String> disputed, Instant now) {
     since.keySet().retainAll(disputed);

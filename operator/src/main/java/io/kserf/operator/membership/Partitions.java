@@ -19,10 +19,11 @@ public final class Partitions {
   private Partitions() {}
 
   /**
-   * The agents by cluster, the largest first; of equal ones that with the first name.
+   * Groups the agents by cluster, largest first. Clusters of equal size are sorted by their first
+   * name.
    *
-   * @param agents names of all agents; one without a view in {@code views} is assigned by the views
-   *     of the others
+   * @param agents the names of all agents; an agent without a view is placed by the views of the
+   *     others
    */
   public static List<NavigableSet<String>> of(
       Collection<String> agents, Collection<AgentView> views) {
@@ -38,7 +39,7 @@ public final class Partitions {
     return List.copyOf(clusters);
   }
 
-  /** Makes one cluster of those that have an agent for which {@code belongs} holds. */
+  /** Merges all clusters that contain an agent for which {@code belongs} is true. */
   private static void unite(List<NavigableSet<String>> clusters, Predicate<String> belongs) {
     var united = new TreeSet<String>();
     clusters.removeIf(cluster -> cluster.stream().anyMatch(belongs) && united.addAll(cluster));

@@ -12,24 +12,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How far apart members are, as round trips estimated from their network coordinates. For each
- * member the distances to at most {@value #REFERENCE_MEMBERS} others are computed, the same for
- * all, so that the cost grows with the number of members only.
+ * Round-trip times between members, estimated from their network coordinates. Each member is
+ * compared with the same set of at most {@value #REFERENCE_MEMBERS} reference members, so that the
+ * cost grows only linearly.
  *
- * @param medians to the others, by member
- * @param spread over all these pairs; empty if there are none
+ * @param medians each member's median round-trip time to the references
+ * @param spread the percentiles over all these pairs; empty if there are none
  */
 public record RttEstimates(Map<String, Duration> medians, Optional<Spread> spread) {
-  /** To how many members distances are computed. */
   public static final int REFERENCE_MEMBERS = 64;
 
   private static final double P50 = 0.5;
   private static final double P99 = 0.99;
 
-  /**
-   * @param p50 half of the pairs are no further apart
-   * @param p99 99 of a hundred are no further apart
-   */
+  /** The median and the 99th percentile of the round-trip times. */
   public record Spread(Duration p50, Duration p99) {}
 
   public RttEstimates {
@@ -41,7 +37,8 @@ public record RttEstimates(Map<String, Duration> medians, Optional<Spread> sprea
   }
 
   /**
-   * Members whose coordinates have another number of dimensions than the first one's are left out.
+   * Computes the estimates. Members whose coordinates have a different dimensionality than the
+   * first member's are ignored.
    */
   public static RttEstimates between(Map<String, RpcCoordinate> coordinates) {
     var byMember = comparable(new TreeMap<>(coordinates));
@@ -82,7 +79,10 @@ public record RttEstimates(Map<String, Duration> medians, Optional<Spread> sprea
     return coordinates;
   }
 
-  /** Chosen evenly from all names, which often contain the location of a member. */
+  /**
+   * Picks references at even intervals from the sorted names, because names often contain a
+   * member's location.
+   */
   private static List<String> references(List<String> names) {
     if (names.size() <= REFERENCE_MEMBERS) {
       return names;
@@ -94,7 +94,7 @@ public record RttEstimates(Map<String, Duration> medians, Optional<Spread> sprea
     return references;
   }
 
-  /** Sorts them. */
+  /** Sorts the array in place. */
   private static Duration percentile(double share, long[] nanos) {
     Arrays.sort(nanos);
     return Duration.ofNanos(nanos[Math.max(0, (int) Math.ceil(share * nanos.length) - 1)]);

@@ -21,7 +21,7 @@ public final class TargetMatcher {
   }
 
   /**
-   * @throws IllegalArgumentException with a line that names the tag, if an expression is invalid
+   * @throws IllegalArgumentException if an expression is invalid; the message names the tag
    */
   public static TargetMatcher of(MemberSelector target) {
     return new TargetMatcher(
@@ -37,17 +37,17 @@ public final class TargetMatcher {
       return Pattern.compile(expression);
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException(
-          "the expression for tag %s is no regular expression: %s".formatted(tag, e.getMessage()),
+          "the expression for tag %s is not a valid regular expression: %s"
+              .formatted(tag, e.getMessage()),
           e);
     }
   }
 
-  /** A tag that the member does not have counts as an empty one, as in Serf. */
+  /** As in Serf, a tag that the member lacks counts as an empty string. */
   public boolean matches(ObservedMember member) {
     return matches(member.name(), member.tags());
   }
 
-  /** As {@link #matches(ObservedMember)}. */
   public boolean matches(String name, Map<String, String> memberTags) {
     return (nodes.isEmpty() || nodes.contains(name))
         && tags.entrySet().stream()

@@ -24,16 +24,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Orders the SerfEvents of one namespace and cluster: they are sent one after another, as they were
- * created. An event that is <i>stuck</i> for a reason of its own delays only later events of the
- * same name, and only until its deadline. So does an event that <i>may be repeated</i>. Triggers an
- * event when its turn has come. Thread-safe.
+ * Sends the SerfEvents of one namespace and cluster in creation order, and triggers each event when
+ * its turn comes. An event that is <i>stuck</i> for a reason of its own delays only later events of
+ * the same name, and only until its deadline. The same applies to an event that <i>may be
+ * repeated</i>. Thread-safe.
  */
 final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
     implements ResourceEventAware<SerfEvent> {
   /**
-   * The API server reports the time of creation in seconds. Within one second, the version that the
-   * operator saw first decides: versions of a kind increase, as Kubernetes guarantees since 1.35.
+   * Creation timestamps have a resolution of one second. Ties are broken by the resource version
+   * that the operator saw first. Kubernetes guarantees since 1.35 that the versions of a kind
+   * increase.
    */
   static final Comparator<SerfEvent> CREATION_ORDER =
       comparing((SerfEvent event) -> Instant.parse(event.getMetadata().getCreationTimestamp()))
@@ -43,7 +44,7 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
 
   private static final String BEHIND_SAME_NAME = "QueuedBehindSameName";
 
-  /** The reasons of an event that is stuck. */
+  /** The condition reasons that mark an event as stuck. */
   private static final Set<String> STUCK =
       Set.of(
           Payload.NOT_FOUND,
@@ -59,7 +60,7 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
   private final Set<String> failedEvents = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param events all of them, as the operator's watch has them
+   * @param events the informer's cache of all SerfEvents
    * @param isSent whether later events can no longer overtake an event, although its status is not
    *     final
    */
@@ -70,7 +71,7 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
     this.clock = clock;
   }
 
-  /** The problem that the event waits for; empty if it is its turn. */
+  /** Why the event has to wait for an earlier one; empty if it is this event's turn. */
   Optional<Problem> blockedBy(SerfEvent event) {
     failedEvents.remove(event.getMetadata().getUid());
     var earlier =
@@ -121,7 +122,7 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
         othersWaiting(event).filter(other -> isStuck(other) && haveSameName(other, event)));
   }
 
-  /** The event has this status now. */
+  /** Triggers the events that the new status of this event unblocks. */
   void onStatus(SerfEvent event, SerfEventStatus status) {
     if (isFinal(status) && !isFinal(EventStatusTransitions.statusOf(event))) {
       onSent(event);
@@ -130,7 +131,7 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
     }
   }
 
-  /** The event could not be reconciled, and is tried again later. */
+  /** Treats an event as stuck after its reconciliation has failed. */
   void onError(SerfEvent event) {
     if (failedEvents.add(event.getMetadata().getUid())) {
       triggerFirst(othersWaiting(event).filter(not(this::isStuck)));

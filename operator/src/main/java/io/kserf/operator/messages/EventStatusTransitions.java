@@ -23,7 +23,7 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
     return Objects.requireNonNullElse(event.getStatus(), SerfEventStatus.empty());
   }
 
-  /** Orders events that were created in the same second. It never changes. */
+  /** The resource version that orders events created in the same second. It never changes. */
   static String createdVersion(SerfEvent event) {
     return Optional.ofNullable(statusOf(event).createdVersion())
         .orElseGet(() -> Objects.requireNonNullElse(event.getMetadata().getResourceVersion(), ""));
@@ -55,7 +55,7 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
     return waiting(
         Problem.temporary(
             "ResponseLost",
-            "an agent was handed the event and its answer did not come, so it is sent again: "
+            "an agent received the event but did not respond, so the event will be sent again: "
                 + why));
   }
 

@@ -16,7 +16,6 @@ import io.kserf.api.v1alpha1.messages.SerfQuerySpec;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.agents.AgentSession;
-import io.kserf.operator.agents.NoMatchingMemberException;
 import io.kserf.operator.agents.NoReachableAgentException;
 import io.kserf.operator.agents.QueryProgress;
 import io.kserf.operator.agents.QueryRequest;
@@ -81,7 +80,7 @@ final class MessageSender<
   private static final Duration FIRST_RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final Duration LATER_RETRY_INTERVAL = Duration.ofSeconds(4);
 
-  /** How long pods have for a query without {@code spec.timeout}. */
+  /** How long pods have to answer a query without {@code spec.timeout}. */
   private static final Duration POD_QUERY_TIMEOUT = Duration.ofSeconds(10);
 
   /** The events with which the operator announces the state of nodes. */
@@ -95,7 +94,7 @@ final class MessageSender<
   private final Function<P, Optional<Problem>> blockerOf;
   private final Clock clock;
 
-  /** A message that can be sent, with all that sending needs. */
+  /** A validated message, together with everything that is needed to send it. */
   private record Outgoing(
       HandlerSync.Message message,
       Delivery.Plan plan,
@@ -112,8 +111,8 @@ final class MessageSender<
   }
 
   /**
-   * @param newObject makes an object of the kind
-   * @param blockerOf why a message that could be sent has to wait; empty if it need not
+   * @param newObject creates an empty object of the kind
+   * @param blockerOf returns why a valid message has to wait, if it does
    */
   MessageSender(
       AgentEventSource agents,
@@ -130,12 +129,12 @@ final class MessageSender<
     this.clock = clock;
   }
 
-  /** An event source, which the reconciler has to register. */
+  /** The event source that the reconciler must register. */
   SentMessages<P> sentMessages() {
     return sentMessages;
   }
 
-  /** When a message that has not been sent fails. */
+  /** The time at which an unsent message fails. */
   static Instant deadlineOf(CustomResource<? extends MessageSpec, ?> resource) {
     return createdAt(resource).plus(Durations.parse(resource.getSpec().deadline()));
   }
@@ -144,7 +143,7 @@ final class MessageSender<
     return Instant.parse(resource.getMetadata().getCreationTimestamp());
   }
 
-  /** Sends the message if that is possible and was not done yet, and returns its new status. */
+  /** Sends the message if it is unsent and can be sent, and returns its new status. */
   S advance(P resource, Context<P> context) {
     if (transitions(resource).isOver()) {
       return resource.getStatus();
@@ -163,7 +162,7 @@ final class MessageSender<
       return statusPatcher.deleteIfExpired(
           resource, transitions.expiry(resource.getSpec().ttlAfterFinished()), context);
     }
-    // The pause of a waiting message grows, because each check costs requests to the API server.
+    // The retry interval grows, because each check costs API server requests.
     var retry =
         clock.instant().isBefore(createdAt(resource).plus(FREQUENT_RETRIES_FOR))
             ? FIRST_RETRY_INTERVAL
@@ -279,7 +278,9 @@ final class MessageSender<
     }
   }
 
-  /** Admission checks the size of a payload in the spec, but not of one in another object. */
+  /**
+   * Admission checks the size of an inline payload, but not of a payload in a ConfigMap or Secret.
+   */
   private byte[] payloadOf(P resource, KubernetesClient client) {
     var spec = resource.getSpec();
     var payload = Payload.read(spec, resource.getMetadata().getNamespace(), client);
@@ -331,9 +332,9 @@ final class MessageSender<
     return Problem.temporary(
         StatusTransitions.NO_HANDLER,
         plan.hasHandlers()
-            ? "the SerfHandlers for %s select no ready pod on a target node: kubectl get serfhandlers shows why"
+            ? "the SerfHandlers for %s select no ready pod on a target node: their conditions show why"
                 .formatted(filter)
-            : "no working SerfHandler in this namespace has %s in spec.events: create one, or see kubectl get serfhandlers"
+            : "no working SerfHandler in this namespace has %s in spec.events: create one, or check the conditions of the existing ones"
                 .formatted(filter));
   }
 
@@ -455,7 +456,8 @@ final class MessageSender<
       sentMessages.end(resource);
       return transitions(resource)
           .unknownOutcome(
-              "the connection to agent %s ended".formatted(sent.receipt().orElseThrow().sentBy()));
+              "the connection to agent %s was lost"
+                  .formatted(sent.receipt().orElseThrow().sentBy()));
     }
     return transitions(resource).progress(progress);
   }

@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 
 /** The transitions of a SerfQuery's status. Pure. */
 final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
-  /** How often a query is sent if each agent goes away before the end. */
+  /** The maximum number of times that a query is sent if its agent is lost each time. */
   private static final int MAX_ATTEMPTS = 5;
 
   private static final int MAX_NAMES_LISTED = 20;
 
-  /** The bytes of all responses that a status holds. */
+  /** The maximum total size of the responses in a status. */
   private static final int MAX_RESPONSE_BYTES = 32 << 10;
 
   QueryStatusTransitions(SerfQuery query, Instant now) {
@@ -54,7 +54,7 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
         : Optional.of(
             Problem.permanent(
                 "ResponsesLost",
-                "the query was handed to agents %d times and each time its answers were lost: look at the conditions of the SerfCluster, and create a copy to ask again"
+                "the query was sent %d times and its answers were lost each time: check the conditions of the SerfCluster, and create a copy to try again"
                     .formatted(attempts)));
   }
 
@@ -76,7 +76,7 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
     return waiting(
         Problem.temporary(
             "ResponsesLost",
-            "an agent was handed the query and went away before its end, so it is asked again: "
+            "the agent was lost before the query finished, so the query will be sent again: "
                 + why));
   }
 
@@ -106,7 +106,7 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
         Stream.of(
                 progress.members().map(QueryStatusTransitions::summary),
                 progress.handlers().results().map(_ -> verdict.message()),
-                Optional.of("some responses were cut or left out").filter(_ -> isTruncated))
+                Optional.of("some responses were truncated or omitted").filter(_ -> isTruncated))
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; "));
     var conditions = conditions();

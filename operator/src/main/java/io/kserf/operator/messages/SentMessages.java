@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The messages of one kind that were sent, until their final status is written. An unreachable API
- * server therefore does not make the operator send a message twice. When a resource is deleted, the
+ * Remembers the sent messages of one kind until their final status is written, so that an API
+ * server outage does not make the operator send a message twice. When a resource is deleted, the
  * operator stops following its message.
  */
 final class SentMessages<P extends HasMetadata> extends TriggeringEventSource<SentMessages.Sent, P>
@@ -24,9 +24,9 @@ final class SentMessages<P extends HasMetadata> extends TriggeringEventSource<Se
   /**
    * A message that was sent.
    *
-   * @param receipt of the agent that gossips it; empty if it is not gossiped
+   * @param receipt the receipt of the agent that gossips the message; empty if it is not gossiped
    * @param query collects the responses of members; empty if they send none
-   * @param delivery to pods and scripts
+   * @param delivery the delivery to pods and scripts
    */
   record Sent(
       Instant sentAt,

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 @GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
 @ControllerConfiguration(name = "serfevent", fieldManager = ResourceNames.MANAGER)
 public final class SerfEventReconciler extends LeaderOnlyReconciler<SerfEvent> {
-  /** How long the next event waits for the agents at most. Gossip has reached them by then. */
+  /**
+   * The longest time that the next event waits for this one to reach the agents. Gossip has reached
+   * them by then.
+   */
   private static final Duration SPREAD_TIME = Duration.ofSeconds(3);
 
   private final Clock clock;

@@ -41,30 +41,30 @@ abstract sealed class StatusTransitions<S extends HasConditions>
     this.now = now;
   }
 
-  /** Whether nothing more will be done. */
+  /** Whether the status is final. */
   abstract boolean isOver();
 
-  /** Nothing was handed to an agent yet, because something is missing. */
+  /** The status of a message that cannot be handed to an agent yet. */
   abstract S waiting(Problem problem);
 
-  /** The message is handed to an agent next. */
+  /** The status to write just before the message is handed to an agent. */
   abstract S sending();
 
-  /** After {@link #sending}: the message may have been sent, and is sent again to be sure. */
+  /** The status of a message that may or may not have been sent, and will be sent again. */
   abstract S unknownOutcome(String why);
 
-  /** The message will never be sent, or be sent any further. */
+  /** The status of a message that the operator has given up on. */
   abstract S failed(Problem problem);
 
-  /** The responses so far, while they arrive and at the end. */
+  /** The status of a sent message, with the responses so far. */
   abstract S progress(SentMessages.Progress progress);
 
-  /** Why the message is waiting, as its status last said. */
+  /** The reason for waiting that the status last reported. */
   final Optional<String> lastProblem() {
     return previous.condition(Conditions.READY).map(Condition::message);
   }
 
-  /** When the object may be deleted; empty if it is not over, or is to be kept. */
+  /** When the object may be deleted; empty if it is unfinished or has no time to live. */
   final Optional<Instant> expiry(@Nullable String timeToLive) {
     if (!isOver() || timeToLive == null) {
       return Optional.empty();

@@ -19,10 +19,10 @@ public final class PermissionCheck {
   }
 
   /**
-   * The rights that the operator lacks, one line each.
+   * Returns the permissions that the operator lacks, one line each.
    *
-   * @param namespaces that the operator manages; empty for all
-   * @param leaseNamespace where the lease is; null if there is only one operator
+   * @param namespaces the namespaces that the operator manages; empty for all
+   * @param leaseNamespace the namespace of the Lease; null without leader election
    */
   public List<String> missing(List<String> namespaces, @Nullable String leaseNamespace) {
     var missing = new ArrayList<String>();

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All rights of the operator at the API server. deploy/base/rbac.yaml, deploy/namespaced/rbac.yaml
- * and deploy/healing/rbac.yaml are generated from them, tests run the operator with exactly these
- * rights, and an operator that lacks one reports it when it starts.
+ * All RBAC permissions of the operator. The roles in the manifests are generated from these rules,
+ * tests run the operator with exactly these permissions, and an operator that lacks one reports it
+ * at startup.
  */
 final class RbacRules {
   private static final String KSERF = "kserf.io";
@@ -29,7 +29,7 @@ final class RbacRules {
     return Stream.concat(list.stream(), Stream.of(more)).toList();
   }
 
-  /** In all namespaces whose resources the operator manages. */
+  /** The rules for every namespace whose resources the operator manages. */
   static List<RbacRule> inEachNamespace() {
     return List.of(
         new RbacRule(
@@ -40,7 +40,7 @@ final class RbacRules {
             USER_KINDS.stream().map(kind -> kind + "/status").toList(),
             "patch"),
         RbacRule.to(
-            "Delete events and queries when their ttlAfterFinished is over.",
+            "Delete events and queries when their ttlAfterFinished has passed.",
             KSERF,
             List.of("serfevents", "serfqueries"),
             "delete"),
@@ -90,7 +90,7 @@ final class RbacRules {
         RbacRule.to("Record Kubernetes Events.", "events.k8s.io", List.of("events"), "create"));
   }
 
-  /** As {@link #inEachNamespace}, but for what only some clusters need. */
+  /** Like {@link #inEachNamespace}, but for optional features. */
   static List<RbacRule> inEachNamespaceIfUsed() {
     return List.of(
         new RbacRule(
@@ -108,7 +108,7 @@ final class RbacRules {
             "delete"));
   }
 
-  /** What Kubernetes' role view gets in addition. */
+  /** The rules that are aggregated to the built-in view role. */
   static List<RbacRule> ofViewers() {
     return List.of(
         new RbacRule(
@@ -118,7 +118,10 @@ final class RbacRules {
             READ));
   }
 
-  /** What its role edit gets, which includes writing Secrets and DaemonSets, too. */
+  /**
+   * The rules that are aggregated to the built-in edit role, which can already write Secrets and
+   * DaemonSets.
+   */
   static List<RbacRule> ofEditors() {
     return List.of(
         RbacRule.to(
@@ -132,7 +135,7 @@ final class RbacRules {
             "deletecollection"));
   }
 
-  /** For cluster-scoped resources. */
+  /** The rules for cluster-scoped resources. */
   static List<RbacRule> clusterWide() {
     return List.of(
         new RbacRule("Read the labels, taints and addresses of nodes.", "", List.of("nodes"), READ),
@@ -159,7 +162,10 @@ final class RbacRules {
             "create"));
   }
 
-  /** To change nodes, for SerfHealingPolicies. Not every operator has these rights. */
+  /**
+   * The rules that let SerfHealingPolicies change nodes. They are installed only if healing is
+   * enabled.
+   */
   static List<RbacRule> healing() {
     return List.of(
         RbacRule.to(
@@ -175,7 +181,7 @@ final class RbacRules {
             "create"));
   }
 
-  /** For SerfHealingPolicies that have such a step; empty if {@link #healing} is enough. */
+  /** The additional rules for one step; empty if {@link #healing} is enough. */
   static List<RbacRule> healing(HealingStep.Action action) {
     return switch (action) {
       case HealingStep.Eviction _ -> healingByEviction();
@@ -195,7 +201,7 @@ final class RbacRules {
     };
   }
 
-  /** For SerfHealingPolicies with {@code markPodsNotReady}. */
+  /** The rules for SerfHealingPolicies with {@code markPodsNotReady}. */
   static List<RbacRule> podReadiness() {
     return List.of(
         RbacRule.to("markPodsNotReady: list the pods of a node.", "", List.of("pods"), "list"),
@@ -207,7 +213,8 @@ final class RbacRules {
   }
 
   /**
-   * Optional for {@code markPodsNotReady}. The operator's admission policy checks the last verb.
+   * Optional rules for {@code markPodsNotReady}. The operator's admission policy checks the verb
+   * {@code set-readiness}.
    */
   static List<RbacRule> endpointReadiness() {
     return List.of(
@@ -285,7 +292,7 @@ final class RbacRules {
             "list"));
   }
 
-  /** In {@link ResourceNames#NODE_LEASES}, for each SerfHealingPolicy. */
+  /** The rules in {@link ResourceNames#NODE_LEASES}, which every SerfHealingPolicy needs. */
   static List<RbacRule> kubeletLeases() {
     return List.of(
         new RbacRule(
@@ -295,7 +302,7 @@ final class RbacRules {
             READ));
   }
 
-  /** Where the operator itself runs. */
+  /** The rules for the namespace that the operator runs in. */
   static List<RbacRule> inOperatorNamespace() {
     return List.of(
         RbacRule.to(

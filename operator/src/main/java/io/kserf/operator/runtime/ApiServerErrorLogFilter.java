@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in one line that the API server is unreachable or refuses a request, without the stack trace
- * of the client's code. Errors of the operator itself keep their stack trace, but not the messages
- * of libraries that cite whole objects with the passwords in them.
+ * Logs API server errors in one line, without the client's stack trace. The operator's own errors
+ * keep their stack trace, but library messages are redacted, because they may quote whole objects
+ * that contain passwords.
  */
 @LoggingFilter(name = "outages")
 public final class ApiServerErrorLogFilter implements Filter {
@@ -63,7 +63,7 @@ public final class ApiServerErrorLogFilter implements Filter {
     return redacted;
   }
 
-  /** Is printed like the failure that it replaces. */
+  /** Prints like the exception that it replaces. */
   private static final class Trace extends Exception {
     private static final long serialVersionUID = 1L;
 

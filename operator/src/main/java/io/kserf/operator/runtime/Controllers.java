@@ -25,8 +25,8 @@ import java.util.function.Consumer;
  */
 public final class Controllers {
   /**
-   * These reconcilers also run in a standby, where they only connect to the agents and observe the
-   * nodes. So a new leader can heal at once.
+   * These reconcilers also run on a standby, where they only connect to the agents and observe the
+   * nodes, so that a new leader can heal immediately.
    */
   private static final Set<Class<?>> WARM = Set.of(SerfCluster.class, SerfHealingPolicy.class);
 
@@ -54,7 +54,7 @@ public final class Controllers {
     all.stream().filter(Controllers::isWarm).forEach(Controller::startEventProcessing);
   }
 
-  /** Reconciles all that has changed while this operator did not lead. */
+  /** Reconciles everything that changed while this operator was not the leader. */
   public void lead() {
     for (var controller : all) {
       if (isWarm(controller)) {
@@ -70,9 +70,9 @@ public final class Controllers {
   }
 
   /**
-   * Stops the watches, and waits a short time for reconciles that are under way.
+   * Stops the watches, and waits briefly for running reconciliations.
    *
-   * @return whether all of them have ended
+   * @return whether all reconciliations have finished
    */
   public boolean stop() {
     try {

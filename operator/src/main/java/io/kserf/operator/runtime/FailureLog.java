@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs why objects could not be reconciled, deletion and finalizers included. An object is tried
- * again until it succeeds; the same failure of it is logged every ten minutes at most. Thread-safe.
+ * Logs why objects could not be reconciled or finalized. An object is retried until it succeeds,
+ * but the same failure is logged at most every ten minutes. Thread-safe.
  */
 public final class FailureLog implements Metrics {
   private static final Logger LOG = LoggerFactory.getLogger(FailureLog.class);
@@ -46,7 +46,7 @@ public final class FailureLog implements Metrics {
     }
   }
 
-  /** The object itself is gone since it was read. */
+  /** Whether the object itself was deleted after it was read. */
   private static boolean isGone(HasMetadata object, Exception failure) {
     return failure instanceof KubernetesClientException refusal
         && refusal.getCode() == HttpURLConnection.HTTP_NOT_FOUND
@@ -54,7 +54,7 @@ public final class FailureLog implements Metrics {
         && object.getMetadata().getName().equals(refusal.getName());
   }
 
-  /** Whether this failure was not logged lately. If so, it counts as logged now. */
+  /** Returns true, and records the failure as logged, unless it was logged recently. */
   private boolean shouldLog(ResourceID id, String text) {
     var now = clock.instant();
     // Ports, versions and times differ from one attempt to the next.

@@ -9,7 +9,7 @@ import io.kserf.operator.leadership.LeaderElection;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads and writes the operators' Lease. Its requests also reveal connections that are dead. */
+/** Reads and writes the leader election Lease. Its requests also detect dead connections. */
 final class LeaseStore implements LeaderElection.Store {
   private final KubernetesClient client;
   private final String namespace;

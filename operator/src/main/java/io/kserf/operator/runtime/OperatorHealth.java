@@ -12,9 +12,9 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * The answers to probes. A process that answers is alive: an unreachable API server is no reason to
- * restart the operator. The operator is started once its watches run, and ready while it also
- * reaches the API server, whether it leads or stands by.
+ * The health checks. The operator is alive whenever it responds, because an unreachable API server
+ * is no reason to restart it. It is started once its watches run, and ready while it also reaches
+ * the API server, whether it is the leader or a standby.
  */
 final class OperatorHealth {
   @Produces

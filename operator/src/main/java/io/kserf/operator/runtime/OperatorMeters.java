@@ -36,7 +36,10 @@ final class OperatorMeters implements Metrics {
     }
   }
 
-  /** Makes both counters at once: Prometheus sees no increase if the first value of one is 1. */
+  /**
+   * Registers both timers together, because Prometheus sees no increase in a counter whose first
+   * value is 1.
+   */
   @Override
   public <T> T timeControllerExecution(ControllerExecution<T> execution) throws Exception {
     var done = reconciliations(execution.controllerName(), "done");

@@ -79,8 +79,8 @@ final class OperatorProducers {
   }
 
   /**
-   * As the extension makes it, but without a shutdown hook: {@link Startup} stops the operator in
-   * order.
+   * Creates the operator like the Quarkus extension does, but without a shutdown hook, because
+   * {@link Startup} stops it in the right order.
    */
   @Produces
   @ApplicationScoped

@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the operator once the API server answers and has the custom resources, and lets it act
- * while it leads. Until then the process keeps running, logs what it waits for, and is not ready.
+ * Starts the operator once the API server answers and has the CRDs, and lets it act while it is the
+ * leader. Until then the process keeps running, logs what it is waiting for, and is not ready.
  */
 @Singleton
 final class Startup {
@@ -86,7 +86,7 @@ final class Startup {
       thread.interrupt();
       return;
     }
-    thread.join(); // A renewal that is under way would conflict with the release.
+    thread.join(); // A renewal in progress would conflict with the release.
     if (controllers.stop()) {
       election.ifPresent(LeaderElection::release);
     } else {
@@ -116,7 +116,7 @@ final class Startup {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      // Kubernetes restarts the process, which would do nothing otherwise.
+      // The process would otherwise sit idle. After it exits, Kubernetes restarts it.
       LOG.error("the operator cannot run", e);
       Quarkus.asyncExit(1);
     }
@@ -128,7 +128,7 @@ final class Startup {
     do {
       var role = election.poll();
       if (role == LeaderElection.Role.DEPOSED) {
-        // At once: unfinished work must not overlap with that of the next leader.
+        // Halt immediately, because unfinished work must not overlap with the next leader's.
         Runtime.getRuntime().halt(1);
       }
       if (role == LeaderElection.Role.LEADER && !wasLeading) {
@@ -139,8 +139,8 @@ final class Startup {
   }
 
   /**
-   * The first request for a kind makes the API server prepare for it. Until then, informers would
-   * be refused, and would log warnings.
+   * The first request for a kind makes the API server initialize its storage. Until that has
+   * finished, informers would be rejected and would log warnings.
    */
   private void list(Class<? extends HasMetadata> kind) {
     var limitOne = new ListOptionsBuilder().withLimit(1L).build();

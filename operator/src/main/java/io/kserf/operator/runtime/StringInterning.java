@@ -11,8 +11,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores equal short strings of Kubernetes objects once. Thousands of nodes have the same label
- * values, and each node's name is in its pod, its Lease and the member slices as well.
+ * Interns short strings in Kubernetes objects. Thousands of nodes have the same label values, and
+ * each node's name also appears in its pod, its Lease and the member slices.
  */
 @Singleton
 final class StringInterning implements KubernetesClientObjectMapperCustomizer {

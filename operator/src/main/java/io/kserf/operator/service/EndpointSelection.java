@@ -35,7 +35,7 @@ public record EndpointSelection(
 
   private static final int MAX_PORT = 65_535;
 
-  /** The syntax of a label's value, as a zone is one. */
+  /** The syntax of a label value, which a zone must follow. */
   private static final Pattern ZONE =
       Pattern.compile("[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?");
 
@@ -83,8 +83,8 @@ public record EndpointSelection(
         var endpoint = endpointOf(member, isLeaving);
         var endpoints =
             groups.computeIfAbsent(sliceKey(spec, member, endpoint), _ -> new TreeMap<>());
-        // Of two members at one address, the first one by name is the endpoint; but one that stays
-        // has priority over one that leaves.
+        // If two members share an address, the first by name becomes the endpoint, unless it is
+        // leaving.
         endpoints.merge(
             endpoint.address(), endpoint, (first, next) -> first.leaving() ? next : first);
         ready += isLeaving ? 0 : 1;
@@ -121,13 +121,13 @@ public record EndpointSelection(
     try {
       address = InetAddress.ofLiteral(host);
     } catch (IllegalArgumentException e) {
-      throw unusable("its address %s is no IP address".formatted(memberAddress));
+      throw unusable("its address %s is not an IP address".formatted(memberAddress));
     }
     if (address.isLoopbackAddress()
         || address.isLinkLocalAddress()
         || address.isAnyLocalAddress()
         || address.isMulticastAddress()) {
-      throw unusable("Kubernetes takes no endpoints at %s".formatted(host));
+      throw unusable("Kubernetes does not accept endpoints at %s".formatted(host));
     }
     boolean external = Boolean.TRUE.equals(member.external());
     return new MemberEndpoint(
@@ -155,9 +155,10 @@ public record EndpointSelection(
         return number;
       }
     } catch (NumberFormatException e) {
-      // Reported below.
+      // The exception below reports the invalid tag.
     }
-    throw unusable("its tag %s is no port: %s".formatted(port.portFromTag(), shortened(tag.get())));
+    throw unusable(
+        "its tag %s is not a port number: %s".formatted(port.portFromTag(), shortened(tag.get())));
   }
 
   private static String shortened(String text) {

@@ -20,16 +20,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The EndpointSlices of a SerfService as they should be. Pure. */
+/** Computes the desired EndpointSlices of a SerfService. Pure. */
 final class EndpointSlices {
-  /** As many as Kubernetes' own controller puts into one. */
+  /** The same slice size as the Kubernetes EndpointSlice controller uses. */
   static final int CAPACITY = 100;
 
   static final String SERVICE_LABEL = "kubernetes.io/service-name";
   static final String MANAGED_BY_LABEL = "endpointslice.kubernetes.io/managed-by";
   static final String MANAGED_BY = "kserf.io";
 
-  /** Longer parts of names are cut. */
+  /** The address type and ports in a slice's name are truncated to this length. */
   private static final int MAX_LABEL_LENGTH = 100;
 
   private final SerfService service;
@@ -44,11 +44,7 @@ final class EndpointSlices {
     hasZoneHints = selection.knowsAllZones();
   }
 
-  /**
-   * All of them, by name. A slice that would be empty is left out.
-   *
-   * @param existing the slices as they are
-   */
+  /** Returns the desired slices by name, without empty ones. */
   SortedMap<String, EndpointSlice> desired(Collection<EndpointSlice> existing) {
     var existingByPrefix = new TreeMap<String, Map<Integer, List<Endpoint>>>();
     for (var slice : existing) {
@@ -148,13 +144,14 @@ final class EndpointSlices {
   }
 
   /**
-   * What endpoints of one EndpointSlice have in common.
+   * What the endpoints of one EndpointSlice have in common.
    *
-   * @param ports one for each port of the spec, in its order
+   * @param addressType {@code IPv4} or {@code IPv6}
+   * @param ports one port number for each port of the spec, in the same order
    */
   public record EndpointSliceKey(String addressType, List<Integer> ports) {
 
-    /** As a part of a slice's name: {@code ipv4-8080-9090}. */
+    /** This key as part of a slice's name, such as {@code ipv4-8080-9090}. */
     public String label() {
       return addressType.toLowerCase(Locale.ROOT)
           + ports.stream().map(port -> "-" + port).collect(Collectors.joining());

@@ -42,10 +42,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a Service's EndpointSlices equal to the members that are alive and match. It reads the
- * members from the SerfMemberSlices, so that it continues from there after a restart. If nothing is
- * known (the cluster is gone), endpoints stay as they are. If the cluster does not allow the
- * namespace, they are removed.
+ * Keeps a Service's EndpointSlices in sync with the alive members that match. It reads the members
+ * from the SerfMemberSlices, so that it can continue after a restart. If the SerfCluster is gone,
+ * the endpoints are left as they are. If the SerfCluster does not allow the namespace, they are
+ * removed.
  */
 @Singleton
 @GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class SerfServiceReconciler extends LeaderOnlyReconciler<SerfService> {
   private static final Duration RESYNC = Duration.ofSeconds(30);
 
-  /** The cause may be removed in a place that is not watched. */
+  /** A problem may be fixed in an object that is not watched. */
   private static final Duration RETRY_WHEN_NOT_READY = Duration.ofSeconds(3);
 
   private final Clock clock;
@@ -125,7 +125,7 @@ public final class SerfServiceReconciler extends LeaderOnlyReconciler<SerfServic
         .collect(Collectors.toSet());
   }
 
-  /** Writes what differs, and nothing else. */
+  /** Writes only the slices that differ. */
   private static void writeSlices(
       SerfService service,
       String serviceName,
@@ -170,7 +170,7 @@ public final class SerfServiceReconciler extends LeaderOnlyReconciler<SerfServic
     return sources;
   }
 
-  /** The members of a cluster concern every SerfService that refers to it. */
+  /** A change of a cluster's members triggers every SerfService that refers to the cluster. */
   private static List<InformerEventSource<SerfMemberSlice, SerfService>> members(
       EventSourceContext<SerfService> context) {
     return OwnedObjectWatches.sources(
@@ -180,7 +180,7 @@ public final class SerfServiceReconciler extends LeaderOnlyReconciler<SerfServic
         context);
   }
 
-  /** Their status lists the drained nodes. */
+  /** Watches the policies, because their status lists the drained nodes. */
   private static InformerEventSource<SerfHealingPolicy, SerfService> policies(
       EventSourceContext<SerfService> context) {
     return new InformerEventSource<>(

@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Service of a SerfService: created if there is none. A Service of another owner is never
+ * Creates the Service of a SerfService if it does not exist. A Service with another owner is never
  * changed.
  */
 final class ServiceObject {
   /**
-   * Both IP families, if the cluster has them: members at IPv6 addresses are reached only through
-   * an IPv6 address of the Service.
+   * Requests both IP families if the cluster has them, because members with IPv6 addresses are
+   * reachable only through an IPv6 Service address.
    */
   private static final String BOTH_FAMILIES = "PreferDualStack";
 

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the status of a SerfService. Pure. */
+/** Computes the status of a SerfService. Pure. */
 final class ServiceStatusFactory {
   private static final String NO_MATCHING_MEMBER = "NoMatchingMember";
   private static final int MAX_NAMES_LISTED = 10;
@@ -26,7 +26,7 @@ final class ServiceStatusFactory {
     this.now = now;
   }
 
-  /** Whether the endpoints may not be what they should be. */
+  /** Whether the endpoints may be out of date. */
   static boolean hasProblem(SerfServiceStatus status) {
     return status
         .condition(Conditions.READY)
@@ -34,26 +34,26 @@ final class ServiceStatusFactory {
         .isPresent();
   }
 
-  /** Endpoints were left as they are. */
+  /** The status after a problem that left the endpoints unchanged. */
   SerfServiceStatus failed(Problem problem) {
     return new SerfServiceStatus(
         generation, serviceName, previous.endpoints(), conditions().setNotReady(problem).list());
   }
 
-  /** All endpoints were removed. */
+  /** The status after all endpoints were removed. */
   SerfServiceStatus withdrawn(Problem problem) {
     return new SerfServiceStatus(
         generation, serviceName, null, conditions().setNotReady(problem).list());
   }
 
-  /** Endpoints are what they should be. */
+  /** The status after the endpoints were brought up to date. */
   SerfServiceStatus published(EndpointSelection selection) {
     var endpoints =
         new SerfServiceStatus.Endpoints(
             selection.ready(), selection.leaving(), selection.unusable().size());
     var message =
         "%d members are endpoints of Service %s".formatted(selection.ready(), serviceName)
-            + (selection.leaving() > 0 ? ", %d leave".formatted(selection.leaving()) : "")
+            + (selection.leaving() > 0 ? ", %d are leaving".formatted(selection.leaving()) : "")
             + describeUnusable(selection);
     var conditions =
         selection.ready() > 0
@@ -71,7 +71,7 @@ final class ServiceStatusFactory {
         selection.unusable().entrySet().stream()
             .map(member -> "%s: %s".formatted(member.getKey(), member.getValue()))
             .toList();
-    return "; %d cannot be: %s"
+    return "; %d cannot be endpoints: %s"
         .formatted(reasons.size(), Listing.ofFirst(MAX_NAMES_LISTED, reasons, "; "));
   }
 

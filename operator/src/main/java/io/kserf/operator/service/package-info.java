@@ -1,6 +1,7 @@
 /**
- * SerfServices: members of a cluster as endpoints of a Service. Which endpoints there are is pure
- * ({@code EndpointSelection}, {@code EndpointSlices}); the reconciler writes what differs.
+ * SerfServices, which publish the members of a cluster as the endpoints of a Service. {@code
+ * EndpointSelection} and {@code EndpointSlices} compute the endpoints without side effects, and the
+ * reconciler writes the differences.
  */
 @NullMarked
 package io.kserf.operator.service;

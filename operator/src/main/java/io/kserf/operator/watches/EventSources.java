@@ -18,12 +18,14 @@ import java.util.Set;
 
 /** Watches of objects that the operator does not own: nodes, and the agents' pods. */
 public final class EventSources {
-  /** The page size of lists: thousands of objects at once do not fit into memory. */
+  /**
+   * The page size for lists, because thousands of untrimmed objects do not fit into memory at once.
+   */
   public static final long PAGE_SIZE = 250;
 
   private EventSources() {}
 
-  /** Heartbeats trigger nothing. */
+  /** Watches the nodes. Heartbeats do not trigger a reconciliation. */
   public static EventSource<Node, SerfCluster> nodeSource(
       NodeWatch nodes, EventSourceContext<SerfCluster> context) {
     return nodes.eventSource(EventSources::isRelevantChange, context);
@@ -35,12 +37,15 @@ public final class EventSources {
         Pod.class, TrimmedItemStore::ofAgentPods, EventSources::clusterOf, context);
   }
 
-  /** Every node there is. */
+  /** All nodes of the Kubernetes cluster. */
   public static List<ClusterNode> nodes(NodeWatch nodes) {
     return nodes.list().stream().map(TrimmedItemStore::clusterNode).toList();
   }
 
-  /** The pods of a cluster's agents; not as a set, for which thousands of pods would be hashed. */
+  /**
+   * The pods of a cluster's agents. The SDK would return a set, which means hashing thousands of
+   * pods.
+   */
   public static List<AgentPod> pods(SerfCluster cluster, Context<SerfCluster> context) {
     var itself = Set.of(ResourceID.fromResource(cluster));
     return OwnedObjectWatches.list(
@@ -52,15 +57,15 @@ public final class EventSources {
         .toList();
   }
 
-  /** The watch of a type without a namespace. */
+  /** The informer of a cluster-scoped type. */
   public static <R extends HasMetadata, P extends HasMetadata> InformerEventSource<R, P> of(
       Class<R> type, Context<P> context) {
     return (InformerEventSource<R, P>) context.eventSourceRetriever().getEventSourceFor(type);
   }
 
   /**
-   * Whether an object was deleted while it is reconciled. Event sources have already been notified,
-   * so the caller must close whatever it opens for the object afterwards.
+   * Whether an object was deleted during its reconciliation. Event sources have already been
+   * notified, so the caller must close anything that it has opened for the object since.
    */
   public static <P extends HasMetadata> boolean isDeleted(P object, Context<P> context) {
     return context

@@ -31,7 +31,7 @@ public final class NodeWatch {
   private record Started(SharedIndexInformer<Node> informer, CompletionStage<Void> listed) {}
 
   /**
-   * @param store from {@link TrimmedItemStore#ofNodes}
+   * @param store the result of {@link TrimmedItemStore#ofNodes}
    */
   public NodeWatch(TrimmedItemStore<Node> store) {
     this.store = store;
@@ -67,7 +67,7 @@ public final class NodeWatch {
               .withLimit(EventSources.PAGE_SIZE)
               .runnableInformer(0)
               .itemStore(store)
-              .exceptionHandler((_, _) -> true); // It tries again, with pauses.
+              .exceptionHandler((_, _) -> true); // The informer retries with backoff.
       started = new Started(informer, informer.start());
     }
     return started;

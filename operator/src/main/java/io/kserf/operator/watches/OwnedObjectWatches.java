@@ -16,11 +16,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Watches the objects of one type that have the operator's label, and keeps them trimmed.
+ * Watches the objects of one type that have the operator's label, and stores them trimmed.
  *
- * <p>An operator of several namespaces has one event source for each. A single source would give
- * its store to the informers of all namespaces, and each would delete the objects of the others
- * (findings/josdk-shared-item-store.sh).
+ * <p>An operator that watches several namespaces has one event source for each. A single source
+ * would share its store among the informers of all namespaces, and each informer would delete the
+ * objects of the others (findings/josdk-shared-item-store.sh).
  */
 public final class OwnedObjectWatches {
   private OwnedObjectWatches() {}
@@ -37,7 +37,7 @@ public final class OwnedObjectWatches {
   }
 
   /**
-   * @param namespaces their names, or {@link Constants#WATCH_ALL_NAMESPACE_SET}
+   * @param namespaces the names of the namespaces, or {@link Constants#WATCH_ALL_NAMESPACE_SET}
    */
   public static <R extends HasMetadata, P extends HasMetadata>
       List<InformerEventSource<R, P>> sources(
@@ -72,7 +72,8 @@ public final class OwnedObjectWatches {
   }
 
   /**
-   * Writes an object by server-side apply. The watch has it at once, and triggers nothing for it.
+   * Writes an object by server-side apply. The cache has the result immediately, and the write
+   * triggers no reconciliation.
    */
   public static <R extends HasMetadata, P extends HasMetadata> void apply(
       Class<R> type, R object, Context<P> context) {
@@ -90,7 +91,7 @@ public final class OwnedObjectWatches {
         .findFirst();
   }
 
-  /** As the readiness probe shows it if the watch fails. */
+  /** The name that the readiness probe shows if the watch fails. */
   private static String name(Class<?> type, String namespace) {
     var plural = HasMetadata.getPlural(type);
     return namespace.equals(Constants.WATCH_ALL_NAMESPACES) ? plural : plural + "." + namespace;

@@ -18,10 +18,10 @@ import java.util.Optional;
 
 /** Finds the SerfCluster that another resource refers to, and its members. */
 public final class SerfClusterLookup {
-  /** The condition's reason if there is none. */
+  /** The condition reason if the SerfCluster does not exist. */
   public static final String NOT_FOUND = "ClusterNotFound";
 
-  /** The condition's reason if it does not allow the namespace of the resource. */
+  /** The condition reason if the SerfCluster does not allow the namespace of the resource. */
   public static final String NOT_ALLOWED = "NamespaceNotAllowed";
 
   private SerfClusterLookup() {}
@@ -71,7 +71,7 @@ public final class SerfClusterLookup {
     };
   }
 
-  /** Reads from the API server, as a watch may be a moment late. */
+  /** Reads from the API server, because a watch may lag. */
   public static Optional<SerfCluster> find(String namespace, String name, KubernetesClient client) {
     return Optional.ofNullable(
         client.resources(SerfCluster.class).inNamespace(namespace).withName(name).get());
@@ -81,14 +81,14 @@ public final class SerfClusterLookup {
   public static Problem notFound(String namespace, String name) {
     return Problem.temporary(
         NOT_FOUND,
-        "there is no SerfCluster %s in namespace %s: if it is in another namespace, set spec.clusterRef.namespace (kubectl get serfclusters --all-namespaces lists them)"
+        "there is no SerfCluster %s in namespace %s: if it is in another namespace, set spec.clusterRef.namespace"
             .formatted(name, namespace));
   }
 
   /**
-   * The problem of a resource that needs agents; empty unless its SerfCluster is an external one.
+   * The problem of a resource that needs agents but refers to an external cluster.
    *
-   * @param task for which agents are needed, and what to do
+   * @param task what the agents are needed for, followed by the remedy
    */
   public static Optional<Problem> withoutAgents(SerfCluster cluster, String task) {
     return cluster.getSpec().external() == null
@@ -96,7 +96,7 @@ public final class SerfClusterLookup {
         : Optional.of(
             Problem.permanent(
                 "ExternalCluster",
-                "SerfCluster %s has spec.external, and so no agents that could %s"
+                "SerfCluster %s has spec.external, so it has no agents that could %s"
                     .formatted(cluster.getMetadata().getName(), task)));
   }
 
@@ -109,12 +109,12 @@ public final class SerfClusterLookup {
         .toList();
   }
 
-  /** The SerfCluster whose members a slice has. */
+  /** The SerfCluster that a slice belongs to. */
   public static NamespacedClusterRef clusterOf(SerfMemberSlice slice) {
     return new NamespacedClusterRef(slice.getMetadata().getNamespace(), nameIn(slice));
   }
 
-  /** As above, its name. */
+  /** The name of the SerfCluster that a slice belongs to. */
   public static String nameIn(SerfMemberSlice slice) {
     return slice.getMetadata().getLabels().getOrDefault(SerfMemberSlice.CLUSTER_LABEL, "");
   }

@@ -25,13 +25,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps only what the operator uses of watched objects: thousands of full nodes and pods would fill
- * its memory. An object from here must not be written back.
+ * Stores only the fields of watched objects that the operator uses, because thousands of complete
+ * nodes and pods would exhaust its memory. An object from this store must not be written back.
  *
- * <p>Objects are changed in place, as the informer passes the same object to its event handlers.
+ * <p>Objects are trimmed in place, because the informer passes the same object to its event
+ * handlers.
  */
 public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<R> {
-  /** Of the annotations that the operator reads. Subdomains match, too: healing.kserf.io/. */
+  /**
+   * The domain of the annotations that the operator reads. Subdomains such as healing.kserf.io/
+   * also match.
+   */
   private static final String ANNOTATION_DOMAIN = "kserf.io/";
 
   /** The additional property that holds a record with the essentials of spec and status. */
@@ -167,7 +171,7 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
         });
   }
 
-  /** Keeps the labels and annotations with these names, and neither owners nor finalizers. */
+  /** Keeps only the matching labels and annotations, and drops owners and finalizers. */
   private static void keepMetadata(
       HasMetadata object, Predicate<String> labels, Predicate<String> annotations) {
     var metadata = object.getMetadata();

@@ -71,7 +71,7 @@ class KeyringClientTest {
 
     awaitThat(() -> client().observation().lastFailure().isPresent());
     assertThat(client().observation().lastFailure().orElseThrow().result().errorSummary())
-        .isEqualTo("a says: no room");
+        .isEqualTo("a reports: no room");
   }
 
   @Test

@@ -137,7 +137,7 @@ class KeyringPlanTest {
             outcome(new KeyOperation(KeyOperation.Type.INSTALL, NEW), Map.of("c", "no room")));
     now = now.plus(STEP_TIMEOUT);
 
-    assertThat(plan().event().orElseThrow().text()).contains("c says: no room");
+    assertThat(plan().event().orElseThrow().text()).contains("c reports: no room");
     assertThat(plan().event().orElseThrow().text()).doesNotContain(OLD, NEW);
     write();
     assertThat(plan().phase()).isEqualTo(Phase.ROLLING_BACK);
@@ -155,7 +155,7 @@ class KeyringPlanTest {
     write();
     assertThat(plan().synced()).isEqualTo(Condition.Status.FALSE);
     assertThat(plan().reason()).isEqualTo("RolledBack");
-    assertThat(plan().message()).contains("c says: no room");
+    assertThat(plan().message()).contains("c reports: no room");
   }
 
   @Test

@@ -59,8 +59,7 @@ class MigrationPlanTest {
     confirmed = Map.of("a", now, "b", NOON);
     assertThat(plan().orElseThrow().message())
         .isEqualTo(
-            "1 of 2 agents have confirmed that they accept both encrypted and clear gossip, and"
-                + " send it in clear; waiting for b");
+            "1 of 2 agents have confirmed that they accept both encrypted and unencrypted gossip, and send it unencrypted; waiting for b");
 
     confirmed = Map.of("a", now, "b", now);
     write();
@@ -119,13 +118,13 @@ class MigrationPlanTest {
     write();
     now = now.plus(MOUNT_DELAY);
     confirmed = Map.of("a", now);
-    refusals = List.of("b says: Unsupported command");
+    refusals = List.of("b reports: Unsupported command");
 
     var plan = plan().orElseThrow();
     assertThat(plan.sendToAgents()).isTrue();
     assertThat(plan.reason()).isEqualTo("AgentsCannotFollow");
     assertThat(plan.message())
-        .contains("1 of 2", "b says: Unsupported command", "encryption.mode may be set back");
+        .contains("1 of 2", "b reports: Unsupported command", "encryption.mode may be set back");
   }
 
   @Test

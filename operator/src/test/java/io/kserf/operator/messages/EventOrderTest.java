@@ -35,6 +35,7 @@ class EventOrderTest {
   EventOrderTest() {
     eventOrder.setEventHandler(
         raised -> reconciled.add(raised.getRelatedCustomResourceID().getName()));
+    eventOrder.start();
   }
 
   @Test

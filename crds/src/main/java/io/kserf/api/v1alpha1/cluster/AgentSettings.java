@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 @RecordBuilder
 public record AgentSettings(
     @JsonPropertyDescription(
-            "Container image of the agent. The image of the operator's own release if not set.")
+            "Container image of the agent. Defaults to the image of the operator's release.")
         @Size(min = 1, max = 512)
         @ValidationRule(
             value = "!self.matches('[[:space:]]')",
             message =
-                "agent.image has blanks: an image is like registry.example.com/kserf-agent:1.0")
+                "agent.image must not contain spaces: an example of an image is registry.example.com/kserf-agent:1.0")
         @Nullable String image,
-    @JsonPropertyDescription("Secrets for pulling that image. None if not set.") @Size(max = 8)
+    @JsonPropertyDescription("Secrets for pulling the agent image.") @Size(max = 8)
         List<SecretRef> imagePullSecrets,
     @JsonPropertyDescription(
             "Compute resources of the agent's container. Default: requests of 50m CPU and"
@@ -36,18 +36,18 @@ public record AgentSettings(
             {"requests": {"cpu": "50m", "memory": "128Mi"}, "limits": {"memory": "256Mi"}}""")
         Resources resources,
     @JsonPropertyDescription(
-            "Priority class of the agent's pods. Use a high one: if an agent is evicted"
-                + " or cannot be scheduled, its node looks failed. Default:"
-                + " system-node-critical.")
+            "Priority class of the agent's pods. Use a high priority: if an agent is evicted or"
+                + " cannot be scheduled, its node looks failed. Default: system-node-critical.")
         @Default("system-node-critical")
         @Size(max = 253)
         String priorityClassName,
-    @JsonPropertyDescription("How much the agents log. Default: INFO.") @Default("INFO")
+    @JsonPropertyDescription("The log level of the agents. Default: INFO.") @Default("INFO")
         LogLevel logLevel,
     @JsonPropertyDescription(
-            "Scripts that every agent runs on events, as for serf agent's flag"
-                + " -event-handler: SCRIPT or FILTER=SCRIPT, such as user:deploy=/opt/deploy.sh."
-                + " They run in the agent's container and need /bin/sh, which the stock image does not have: set agent.image to an image of your own, or use a SerfHandler. None if not set.")
+            "Scripts that every agent runs on events, in the syntax of serf agent's"
+                + " -event-handler flag: SCRIPT or FILTER=SCRIPT, such as user:deploy=/opt/deploy.sh."
+                + " They run in the agent's container and need /bin/sh, which the stock image does"
+                + " not have: set agent.image to an image of your own, or use a SerfHandler.")
         @Size(max = 32)
         List<@Size(min = 1, max = 1024) String> handlers,
     @JsonPropertyDescription("How agents are replaced when their image or settings change.")
@@ -55,8 +55,8 @@ public record AgentSettings(
         AgentUpdate update,
     @JsonPropertyDescription(
             "The issuer of the operator's and the agents' certificates. If not set, the"
-                + " operator issues them itself, with a certificate authority for this"
-                + " SerfCluster only.")
+                + " operator issues them itself, with a certificate authority that is specific to"
+                + " this SerfCluster.")
         @Nullable AgentTls tls) {
 
   public static final AgentSettings DEFAULT =

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 
-/** Certificates of agents and operator that another authority issues. */
+/** Selects an external issuer for the certificates of the agents and the operator. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AgentTls(
     @JsonPropertyDescription(

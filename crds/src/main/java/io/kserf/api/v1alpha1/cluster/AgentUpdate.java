@@ -10,14 +10,14 @@ import io.kserf.api.v1alpha1.common.CelRules;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Objects;
 
-/** How agents are replaced when their image or settings change: zone after zone. */
+/** How agents are replaced, one zone at a time, when their image or settings change. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
 public record AgentUpdate(
     @JsonPropertyDescription(
             "How many agents the operator may replace at the same time: a number, or a"
-                + " percentage of all agents, rounded up. They are always in one zone (the"
-                + " node's label topology.kubernetes.io/zone). Default: 10%.")
+                + " percentage of all agents, rounded up. These agents are always in the same zone"
+                + " (node label topology.kubernetes.io/zone). Default: 10%.")
         @Default("10%")
         @ValidationRule(
             value =
@@ -25,9 +25,9 @@ public record AgentUpdate(
             message = "update.maxUnavailable takes a number from 1, or a percentage such as 10%")
         IntOrString maxUnavailable,
     @JsonPropertyDescription(
-            "How long a replaced agent may take until it is ready and alive in the"
-                + " cluster. After that, condition Degraded names its node. The update continues"
-                + " when the agent is back or the settings change. Default: 5m.")
+            "How long a replaced agent may take to become ready and alive in the cluster. After"
+                + " that, the Degraded condition names its node. The update continues when the agent"
+                + " is back or the settings change. Default: 5m.")
         @Default("5m")
         @Size(max = 18)
         @ValidationRule(

@@ -11,7 +11,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Who keeps the keys that gossip is encrypted with. */
+/** The source of the keys that encrypt gossip. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = "self.mode != 'Secret' || has(self.secretRef)",
@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "self.mode == 'Secret' || !has(self.secretRef)",
     message =
-        "encryption.secretRef goes with mode Secret only: set encryption.mode to Secret, or leave"
-            + " secretRef out")
+        "encryption.secretRef requires mode Secret: set encryption.mode to Secret, or"
+            + " remove secretRef")
 @ValidationRule(
     value = "self.mode == 'Managed' || !has(self.rotation)",
     message =
-        "encryption.rotation goes with mode Managed only, where the operator makes the keys: leave it"
-            + " out, and with mode Secret edit the Secret to rotate")
+        "encryption.rotation requires mode Managed, in which the operator generates the"
+            + " keys: remove it; in mode Secret, edit the Secret to rotate the keys")
 @ValidationRule(
     value = "self.mode != 'Disabled' || (has(self.allowUnencrypted) && self.allowUnencrypted)",
     message =
@@ -38,24 +38,24 @@ import org.jspecify.annotations.Nullable;
 @RecordBuilder
 public record Encryption(
     @JsonPropertyDescription(
-            "Managed: the operator makes the keys and keeps them in a Secret. Secret: the"
-                + " keys come from secretRef. Disabled: gossip is sent in clear, see"
-                + " allowUnencrypted. You can change the mode without a restart of agents, but"
-                + " members outside Kubernetes must leave during a change from or to Disabled:"
-                + " see status.encryption and condition KeyringSynced. Default: Managed.")
+            "Managed: the operator generates the keys and stores them in a Secret. Secret: the"
+                + " keys come from secretRef. Disabled: gossip is not encrypted; see"
+                + " allowUnencrypted. You can change the mode without restarting the agents, but"
+                + " members outside Kubernetes must leave during a change from or to Disabled: see"
+                + " status.encryption and the KeyringSynced condition. Default: Managed.")
         @Default("Managed")
         Mode mode,
     @JsonPropertyDescription(
             "For mode Secret: the Secret whose key keyring.json is a JSON list of up to 8"
-                + " base64 keys of 16, 24 or 32 bytes, the primary key first. To change the"
-                + " keys, edit this list: the operator installs the new keys, makes all members"
-                + " use the primary one, and removes the old ones. Condition KeyringSynced shows"
-                + " the progress.")
+                + " base64 keys of 16, 24 or 32 bytes, the primary key first. To change the keys,"
+                + " edit this list: the operator installs the new keys, makes all members use the"
+                + " primary one, and removes the old ones. The KeyringSynced condition shows the"
+                + " progress.")
         @Nullable SecretRef secretRef,
     @JsonPropertyDescription(
-            "For mode Managed: how often the operator changes the key. Never if not set."
-                + " To change it now, set the annotation kserf.io/rotate-keys of the SerfCluster"
-                + " to a new value.")
+            "For mode Managed: how often the operator rotates the key. If not set, there is no"
+                + " scheduled rotation. To rotate the key now, set the annotation"
+                + " kserf.io/rotate-keys of the SerfCluster to a new value.")
         @Nullable RotationSchedule rotation,
     @JsonPropertyDescription(
             "Must be true with mode Disabled: anyone who reaches the gossip port can then read and"
@@ -68,7 +68,6 @@ public record Encryption(
     mode = Objects.requireNonNullElse(mode, Mode.MANAGED);
   }
 
-  /** Where keys come from. */
   public enum Mode {
     @JsonProperty("Managed")
     MANAGED,

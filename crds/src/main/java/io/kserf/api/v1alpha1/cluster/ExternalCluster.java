@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
 @RecordBuilder
 public record ExternalCluster(
     @JsonPropertyDescription(
-            "Members that the operator asks first; it learns of the others from them. Name"
-                + " several, or a DNS name of several: one has to answer when the operator starts."
-                + " Each is HOST or HOST:PORT, with IPv6 addresses in brackets and port 7946 if not set."
-                + " Consul's port is 8301, Nomad's 4648.")
+            "The members that the operator contacts first, and from which it discovers the"
+                + " others. List several members, or a DNS name that resolves to several, because one"
+                + " of them must answer when the operator starts. Each is HOST or HOST:PORT, with"
+                + " IPv6 addresses in brackets and port 7946 if not set. Consul's port is 8301,"
+                + " Nomad's 4648.")
         @Required
         @Size(min = 1, max = 32)
         @ValidationRule(
@@ -31,9 +32,9 @@ public record ExternalCluster(
                     + " consul.example.com:8301, IPv6 in brackets")
         List<@Size(min = 1, max = 259) String> seeds,
     @JsonPropertyDescription(
-            "The Secret whose key keyring.json is a JSON list of up to 8 base64 keys of 16, 24 or"
-                + " 32 bytes, the primary key first. The operator notices changes. Not set if the"
-                + " gossip is not encrypted.")
+            "The Secret whose key keyring.json is a JSON list of up to 8 base64 keys of 16, 24"
+                + " or 32 bytes, the primary key first. The operator picks up changes. Omit this"
+                + " field if gossip is not encrypted.")
         @Nullable SecretRef secretRef,
     @JsonPropertyDescription("The label of the cluster's gossip, if it has one.")
         @Size(min = 1, max = 255)

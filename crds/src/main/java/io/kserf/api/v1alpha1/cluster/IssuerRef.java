@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.Objects;
 
-/** An issuer of cert-manager's. */
+/** A reference to a cert-manager issuer. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record IssuerRef(
     @JsonPropertyDescription("Name of the issuer.") @Required @Size(min = 1, max = 253) String name,

@@ -7,29 +7,28 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** How far a change of keys is. */
+/** The progress of a key rotation. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record KeyRotation(
     @JsonPropertyDescription(
-            "Idle: no rotation is in progress. Installing: all members get the new key."
-                + " Using: they begin to encrypt with it. Removing: they remove the old key."
-                + " RollingBack: a member could not take the new key, so all return to the old"
-                + " one.")
+            "Idle: no rotation is in progress. Installing: all members get the new key. Using:"
+                + " they start to encrypt with it. Removing: they remove the old key. RollingBack: a"
+                + " member could not install the new key, so all return to the old one.")
         Phase phase,
-    @JsonPropertyDescription("When this phase began. Missing in phase Idle.")
+    @JsonPropertyDescription("When this phase started. Omitted in phase Idle.")
         @Nullable Instant since,
-    @JsonPropertyDescription("When all members last began to encrypt with another key.")
+    @JsonPropertyDescription("When all members last switched to a new key.")
         @Nullable Instant lastRotated,
     @JsonPropertyDescription(
             "The value of annotation kserf.io/rotate-keys whose rotation was completed last."
-                + " Missing while keys change, and after a rollback.")
+                + " Omitted while keys change, and after a rollback.")
         @Nullable String completedRequest,
     @JsonPropertyDescription(
-            "What the operator waits for, or why the last rotation was rolled back.")
+            "What the operator is waiting for, or why the last rotation was rolled back.")
         @Nullable String message) {
 
-  /** The steps in their order. */
+  /** The phases of a rotation, in order. */
   public enum Phase {
     @JsonProperty("Idle")
     IDLE,

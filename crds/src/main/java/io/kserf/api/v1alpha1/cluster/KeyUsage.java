@@ -7,5 +7,5 @@ import io.fabric8.generator.annotation.Required;
 /** How many members hold a key. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record KeyUsage(
-    @JsonPropertyDescription("The start of the key's SHA-256.") @Required String fingerprint,
+    @JsonPropertyDescription("A prefix of the key's SHA-256 hash.") @Required String fingerprint,
     @JsonPropertyDescription("How many alive members have the key.") int members) {}

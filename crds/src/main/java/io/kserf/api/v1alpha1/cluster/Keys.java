@@ -8,13 +8,13 @@ import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The keyring, by fingerprints: a key itself is never shown. */
+/** The keyring. Keys are identified by fingerprints and are never shown. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Keys(
     @JsonPropertyDescription(
-            "Fingerprint of the primary key, with which agents encrypt: the start of its"
-                + " SHA-256.")
+            "The fingerprint of the primary key, which the agents encrypt with: a prefix of its"
+                + " SHA-256 hash.")
         @Nullable String primary,
     @JsonPropertyDescription("Progress of the current key rotation, and the time of the last one.")
         @Nullable KeyRotation rotation,
@@ -22,7 +22,7 @@ public record Keys(
         @Size(max = MAX_LISTED)
         List<KeyUsage> heldBy) {
 
-  /** How many keys are listed. */
+  /** The maximum number of listed keys. */
   public static final int MAX_LISTED = 32;
 
   public Keys {

@@ -3,7 +3,7 @@ package io.kserf.api.v1alpha1.cluster;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
-/** The cluster in numbers. */
+/** The number of members by status. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MemberCounts(
     @JsonPropertyDescription("Members that are alive.") int alive,

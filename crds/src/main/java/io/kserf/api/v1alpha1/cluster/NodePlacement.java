@@ -10,13 +10,13 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 
-/** Which nodes take part. */
+/** Selects the nodes that run an agent. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
 public record NodePlacement(
     @JsonPropertyDescription(
-            "Selects the nodes that run an agent. If not set: every node that runs Linux."
-                + " If empty: every node.")
+            "Selects the nodes that run an agent. Defaults to all Linux nodes. An empty"
+                + " selector selects all nodes.")
         @Default(
             """
             {"matchLabels": {"kubernetes.io/os": "linux"}}""")

@@ -18,28 +18,28 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 @RecordBuilder
 public record Ports(
     @JsonPropertyDescription(
-            "Port of the gossip, UDP and TCP. Every node and every machine that joins"
-                + " from outside must reach it. Default: 7946.")
+            "The gossip port (UDP and TCP). Every node and every machine that joins from"
+                + " outside must reach it. Default: 7946.")
         @Default("7946")
         @Min(1)
         @Max(65535)
         int gossip,
     @JsonPropertyDescription(
-            "Port of Serf's RPC, TCP. The operator and the kserf command line connect to"
-                + " it with a token. Default: 7373.")
+            "The RPC port (TCP). The operator and the kserf command line connect to it with a"
+                + " token. Default: 7373.")
         @Default("7373")
         @Min(1)
         @Max(65535)
         int rpc,
     @JsonPropertyDescription(
-            "Port of the agent's health (/q/health) and metrics (/metrics), TCP."
+            "The HTTP port for the agent's health checks (/q/health) and metrics (/metrics)."
                 + " Default: 9746.")
         @Default("9746")
         @Min(1)
         @Max(65535)
         int http) {
 
-  /** Serf's ports. */
+  /** The default ports. Gossip and RPC use the same ports as Serf. */
   public static final Ports DEFAULT = new Ports(7946, 7373, 9746);
 
   public Ports {

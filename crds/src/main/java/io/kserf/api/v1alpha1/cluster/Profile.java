@@ -2,7 +2,7 @@ package io.kserf.api.v1alpha1.cluster;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Timing presets: Serf's own, and Fast. */
+/** Timing presets. All except Fast are the same as in Serf. */
 public enum Profile {
   LAN,
   WAN,

@@ -11,8 +11,8 @@ import java.util.Map;
 
 /** Compute resources of an agent's container. */
 @ValidationRule(
-    // Only for cpu and memory: the API server limits the estimated cost of a rule, and all
-    // resources would exceed it.
+    // The rule covers only cpu and memory, because checking all resources would exceed the API
+    // server's cost limit for a rule.
     value =
         "!has(self.requests) || !has(self.limits) || ['cpu', 'memory'].all(name,"
             + " !(name in self.requests) || !(name in self.limits)"
@@ -39,7 +39,10 @@ public record Resources(
   static final String QUANTITIES_MESSAGE =
       "resources are Kubernetes quantities, such as cpu: 50m or memory: 128Mi";
 
-  /** Enough for a cluster of some thousand members. No CPU limit: throttling looks like failure. */
+  /**
+   * Enough for a cluster of a few thousand members. There is no CPU limit, because a throttled
+   * agent looks failed.
+   */
   public static final Resources DEFAULT =
       new Resources(
           Map.of("cpu", new Quantity("50m"), "memory", new Quantity("128Mi")),

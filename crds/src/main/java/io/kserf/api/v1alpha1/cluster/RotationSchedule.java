@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.kserf.api.v1alpha1.common.CelRules;
 
-/** When the operator changes the key that it made. */
+/** How often the operator rotates a key that it generated. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RotationSchedule(
     @JsonPropertyDescription(
@@ -19,5 +19,5 @@ public record RotationSchedule(
             value = CelRules.IS_DURATION + " && duration(self) >= duration('1h')",
             message =
                 "rotation.interval takes a duration of at least 1h, such as 24h or 720h: a rotation"
-                    + " takes minutes, and every member has to follow")
+                    + " takes minutes and involves every member")
         String interval) {}

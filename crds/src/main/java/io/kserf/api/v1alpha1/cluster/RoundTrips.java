@@ -8,10 +8,10 @@ import io.fabric8.generator.annotation.Required;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RoundTrips(
     @JsonPropertyDescription(
-            "Median round trip time between two members, such as 0.42ms. Changes of less"
-                + " than a quarter or 0.1 ms are not written.")
+            "Median round-trip time between two members, such as 0.42ms. Changes of less than"
+                + " 25% or 0.1 ms are not written.")
         @Required
         String p50,
-    @JsonPropertyDescription("99th percentile of the round trip times between two members.")
+    @JsonPropertyDescription("99th percentile of the round-trip times between two members.")
         @Required
         String p99) {}

@@ -12,7 +12,7 @@ import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
-/** The addresses that an agent joins at first. */
+/** The addresses that an agent joins when it starts. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder

@@ -18,9 +18,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Categories("kserf")
 @JsonClassDescription(
     "A gossip cluster with one agent on every selected node. Its status shows the"
-        + " members as most of the asked agents see them. If you delete it, the agents"
+        + " members as most of the sampled agents see them. If you delete it, the agents"
         + " leave gracefully. With spec.external it has no agents, and shows the members of a"
-        + " cluster elsewhere.")
+        + " cluster that runs elsewhere.")
 @ValidationRule(
     value =
         "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && size(self.metadata.name) <="

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "!has(self.external) || !has(self.seeds.external)",
     message =
-        "the members of a cluster with spec.external stand in external.seeds: leave out spec.seeds")
+        "the members of a cluster with spec.external are listed in external.seeds: leave out spec.seeds")
 @ValidationRule(
     value =
         "!has(self.external) || self.encryption.mode == 'Managed' && !has(self.encryption.rotation)",
@@ -44,17 +44,17 @@ import org.jspecify.annotations.Nullable;
 @RecordBuilder
 public record SerfClusterSpec(
     @JsonPropertyDescription(
-            "Timing of gossip and failure detection. Serf's presets: LAN for one data"
-                + " centre, WAN across data centres, Local for one machine. Fast is for up to"
-                + " about 50 nodes in one good network: it detects a crash within 1 s, but"
-                + " gives more false alarms. Default: LAN.")
+            "Timing of gossip and failure detection. Serf's presets: LAN for one data center,"
+                + " WAN across data centers, Local for one machine. Fast is for up to about 50 nodes"
+                + " on one reliable network: it detects a crash within 1 s, but raises more false"
+                + " alarms. Default: LAN.")
         @Default("LAN")
         Profile profile,
     @JsonPropertyDescription(
-            "How long a member must show no sign of life before it is Failed, such as 5s or 1m. Set"
-                + " it above the longest time for which your nodes can pause or disconnect. A member"
-                + " whose agent has exited fails sooner. A change restarts the agents. Default: 5s"
-                + " for profile LAN, 25s for WAN, 4s for Local, 800ms for Fast.")
+            "How long a member must be silent before it is declared Failed, such as 5s or 1m."
+                + " Set it above the longest time for which your nodes can pause or disconnect. A"
+                + " member whose agent has exited fails sooner. A change restarts the agents."
+                + " Default: 5s for profile LAN, 25s for WAN, 4s for Local, 800ms for Fast.")
         @Size(max = 16)
         @ValidationRule(
             value =
@@ -75,9 +75,9 @@ public record SerfClusterSpec(
         Ports ports,
     @JsonPropertyDescription("Which nodes run an agent.") @Default("{}") NodePlacement nodes,
     @JsonPropertyDescription(
-            "Tags of every agent; changes need no restart. The operator removes tags that"
-                + " come neither from here nor from nodeLabelsAsTags. Serf's limit for all tags"
-                + " of a member is 512 bytes.")
+            "Tags that every agent gets. Changes take effect without a restart. The operator"
+                + " removes tags that come neither from here nor from nodeLabelsAsTags. Serf's limit"
+                + " for all tags of a member is 512 bytes.")
         @Size(max = 32)
         @ValidationRule(
             value = "self.all(key, size(key) > 0 && size(key) <= 128)",
@@ -93,7 +93,7 @@ public record SerfClusterSpec(
                 + " tags of the same name. If a node lacks a label, its agent lacks the tag.")
         @Size(max = 16)
         List<@Size(min = 1, max = 317) String> nodeLabelsAsTags,
-    @JsonPropertyDescription("Encryption of the gossip.") @Default("{}") Encryption encryption,
+    @JsonPropertyDescription("How gossip is encrypted.") @Default("{}") Encryption encryption,
     @JsonPropertyDescription("The members that agents join when they start.") @Default("{}")
         Seeds seeds,
     @JsonPropertyDescription("How the agents run.") @Default("{}") AgentSettings agent,
@@ -102,15 +102,15 @@ public record SerfClusterSpec(
         @Default("{}")
         AllowedNamespaces allowedNamespaces,
     @JsonPropertyDescription(
-            "If true, the operator changes neither the objects of this SerfCluster nor"
-                + " the keys and tags of its members, and makes no agent join. Agents continue"
-                + " to run, and status is still updated. Default: false.")
+            "If true, the operator does not change the objects of this SerfCluster or the keys"
+                + " and tags of its members, and does not join agents. The agents continue to run,"
+                + " and the status is still updated. Default: false.")
         @Default("false")
         boolean suspend,
     @JsonPropertyDescription(
-            "Makes this the SerfCluster of members that run elsewhere: of Serf, Consul or Nomad. The"
-                + " operator runs no agents. It follows the cluster without joining it, for status"
-                + " and SerfServices.")
+            "Makes this SerfCluster represent a Serf, Consul or Nomad cluster that runs"
+                + " elsewhere. The operator runs no agents. It follows the cluster without joining"
+                + " it, to provide the status and SerfServices.")
         @Nullable ExternalCluster external) {
 
   public SerfClusterSpec {

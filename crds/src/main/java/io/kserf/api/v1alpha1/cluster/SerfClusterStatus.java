@@ -12,17 +12,20 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster as the agents see it. Bounded: the whole list of members is in SerfMemberSlices. */
+/**
+ * The cluster as the agents see it. Its size is bounded; SerfMemberSlices hold the full member
+ * list.
+ */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
 public record SerfClusterStatus(
-    @JsonPropertyDescription("The generation of the spec that this status is about.")
+    @JsonPropertyDescription("The generation of the spec that this status reflects.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("Number of members by status, as most of the asked agents see them.")
+    @JsonPropertyDescription("Number of members by status, as most of the sampled agents see them.")
         @Nullable MemberCounts members,
     @JsonPropertyDescription("Number of agents.") @Nullable AgentCounts agents,
-    @JsonPropertyDescription("Progress of the agents' update. Missing if none is in progress.")
+    @JsonPropertyDescription("Progress of the agents' update. Omitted if none is in progress.")
         @Nullable UpdateStatus update,
     @JsonPropertyDescription(
             "All members of a cluster of up to 50. In a larger cluster, the members that are"
@@ -30,33 +33,31 @@ public record SerfClusterStatus(
                 + " always list all members.")
         @Size(max = MAX_LISTED)
         List<ObservedMember> memberList,
-    @JsonPropertyDescription("True if memberList does not have all members.")
-        @Nullable Boolean truncated,
+    @JsonPropertyDescription("True if memberList omits some members.") @Nullable Boolean truncated,
     @JsonPropertyDescription("Addresses that agents join when they start.") @Size(max = 82)
         List<String> seeds,
     @JsonPropertyDescription(
             "What is wrong: the reason of Degraded, or else the reason why the cluster is not"
-                + " Ready or not Converged. Missing if nothing is wrong.")
+                + " Ready or not Converged. Omitted if nothing is wrong.")
         @Nullable String reason,
-    @JsonPropertyDescription("The keys of the gossip, identified by fingerprints.")
-        @Nullable Keys keys,
+    @JsonPropertyDescription("The gossip keys, identified by fingerprints.") @Nullable Keys keys,
     @JsonPropertyDescription(
             "Whether gossip is encrypted, and the progress of a change from or to mode"
                 + " Disabled.")
         @Nullable EncryptionStatus encryption,
-    @JsonPropertyDescription("Estimated round trip times between members.")
+    @JsonPropertyDescription("Estimated round-trip times between members.")
         @Nullable RoundTrips rtt,
     @JsonPropertyDescription(
             "Ready: most agents are alive in the cluster, or with spec.external a member"
-                + " answers. Converged: all asked agents, or with spec.external all members, see"
-                + " the same cluster. KeyringSynced: all members have the keys and encrypt with"
-                + " the primary one. Degraded: there is a problem, see its message."
+                + " answers. Converged: all sampled agents, or with spec.external all members, see"
+                + " the same cluster. KeyringSynced: all members have the keys and encrypt with the"
+                + " primary one. Degraded: there is a problem, which the message describes."
                 + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)
     implements HasConditions {
 
-  /** How many members a status lists. */
+  /** The maximum number of members that a status lists. */
   public static final int MAX_LISTED = 50;
 
   public SerfClusterStatus {

@@ -9,14 +9,14 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An update of the agents that is under way. */
+/** The progress of a rolling update of the agents. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record UpdateStatus(
     @JsonPropertyDescription(
-            "The zone whose agents are being replaced. Missing for nodes without a zone.")
+            "The zone whose agents are being replaced. Omitted for nodes without a zone.")
         @Nullable String zone,
-    @JsonPropertyDescription("Agents that run with the newest image and settings.") int updated,
+    @JsonPropertyDescription("Agents that run with the latest image and settings.") int updated,
     @JsonPropertyDescription("All agents of the cluster.") int total,
     @JsonPropertyDescription(
             "Up to 10 nodes whose agent was replaced and is not yet ready and alive in"
@@ -26,7 +26,7 @@ public record UpdateStatus(
     @JsonPropertyDescription("When waitingFor last changed.")
         @Nullable Instant lastTransitionTime) {
 
-  /** How many nodes are listed. */
+  /** The maximum number of listed nodes. */
   public static final int MAX_LISTED = 10;
 
   public UpdateStatus {

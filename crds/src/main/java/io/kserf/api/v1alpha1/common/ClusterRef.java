@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A SerfCluster, for a resource in a namespace. */
+/** A reference from a namespaced resource to a SerfCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ClusterRef(
@@ -29,7 +29,7 @@ public record ClusterRef(
     return new ClusterRef(null, name);
   }
 
-  /** The SerfCluster that this reference means in the spec of {@code referrer}. */
+  /** Resolves this reference, using the namespace of {@code referrer} as the default. */
   public NamespacedClusterRef from(HasMetadata referrer) {
     return new NamespacedClusterRef(
         Objects.requireNonNullElse(namespace, referrer.getMetadata().getNamespace()), name);

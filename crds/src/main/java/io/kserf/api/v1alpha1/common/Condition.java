@@ -10,21 +10,23 @@ import io.fabric8.generator.annotation.Size;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** One aspect of a resource's state, in the shape that Kubernetes' own conditions have. */
+/** One aspect of a resource's state, with the same fields as a standard Kubernetes condition. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Condition(
     @JsonPropertyDescription("Type of the condition, such as Ready.") @Required @Size(max = 316)
         String type,
     @JsonPropertyDescription("True, False or Unknown.") @Required Status status,
-    @JsonPropertyDescription("The generation of the spec that this is about.")
+    @JsonPropertyDescription("The generation of the spec that this condition reflects.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("When status last changed.") @Required Instant lastTransitionTime,
-    @JsonPropertyDescription("The reason for the status, as one word for programs.")
+    @JsonPropertyDescription("When the status of the condition last changed.") @Required
+        Instant lastTransitionTime,
+    @JsonPropertyDescription("A CamelCase identifier for the reason of the status.")
         @Required
         @Size(max = 1024)
         String reason,
-    @JsonPropertyDescription("The reason as a sentence: what is wrong, where, and what to do.")
+    @JsonPropertyDescription(
+            "A human-readable message that says what is wrong, where, and what to do.")
         @Required
         @Size(max = 32768)
         String message) {

@@ -5,10 +5,10 @@ import java.util.Optional;
 
 /** A status with conditions. */
 public interface HasConditions {
-  /** Explains the conditions that all kinds have beside Ready. */
+  /** Describes the conditions that every kind has in addition to Ready. */
   String PROGRESS =
-      " Reconciling: the operator is not finished, or waits for something. Stalled: it cannot"
-          + " finish until you change something.";
+      " Reconciling: the operator is still working or waiting. Stalled: the operator"
+          + " cannot finish until you change something.";
 
   List<Condition> conditions();
 

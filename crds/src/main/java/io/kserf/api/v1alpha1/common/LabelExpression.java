@@ -25,7 +25,7 @@ import java.util.List;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record LabelExpression(
     @JsonPropertyDescription("The label's key.") @Required @Size(min = 1, max = 317) String key,
-    @JsonPropertyDescription("The operator, as in label selectors of Kubernetes.") @Required
+    @JsonPropertyDescription("The operator, as in Kubernetes label selectors.") @Required
         Operator operator,
     @JsonPropertyDescription("Values for In and NotIn.") @Size(max = 64)
         List<@Size(max = 63) String> values) {
@@ -34,7 +34,7 @@ public record LabelExpression(
     values = ImmutableCopies.of(values);
   }
 
-  /** Kubernetes' operators of a label selector. */
+  /** The operators of a Kubernetes label selector. */
   public enum Operator {
     @JsonProperty("In")
     IN,

@@ -27,11 +27,11 @@ public record LabelSelector(
         @Size(max = 16)
         List<LabelExpression> matchExpressions) {
 
-  /** As a regular expression of CEL: the key of a label or taint. */
+  /** A CEL regular expression for the key of a label or taint. */
   static final String KEY =
       "^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$";
 
-  /** As {@link #KEY}, its value. */
+  /** A CEL regular expression for the value of a label or taint. */
   static final String VALUE = "^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$";
 
   static final String ADVICE =

@@ -23,7 +23,8 @@ public record MemberSelector(
         @ValidationRule(
             value = "self.all(key, size(key) > 0 && size(key) <= 128)",
             message = "the name of a tag has 1 to 128 characters")
-        // A nested count makes an expression of a few bytes take gigabytes to compile.
+        // With nested repetition counts, an expression of a few bytes can need gigabytes of memory
+        // to compile.
         @ValidationRule(
             value = "self.all(key, !self[key].contains('{'))",
             message =

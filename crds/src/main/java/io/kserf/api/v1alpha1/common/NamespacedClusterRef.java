@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** A SerfCluster, for a resource that is in no namespace itself. */
+/** A reference from a cluster-scoped resource to a SerfCluster. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NamespacedClusterRef(
     @JsonPropertyDescription("The SerfCluster's namespace.") @Required @Size(min = 1, max = 63)

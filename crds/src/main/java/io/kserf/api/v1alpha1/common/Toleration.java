@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
     message = "operator Exists takes no value: leave value out, or use operator: Equal")
 @ValidationRule(
     value = "!has(self.tolerationSeconds) || (has(self.effect) && self.effect == 'NoExecute')",
-    message = "tolerationSeconds goes with effect: NoExecute only: set that, or leave it out")
+    message =
+        "tolerationSeconds requires effect: NoExecute: set that effect, or remove tolerationSeconds")
 @ValidationRule(
     value =
         "(!has(self.key) || self.key == '' || self.key.matches('"
@@ -34,18 +35,19 @@ public record Toleration(
             "The taint's key. An empty key with operator Exists matches every taint.")
         @Size(max = 317)
         @Nullable String key,
-    @JsonPropertyDescription("Equal compares the value, Exists does not. Equal if not set.")
+    @JsonPropertyDescription("Equal compares the value, Exists does not. Defaults to Equal.")
         @Nullable Operator operator,
     @JsonPropertyDescription("The taint's value, for operator Equal.") @Size(max = 63)
         @Nullable String value,
-    @JsonPropertyDescription("The taint's effect. All effects if not set.") @Nullable Effect effect,
+    @JsonPropertyDescription("The taint's effect. If not set, all effects match.")
+        @Nullable Effect effect,
     @JsonPropertyDescription(
-            "For how many seconds an agent stays on a node that gets such a taint with"
-                + " effect NoExecute. For ever if not set.")
+            "How many seconds an agent stays on a node that gets a matching NoExecute taint. If"
+                + " not set, the agent stays indefinitely.")
         @Min(0)
         @Nullable Long tolerationSeconds) {
 
-  /** Every taint: an agent must outlive the failure that it reports. */
+  /** Tolerates every taint, because an agent must outlive the failure that it reports. */
   public static final Toleration EVERYTHING =
       new Toleration(null, Operator.EXISTS, null, null, null);
 
@@ -72,7 +74,7 @@ public record Toleration(
       this.text = text;
     }
 
-    /** Kubernetes' word for it. */
+    /** The name of the effect in the Kubernetes API. */
     public String text() {
       return text;
     }

@@ -64,10 +64,10 @@ public record SerfHandlerSpec(
           @ValidationRule(
               value = "self.matches('^/([-A-Za-z0-9._~!$&()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$')",
               message =
-                  "http.path starts with a slash, such as /-/reload, and other characters than those of a URL must be percent-encoded")
+                  "http.path starts with a slash, such as /-/reload, and characters that are not allowed in a URL must be percent-encoded")
           String path,
       @JsonPropertyDescription(
-              "How long a pod may take for one event, including retries, at most 5m. Later events for the same pod wait meanwhile. Default: 10s.")
+              "How long a pod may take for one event, including retries, at most 5m. Later events for the same pod wait in the meantime. Default: 10s.")
           @Default("10s")
           @Size(max = 16)
           @ValidationRule(

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record SerfHandlerStatus(
-    @JsonPropertyDescription("The generation of the spec that this status is about.")
+    @JsonPropertyDescription("The generation of the spec that this status reflects.")
         @Nullable Long observedGeneration,
     @JsonPropertyDescription("The number of pods.") @Nullable Pods pods,
     @JsonPropertyDescription(
@@ -32,7 +32,7 @@ public record SerfHandlerStatus(
     return new SerfHandlerStatus(null, null, List.of());
   }
 
-  /** The selected pods in numbers. */
+  /** The number of selected pods by state. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Pods(
       @JsonPropertyDescription(

@@ -26,21 +26,20 @@ public record ObservedMember(
         @Nullable Boolean unreachable,
     @JsonPropertyDescription(
             "Why the member has failed, if other members saw it. Hung: its process does not"
-                + " respond. Crashed: its process has ended, its machine responds."
-                + " Unreachable: its machine does not respond.")
+                + " respond. Crashed: its process has exited, its machine responds. Unreachable: its"
+                + " machine does not respond.")
         @Nullable ObservedFailureCause failureCause,
     @JsonPropertyDescription("When the operator first saw this status.")
         @Nullable Instant lastTransitionTime,
     @JsonPropertyDescription("True if the member is not an agent of this SerfCluster.")
         @Nullable Boolean external,
     @JsonPropertyDescription(
-            "The member's zone: the node's label topology.kubernetes.io/zone, or else the"
-                + " member's tag of that name, or its tag zone. Only in SerfMemberSlices.")
+            "The member's zone: the node label topology.kubernetes.io/zone, or else the"
+                + " member's tag of that name, or else its tag named zone.")
         @Nullable String zone,
     @JsonPropertyDescription(
-            "Median round trip time to the other members, such as 0.42ms, estimated from"
-                + " network coordinates. Changes of less than a quarter or 0.1 ms are not"
-                + " written. Only in SerfMemberSlices.")
+            "Median round-trip time to the other members, such as 0.42ms, estimated from"
+                + " network coordinates. Changes of less than 25% or 0.1 ms are not written.")
         @Nullable String rtt,
     @JsonPropertyDescription("The member's tags.") Map<String, String> tags) {
 

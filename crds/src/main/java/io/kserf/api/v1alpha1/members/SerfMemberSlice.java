@@ -21,10 +21,10 @@ import java.util.List;
 @ShortNames("sms")
 @Categories("kserf")
 @JsonClassDescription(
-    "Up to 100 members of the SerfCluster that the label kserf.io/cluster names."
-        + " Only the operator writes this object: it reverts other changes.")
+    "Up to 100 members of the SerfCluster that the label kserf.io/cluster names. Only"
+        + " the operator writes this object, and it reverts changes by others.")
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".metadata.labels.kserf\\.io/cluster")
-// Of several values a column shows the first one only.
+// If a path matches several values, a column shows only the first.
 @AdditionalPrinterColumn(name = "First Member", jsonPath = ".members[0].name")
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -8,7 +8,7 @@ import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the handlers made of one event or query. */
+/** The results of the handlers for one event or query. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record HandlerResults(
@@ -21,14 +21,14 @@ public record HandlerResults(
     @JsonPropertyDescription(
             "How many selected pods were not ready when the message was sent. They do not count as expected.")
         int notReady,
-    @JsonPropertyDescription("The accepted and expected receivers in one text, such as 11/12.")
+    @JsonPropertyDescription("The numbers of accepted and expected receivers, such as 11/12.")
         String summary,
     @JsonPropertyDescription(
             "Up to 20 receivers that have failed, or that the message cannot reach at present.")
         @Size(max = HandlerResults.MAX_FAILURES)
         List<Failure> failures) {
 
-  /** How many failures are listed. */
+  /** The maximum number of listed failures. */
   public static final int MAX_FAILURES = 20;
 
   public HandlerResults {
@@ -39,10 +39,10 @@ public record HandlerResults(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Failure(
-      @JsonPropertyDescription("The pod as NAMESPACE/NAME. Missing for a script.")
+      @JsonPropertyDescription("The pod as NAMESPACE/NAME. Omitted for a script.")
           @Nullable String pod,
       @JsonPropertyDescription("The node of the pod or script.") String node,
-      @JsonPropertyDescription("The SerfHandler in the namespace of the pod. Missing for a script.")
+      @JsonPropertyDescription("The SerfHandler in the namespace of the pod. Omitted for a script.")
           @Nullable String handler,
       @JsonPropertyDescription("The status code of the pod's last response, if it responded.")
           @Nullable Integer httpStatus,

@@ -58,9 +58,10 @@ public record SerfEventSpec(
             "A ConfigMap or Secret that holds the payload. It is read when the event is sent.")
         @Nullable PayloadFrom payloadFrom,
     @JsonPropertyDescription(
-            "Which members, and the pods on their nodes, get the event. All if empty. An event with a target is sent as"
-                + " a query: each matching member acknowledges it, and gets it again if it does"
-                + " not. Members that run HashiCorp's serf see a query of this name.")
+            "Which members, and the pods on their nodes, get the event. If empty, all members"
+                + " get it. An event with a target is sent as a query: each matching member"
+                + " acknowledges it, and gets it again if it does not. Members that run HashiCorp's"
+                + " serf see a query of this name.")
         @Default("{}")
         MemberSelector target,
     @JsonPropertyDescription(
@@ -74,9 +75,9 @@ public record SerfEventSpec(
         @ValidationRule(value = MessageSpec.IS_DEADLINE, message = MessageSpec.DEADLINE_ADVICE)
         String deadline,
     @JsonPropertyDescription(
-            "How long to keep this object after the event was sent or has failed, such as"
-                + " 30s, 10m or 1h30m. For ever if not set. Leave it out where Flux or Argo CD apply"
-                + " the object: they would create it again, which sends the event again.")
+            "How long to keep this object after the event was sent or has failed, such as 30s,"
+                + " 10m or 1h30m. If not set, the object is kept. Do not set it if Flux or Argo CD"
+                + " applies the object, because they would recreate it and send the event again.")
         @Size(max = 16)
         @ValidationRule(
             value = CelRules.IS_DURATION,

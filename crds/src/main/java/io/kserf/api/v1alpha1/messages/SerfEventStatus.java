@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
 public record SerfEventStatus(
-    @JsonPropertyDescription("The generation of the spec that this status is about.")
+    @JsonPropertyDescription("The generation of the spec that this status reflects.")
         @Nullable Long observedGeneration,
     @JsonPropertyDescription(
             "The resource version at which the operator first saw the event. It orders"
                 + " events that were created in the same second.")
         @Nullable String createdVersion,
     @JsonPropertyDescription(
-            "Pending: waiting to be sent, see condition Ready. Sending: handed to an agent, which has not confirmed it yet. Delivering: sent, and some pods or scripts have not handled it yet. Delivered: all pods and scripts have accepted it. Broadcast: gossiped, and no SerfHandler or script is registered for it. Failed: not sent, or not accepted by all pods and scripts.")
+            "Pending: waiting to be sent, see the Ready condition. Sending: handed to an agent, which has not confirmed it yet. Delivering: sent, and some pods or scripts have not handled it yet. Delivered: all pods and scripts have accepted it. Broadcast: gossiped, and no SerfHandler or script is registered for it. Failed: not sent, or not accepted by all pods and scripts.")
         @Nullable Phase phase,
     @JsonPropertyDescription(
             "How many times the operator has sent the event to an agent. It sends the"
@@ -47,7 +47,7 @@ public record SerfEventStatus(
         @Size(max = SerfEventStatus.MAX_NAMES)
         List<String> unacknowledged,
     @JsonPropertyDescription(
-            "Which pods and scripts have accepted the event. Missing if no handler is registered for it.")
+            "Which pods and scripts have accepted the event. Omitted if no handler is registered for it.")
         @Nullable HandlerResults handlers,
     @JsonPropertyDescription(
             "Ready: the event was sent, and no handler has failed. Delivered: the event was meant for at least one pod or script, and all have accepted it."
@@ -56,7 +56,7 @@ public record SerfEventStatus(
         List<Condition> conditions)
     implements HasConditions {
 
-  /** How many members are named. */
+  /** The maximum number of listed members. */
   public static final int MAX_NAMES = 50;
 
   public SerfEventStatus {
@@ -68,7 +68,6 @@ public record SerfEventStatus(
     return SerfEventStatusBuilder.builder().build();
   }
 
-  /** How far the event has come. */
   public enum Phase {
     @JsonProperty("Pending")
     PENDING,
@@ -83,7 +82,7 @@ public record SerfEventStatus(
     @JsonProperty("Failed")
     FAILED;
 
-    /** Nothing more will be done. */
+    /** Whether the operator has finished with the event. */
     public boolean isFinal() {
       return this == DELIVERED || this == BROADCAST || this == FAILED;
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "self == oldSelf",
-    message = "a SerfQuery is asked once, so its spec cannot change: create a copy to ask again")
+    message = "a SerfQuery is sent once, so its spec cannot change: create a copy to send it again")
 @ValidationRule(value = MessageSpec.ONE_PAYLOAD, message = MessageSpec.ONE_PAYLOAD_ADVICE)
 @ValidationRule(
     value = MessageSpec.SIZE + MessageSpec.FILTER_SIZE + " <= 1024",
@@ -54,12 +54,13 @@ public record SerfQuerySpec(
             "A ConfigMap or Secret that holds the payload. It is read when the query is sent.")
         @Nullable PayloadFrom payloadFrom,
     @JsonPropertyDescription(
-            "Which members, and the pods on their nodes, get the query. All if empty.")
+            "Which members, and the pods on their nodes, get the query. If empty, all members get it.")
         @Default("{}")
         MemberSelector target,
     @JsonPropertyDescription(
-            "How long to wait for responses, such as 5s or 2m, at most 1h. If not set,"
-                + " members have Serf's default for the size of the cluster, some seconds, and pods have 10s.")
+            "How long to wait for responses, such as 5s or 2m, at most 1h. If not set, members"
+                + " have Serf's default timeout, which is a few seconds and depends on the cluster"
+                + " size, and pods have 10s.")
         @Size(max = 16)
         @ValidationRule(
             value =
@@ -81,9 +82,9 @@ public record SerfQuerySpec(
         @ValidationRule(value = MessageSpec.IS_DEADLINE, message = MessageSpec.DEADLINE_ADVICE)
         String deadline,
     @JsonPropertyDescription(
-            "How long to keep this object after the query has ended, such as 30s, 10m or"
-                + " 1h30m. For ever if not set. Leave it out where Flux or Argo CD apply the object:"
-                + " they would create it again, which asks again.")
+            "How long to keep this object after the query has finished, such as 30s, 10m or"
+                + " 1h30m. If not set, the object is kept. Do not set it if Flux or Argo CD applies"
+                + " the object, because they would recreate it and send the query again.")
         @Size(max = 16)
         @ValidationRule(
             value = CelRules.IS_DURATION,

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
 public record SerfQueryStatus(
-    @JsonPropertyDescription("The generation of the spec that this status is about.")
+    @JsonPropertyDescription("The generation of the spec that this status reflects.")
         @Nullable Long observedGeneration,
     @JsonPropertyDescription(
-            "Pending: waiting to be sent, see condition Ready. Asking: sent, and"
-                + " responses may still arrive. Done: all members and pods have responded, or the time for"
-                + " that is over. Failed: the query was refused or is malformed, or its responses"
-                + " were lost too often.")
+            "Pending: waiting to be sent, see the Ready condition. Asking: sent, and responses"
+                + " may still arrive. Done: all members and pods have responded, or the timeout has"
+                + " passed. Failed: the query was refused or is malformed, or its responses were lost"
+                + " too often.")
         @Nullable Phase phase,
     @JsonPropertyDescription(
             "How many times the operator has sent the query to an agent. It sends the"
@@ -41,22 +41,22 @@ public record SerfQueryStatus(
         @Nullable Integer acknowledged,
     @JsonPropertyDescription("How many members have responded.") @Nullable Integer responded,
     @JsonPropertyDescription(
-            "Which pods have answered. Missing if no SerfHandler is registered for the query.")
+            "Which pods have answered. Omitted if no SerfHandler is registered for the query.")
         @Nullable HandlerResults handlers,
     @JsonPropertyDescription("The responses of pods, then those of members.")
         @Size(max = SerfQueryStatus.MAX_RESPONSES)
         List<Response> responses,
     @JsonPropertyDescription(
-            "True if responses are missing from the list or were cut. The list holds 100 responses and 32 KiB, and a response has at most 1024 bytes.")
+            "True if responses were omitted from the list or truncated. The list holds at most 100 responses and 32 KiB, and a response has at most 1024 bytes.")
         @Nullable Boolean truncated,
     @JsonPropertyDescription(
-            "Ready: the query has ended, and no handler has failed; if not, the reason says why. Delivered: the query was meant for at least one pod, and all have answered."
+            "Ready: the query has finished, and no handler has failed; if not, the reason says why. Delivered: all pods that the query was meant for have answered or, if there are none, at least one member has answered."
                 + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)
     implements HasConditions {
 
-  /** How many answers are kept. */
+  /** The maximum number of responses in a status. */
   public static final int MAX_RESPONSES = 100;
 
   public SerfQueryStatus {
@@ -68,21 +68,20 @@ public record SerfQueryStatus(
     return SerfQueryStatusBuilder.builder().build();
   }
 
-  /** What one member or pod answered: as text if it is text, otherwise in base64. */
+  /** The response of one member or pod, as text if it is valid UTF-8 and otherwise in base64. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Response(
       @JsonPropertyDescription("The name of the member, or of the pod's node.") String from,
       @JsonPropertyDescription(
-              "The pod as NAMESPACE/NAME. Missing if the member itself has responded.")
+              "The pod as NAMESPACE/NAME. Omitted if the member itself has responded.")
           @Nullable String pod,
       @JsonPropertyDescription("The response, if it is text.") @Nullable String payload,
       @JsonPropertyDescription("The response in base64, if it is binary data.")
           @Nullable String payloadBase64,
-      @JsonPropertyDescription("True if the response was longer than 1024 bytes, and was cut.")
+      @JsonPropertyDescription("True if the response was longer than 1024 bytes and was truncated.")
           @Nullable Boolean truncated) {}
 
-  /** How far the query has come. */
   public enum Phase {
     @JsonProperty("Pending")
     PENDING,
@@ -93,7 +92,7 @@ public record SerfQueryStatus(
     @JsonProperty("Failed")
     FAILED;
 
-    /** Nothing more will be done. */
+    /** Whether the operator has finished with the query. */
     public boolean isFinal() {
       return this == DONE || this == FAILED;
     }

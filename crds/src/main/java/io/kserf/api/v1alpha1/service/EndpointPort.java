@@ -12,7 +12,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One port of a Service, and where it leads on a member. */
+/** A port of the Service, and the member port that it maps to. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
@@ -32,8 +32,8 @@ public record EndpointPort(
         @Max(65535)
         int port,
     @JsonPropertyDescription(
-            "Name of the tag that contains a member's own port. Members whose tag is not"
-                + " a port are no endpoints.")
+            "Name of the tag that contains a member's own port. Members whose tag is not a port"
+                + " number do not become endpoints.")
         @Size(min = 1, max = 128)
         @Nullable String portFromTag,
     @JsonPropertyDescription("The transport protocol. Default: TCP.") Protocol protocol) {
@@ -42,7 +42,7 @@ public record EndpointPort(
     protocol = Objects.requireNonNullElse(protocol, Protocol.TCP);
   }
 
-  /** A transport, as Kubernetes writes it. */
+  /** A transport protocol, as named in the Kubernetes API. */
   public enum Protocol {
     TCP,
     UDP,

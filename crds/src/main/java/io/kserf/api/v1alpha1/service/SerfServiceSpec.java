@@ -26,13 +26,14 @@ import org.jspecify.annotations.Nullable;
 public record SerfServiceSpec(
     @JsonPropertyDescription("The cluster whose members are the endpoints.") @Required
         ClusterRef clusterRef,
-    @JsonPropertyDescription("Which members are endpoints while they are alive. All if empty.")
+    @JsonPropertyDescription(
+            "Which members are endpoints while they are alive. If empty, all members are selected.")
         @Default("{}")
         MemberSelector selector,
     @JsonPropertyDescription(
-            "Name of the Service in this namespace; the name of this object if not set."
-                + " If the Service does not exist, the operator creates it. An existing Service"
-                + " must have no selector: with one, Kubernetes would manage its endpoints.")
+            "The name of the Service in this namespace. Defaults to the name of this object. If"
+                + " the Service does not exist, the operator creates it. An existing Service must"
+                + " have no selector: with one, Kubernetes would manage its endpoints.")
         @Size(max = 63)
         @ValidationRule(
             value = "self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",

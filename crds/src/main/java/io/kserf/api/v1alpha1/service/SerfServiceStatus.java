@@ -10,14 +10,14 @@ import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoints as they are. */
+/** The observed state of the endpoints. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record SerfServiceStatus(
-    @JsonPropertyDescription("The generation of the spec that this status is about.")
+    @JsonPropertyDescription("The generation of the spec that this status reflects.")
         @Nullable Long observedGeneration,
     @JsonPropertyDescription("Name of the Service.") @Nullable String serviceName,
-    @JsonPropertyDescription("Number of matching members, by their use as endpoints.")
+    @JsonPropertyDescription("The number of matching members by endpoint state.")
         @Nullable Endpoints endpoints,
     @JsonPropertyDescription(
             "Ready: the Service has endpoints, and they are up to date." + HasConditions.PROGRESS)
@@ -33,7 +33,7 @@ public record SerfServiceStatus(
     return new SerfServiceStatus(null, null, null, List.of());
   }
 
-  /** The matching members in numbers, by their use as endpoints. */
+  /** The number of matching members by endpoint state. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Endpoints(
       @JsonPropertyDescription("Members that are alive and get new connections.") int ready,
@@ -41,6 +41,6 @@ public record SerfServiceStatus(
               "Members that are leaving or whose node is drained: they keep their"
                   + " connections and get no new ones.")
           int leaving,
-      @JsonPropertyDescription("Members that cannot be endpoints, see condition Ready.")
+      @JsonPropertyDescription("Members that cannot be endpoints, see the Ready condition.")
           int unusable) {}
 }

@@ -131,8 +131,7 @@ class ExternalClusterIT {
     assertThat(event.conditions())
         .extracting(Condition::message)
         .contains(
-            "SerfCluster fleet has spec.external, and so no agents that could send the event:"
-                + " delete it, and create one with another spec.clusterRef");
+            "SerfCluster fleet has spec.external, so it has no agents that could send the event: delete it, and create one with another spec.clusterRef");
     fixture.awaitQuery(
         "load",
         now -> now.conditions().stream().anyMatch(it -> it.reason().equals("ExternalCluster")));

@@ -112,7 +112,7 @@ class SerfEventOrderIT {
     fixture.awaitEvent("second", now -> now.phase() == Phase.BROADCAST);
     var failed = fixture.awaitEvent("first", now -> now.phase() == Phase.FAILED);
     assertThat(failed.condition("Ready").orElseThrow().message())
-        .startsWith("spec.target: the expression for tag role is no regular expression");
+        .startsWith("spec.target: the expression for tag role is not a valid regular expression");
     assertThat(failed.attempts()).isZero();
   }
 

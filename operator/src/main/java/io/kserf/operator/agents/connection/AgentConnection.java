@@ -134,7 +134,7 @@ public final class AgentConnection implements AutoCloseable {
     }
   }
 
-  /** Asks the agent now whether it still answers. */
+  /** Checks immediately whether the agent still answers. */
   public void check() {
     wakeSignal.signal();
   }
@@ -143,7 +143,7 @@ public final class AgentConnection implements AutoCloseable {
     return observer;
   }
 
-  /** The agent may be back: if the last attempt to connect has failed, ends the pause after it. */
+  /** Skips the backoff after a failed connection attempt, because the agent may be back. */
   public void reconnectNow() {
     if (report.problem() != null) {
       Optional.ofNullable(reconnector).ifPresent(RpcReconnector::reconnectNow);
@@ -152,9 +152,9 @@ public final class AgentConnection implements AutoCloseable {
   }
 
   /**
-   * The agent counts as unreachable unless it answers within {@link AgentTimeouts#verifyAlive},
-   * even if it is busy with other requests. An agent that still waits for its first poll is asked
-   * as well, also repeatedly: its answer may prevent a healing.
+   * Marks the agent unreachable unless it answers within {@link AgentTimeouts#verifyAlive}, even if
+   * it is busy with other requests. An agent that has not been polled yet is also checked,
+   * repeatedly if necessary, because its answer may prevent a healing.
    */
   public void verifyAlive() {
     var current = client;
@@ -180,7 +180,7 @@ public final class AgentConnection implements AutoCloseable {
     var limits = options.withTimeouts(timeouts.verifyAlive(), timeouts.verifyAlive());
     try {
       if (!connectionPolicy.urgent.run(() -> closed || askOnce(limits))) {
-        wakeSignal.signal(); // It is polled as a silent agent from now on.
+        wakeSignal.signal(); // From now on the agent is polled through the queue for silent agents.
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -214,21 +214,21 @@ public final class AgentConnection implements AutoCloseable {
   }
 
   /**
-   * A separate connection for slow requests: an agent executes the requests of one connection one
-   * after another.
+   * Opens a separate connection for slow requests, because an agent executes the requests on one
+   * connection sequentially.
    */
   public RpcClient newClient() {
     return newClient(timeouts.slowCall());
   }
 
-  /** A connection with other certificates. */
+  /** Opens a connection with different certificates. */
   public RpcClient newClient(TlsClient tls) {
     return RpcClient.connect(options.withTls(tls));
   }
 
   /**
-   * For requests that other members answer. In a large cluster, or with profile WAN, the agent may
-   * need half a minute until it reports a failure.
+   * Opens a connection for requests that other members answer. In a large cluster, or with the WAN
+   * profile, the agent may need 30 seconds to report a failure.
    */
   public RpcClient newPatientClient() {
     return newClient(timeouts.slowCall().multipliedBy(3));
@@ -260,7 +260,7 @@ public final class AgentConnection implements AutoCloseable {
       thread = null;
       wakeSignal.pause(pause).thenRun(this::startThread);
     } catch (InterruptedException _) {
-      // It was closed.
+      // The connection was closed.
     }
   }
 
@@ -284,7 +284,7 @@ public final class AgentConnection implements AutoCloseable {
     return observer || !connectionPolicy.isPolling();
   }
 
-  /** Returns when the agent is to be polled instead. */
+  /** Keeps a connection open, and returns when the agent should be polled instead. */
   private void stayConnected() throws InterruptedException {
     var reconnect =
         ReconnectOptions.of(options).withPauses(timeouts.backoffMin(), timeouts.backoffMax());
@@ -339,7 +339,7 @@ public final class AgentConnection implements AutoCloseable {
     }
   }
 
-  /** Connects, asks once, and returns how long to wait until the next time. */
+  /** Polls the agent over a short-lived connection, and returns the delay until the next poll. */
   private Duration poll() throws InterruptedException {
     var queue = report.answers() ? connectionPolicy.answering : connectionPolicy.silent;
     boolean answers = queue.run(() -> askOnce(options));
@@ -358,8 +358,8 @@ public final class AgentConnection implements AutoCloseable {
   }
 
   /**
-   * @param giveUp closes the connection, as the agent does not answer on it
-   * @return whether it has answered
+   * @param giveUp closes the connection when the agent does not answer on it
+   * @return whether the agent has answered
    */
   private boolean ask(RpcClient calls, boolean observing, Consumer<RpcException> giveUp) {
     try {
@@ -369,7 +369,7 @@ public final class AgentConnection implements AutoCloseable {
       var name = stats.getOrDefault("agent", Map.of()).getOrDefault("name", "");
       if (!name.equals(agent.name())) {
         throw new RpcException(
-            "the agent at %s is that of node %s".formatted(agent.rpcAddress(), name));
+            "the agent at %s belongs to node %s".formatted(agent.rpcAddress(), name));
       }
       if (observing) {
 
@@ -378,14 +378,14 @@ public final class AgentConnection implements AutoCloseable {
         updateBlockedPaths(stats);
       } else {
 
-        // A check on a connection of its own may end after the agent has become an observer.
+        // A check on a separate connection may finish after the agent has become an observer.
         updateReport(last -> last.answering(observer ? last.view() : null, Instant.now()));
       }
       updateHandlerStats(HandlerStats.of(stats));
       pollListener.onPoll(calls, handlerStats);
       return true;
     } catch (RpcException e) {
-      // Closes the connection only after a timeout. After other errors it may be a new one already.
+      // Only a timeout closes the connection. After other errors it may already have been replaced.
       if (e.timedOut()) {
         giveUp.accept(e);
       }
@@ -445,7 +445,8 @@ public final class AgentConnection implements AutoCloseable {
       var previous = report;
       var next = change.apply(previous);
       isChanged = !next.equals(previous);
-      if (isChanged) { // Otherwise thousands of equal members would become garbage every time.
+      if (isChanged) { // Keeping the old report avoids retaining a new copy of thousands of equal
+                       // members.
         report = next;
       }
     }

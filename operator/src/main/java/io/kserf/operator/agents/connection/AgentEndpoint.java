@@ -3,9 +3,9 @@ package io.kserf.operator.agents.connection;
 /**
  * An agent's RPC endpoint.
  *
- * @param name its name in the cluster, which is its node's
- * @param rpcAddress {@code HOST:PORT}, IPv6 in brackets
- * @param podUid distinguishes the pod from earlier ones on the node
- * @param tls whether its RPC port uses TLS
+ * @param name the agent's member name, which is the name of its node
+ * @param rpcAddress {@code HOST:PORT}, with IPv6 addresses in brackets
+ * @param podUid distinguishes the pod from earlier pods on the node
+ * @param tls whether the RPC port uses TLS
  */
 public record AgentEndpoint(String name, String rpcAddress, String podUid, boolean tls) {}

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The status of one agent.
  *
- * @param answers whether it answered its last call
+ * @param answers whether the agent answered the last request
  * @param since when {@code answers} last changed
- * @param problem why it does not answer, in one line; null if it answers or was not asked yet
- * @param view the cluster as it sees it; null if it does not answer or was not asked for it
+ * @param problem why the agent does not answer; null if it answers or has not been polled yet
+ * @param view the cluster as the agent sees it; null if it does not answer or is not an observer
  */
 public record AgentReport(
     AgentEndpoint agent,

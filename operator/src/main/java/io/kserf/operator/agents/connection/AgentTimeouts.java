@@ -5,15 +5,16 @@ import java.time.Duration;
 /**
  * How long the operator waits for agents.
  *
- * @param connect for a connection and its handshake
- * @param call for a request that an agent answers at once
- * @param verifyAlive for an answer of an agent that others report failed
- * @param slowCall for a request that needs gossip, or a join: more than the 10 s after which a dead
- *     address fails, so that the agent can report the reason
- * @param refresh between two requests to an agent that sends no events
- * @param debounce between an event and the request that follows it, as events come in bursts
- * @param backoffMin before the second attempt to connect
- * @param backoffMax between attempts to connect
+ * @param connect the timeout for a connection and its handshake
+ * @param call the timeout for a request that an agent answers immediately
+ * @param verifyAlive the timeout for an agent that other agents report as failed
+ * @param slowCall the timeout for a join or a request that needs gossip. It exceeds the 10 s after
+ *     which a dead address fails, so that the agent can report the reason
+ * @param refresh the interval between requests to an agent that sends no events
+ * @param debounce the delay between an event and the following request, because events come in
+ *     bursts
+ * @param backoffMin the delay before the second connection attempt
+ * @param backoffMax the maximum delay between connection attempts
  */
 public record AgentTimeouts(
     Duration connect,

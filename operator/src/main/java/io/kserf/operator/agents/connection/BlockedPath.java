@@ -6,18 +6,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A broken network path: one agent does not reach a member over UDP or over TCP.
+ * A broken network path: one agent cannot reach a member over UDP or over TCP.
  *
- * @param from the agent that reports it
- * @param to the member
+ * @param from the agent that reports the path
+ * @param to the member that it cannot reach
  * @param udp true for UDP, false for TCP
- * @param failures how often it was observed, without a long pause
- * @param lastSeen when it was last observed
+ * @param failures the number of recent failures
+ * @param lastSeen when the last failure occurred
  */
 public record BlockedPath(String from, String to, boolean udp, int failures, Instant lastSeen) {
-  /**
-   * @param stats of the agent, by section and name
-   */
+  /** Reads the broken paths from an agent's statistics. */
   static List<BlockedPath> parse(Map<String, Map<String, String>> stats, String from, Instant now) {
     var paths = new ArrayList<BlockedPath>();
     for (var transport : List.of("udp", "tcp")) {

@@ -5,31 +5,35 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
 /**
- * How the operator checks agents that are not observers. It stays connected to up to {@value
- * #MAX_CONNECTIONS} agents. If there are more, it polls them over short connections, a few at a
- * time and {@value #POLLS_PER_SECOND} a second on average, so that neither memory nor handshakes
- * grow with the cluster. First polls and retries begin at up to 100 a second. Thread-safe.
+ * Decides how the operator checks agents that are not observers. It stays connected to up to
+ * {@value #MAX_CONNECTIONS} agents. In a larger cluster it polls them over short-lived connections,
+ * a few at a time and {@value #POLLS_PER_SECOND} per second on average, so that neither memory nor
+ * the handshake rate grows with the cluster. First polls and retries start at up to 100 per second.
+ * Thread-safe.
  */
 public final class ConnectionPolicy {
-  /** The most agents to which the operator stays connected. */
+  /** The maximum number of agents that the operator stays connected to. */
   public static final int MAX_CONNECTIONS = 100;
 
   static final int POLLS_PER_SECOND = 10;
 
-  /** For agents that answered their last request. */
+  /** The queue for agents that answered their last request. */
   final ConnectionQueue answering = new ConnectionQueue(16);
 
   /**
-   * For agents that were never asked or did not answer. Their timeouts must not delay the others.
+   * The queue for agents that were never polled or did not answer. Their timeouts must not delay
+   * the others.
    */
   final ConnectionQueue silent = new ConnectionQueue(64);
 
-  /** For agents that others report failed: a rack without power must be noticed within seconds. */
+  /**
+   * The queue for agents that others report as failed. A rack that loses power must be noticed
+   * within seconds.
+   */
   final ConnectionQueue urgent = new ConnectionQueue(64);
 
   private volatile int agentCount;
 
-  /** Sets how many agents there are. */
   public void setAgentCount(int count) {
     agentCount = count;
   }
@@ -45,11 +49,11 @@ public final class ConnectionPolicy {
   }
 
   /**
-   * Lets connections begin one after another. If many TLS handshakes began at once in an operator
-   * that is short of processor time, all would time out, and so would their repetitions.
+   * Staggers new connections. If many TLS handshakes started at once in an operator that is short
+   * of CPU, they would all time out, and so would their retries.
    */
   public static final class ConnectionQueue {
-    /** The least time between the beginnings of two connections. */
+    /** The minimum interval between the starts of two connections. */
     public static final Duration TURN = Duration.ofMillis(10);
 
     private final Semaphore turn = new Semaphore(1, true);
@@ -60,8 +64,8 @@ public final class ConnectionPolicy {
     }
 
     /**
-     * Waits until another connection may begin. The caller must be a virtual thread: handshakes
-     * occupy the carrier threads, so its sleep lasts longer if they are slow.
+     * Waits until another connection may start. The caller must be a virtual thread: handshakes
+     * occupy the carrier threads, so slow handshakes lengthen the wait.
      */
     void awaitTurn() throws InterruptedException {
       turn.acquire();
@@ -72,7 +76,9 @@ public final class ConnectionPolicy {
       }
     }
 
-    /** Runs a poll in its turn, once few enough are under way, and returns its result. */
+    /**
+     * Runs a poll once it is its turn and the concurrency limit allows it, and returns its result.
+     */
     boolean run(BooleanSupplier poll) throws InterruptedException {
       polls.acquire();
       try {

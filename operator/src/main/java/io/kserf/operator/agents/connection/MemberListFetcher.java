@@ -25,12 +25,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one agent for its view of the cluster. In a large cluster it asks only for members that
- * events have named, as a list of thousands is slow; now and then it asks for all, since events can
- * be lost.
+ * Fetches one agent's view of the cluster. In a large cluster it requests only the members that
+ * events have named, because listing thousands is slow. It periodically requests all members,
+ * because events can be lost.
  */
 final class MemberListFetcher {
-  /** Up to this size the whole list is as fast as a part of it. */
+  /** Up to this cluster size, fetching the whole list is as fast as fetching a part. */
   private static final int SMALL_CLUSTER = 200;
 
   /** If events name more members, the whole list is requested. */
@@ -52,12 +52,14 @@ final class MemberListFetcher {
     this.nanoTime = nanoTime;
   }
 
-  /** A subscription has begun; earlier events may have been missed. Thread-safe. */
+  /**
+   * Records that a subscription has started, so earlier events may have been missed. Thread-safe.
+   */
   void onSubscribed() {
     missedEvents.set(true);
   }
 
-  /** These members have changed. Thread-safe. */
+  /** Marks the members of an event as changed. Thread-safe. */
   void invalidate(RpcEvent.Members event) {
     event.members().forEach(member -> changed.add(member.name()));
   }
@@ -69,7 +71,7 @@ final class MemberListFetcher {
    * @throws RpcException if the agent does not answer
    */
   AgentView fetch(RpcClient client, Optional<AgentView> previous) {
-    // Taken before the request: events from now on count for the next one.
+    // The names are taken before the request, so that later events count for the next request.
     var names = Set.copyOf(changed);
     changed.removeAll(names);
     boolean mayHaveMissedEvents = missedEvents.getAndSet(false);
@@ -144,7 +146,7 @@ final class MemberListFetcher {
       var text = NetUtil.toAddressString(InetAddress.getByAddress(ip));
       return (text.contains(":") ? "[" + text + "]" : text) + ":" + port;
     } catch (UnknownHostException e) {
-      // Neither 4 nor 16 bytes: an agent's bug, but the member stays in the list.
+      // An address of neither 4 nor 16 bytes is a bug in the agent, but the member is still listed.
       return "?:" + port;
     }
   }

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes certificates to files, as RPC clients need them, in a folder that only the operator can
- * read. {@link #close} deletes it.
+ * Writes certificates to files for RPC clients, in a directory that only the operator can read.
+ * {@link #close} deletes the directory.
  */
 public final class TlsFiles implements AutoCloseable {
   private static final List<String> NAMES = List.of("ca.pem", "certificate.pem", "key.pem");
@@ -23,14 +23,14 @@ public final class TlsFiles implements AutoCloseable {
 
   public TlsFiles() {
     try {
-      // The JDK gives only the owner access to temporary folders.
+      // The JDK restricts access to a temporary directory to its owner.
       folder = Files.createTempDirectory("kserf-tls-");
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write to the folder for temporary files", e);
+      throw new UncheckedIOException("cannot create a temporary directory", e);
     }
   }
 
-  /** The same client for all connections with these credentials. */
+  /** Returns a client that all connections with these credentials share. */
   public synchronized TlsClient clientFor(RpcCredentials credentials) {
     if (client == null || !credentials.equals(written)) {
       write("ca.pem", credentials.ca());
@@ -64,7 +64,7 @@ public final class TlsFiles implements AutoCloseable {
       }
       Files.deleteIfExists(folder);
     } catch (IOException e) {
-      // Only the operator's own user can read what is left.
+      // Only the operator's own user can read any remaining files.
     }
   }
 }

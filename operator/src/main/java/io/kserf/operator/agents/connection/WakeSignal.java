@@ -5,7 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** Ends the pause of one worker. A signal while it works is kept, and several count as one. */
+/**
+ * Wakes one worker from a pause. A signal that arrives while the worker is busy is remembered, and
+ * several signals count as one.
+ */
 public final class WakeSignal {
   private volatile CompletableFuture<Boolean> signalled = new CompletableFuture<>();
 
@@ -13,14 +16,17 @@ public final class WakeSignal {
     signalled.complete(true);
   }
 
-  /** Completes with true at a signal, and with false after this long. One pause at a time. */
+  /**
+   * Completes with true on a signal, or with false after the timeout. Only one pause may be active
+   * at a time.
+   */
   CompletableFuture<Boolean> pause(Duration atMost) {
     return signalled
         .completeOnTimeout(false, atMost.toNanos(), TimeUnit.NANOSECONDS)
         .whenComplete((_, _) -> signalled = new CompletableFuture<>());
   }
 
-  /** As {@link #pause}, but blocks. An interrupt comes before a signal that is waiting. */
+  /** Like {@link #pause}, but blocks. An interrupt takes precedence over a pending signal. */
   public boolean await(Duration atMost) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();

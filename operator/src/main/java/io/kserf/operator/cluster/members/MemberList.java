@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The members of a cluster with their history, and the latest changes.
+ * The members of a cluster and their latest changes.
  *
- * @param members by name
+ * @param members the members, sorted by name
  */
 public record MemberList(List<ObservedMember> members, List<MembershipChange> changes) {
   /** How long a member that no agent lists any more is still shown. */
@@ -62,7 +62,6 @@ public record MemberList(List<ObservedMember> members, List<MembershipChange> ch
     return new MemberList(members, changes);
   }
 
-  /** How many members are alive. */
   public int alive() {
     return (int)
         members.stream().filter(member -> member.status() == ObservedMemberStatus.ALIVE).count();
@@ -106,11 +105,12 @@ public record MemberList(List<ObservedMember> members, List<MembershipChange> ch
   }
 
   /**
-   * A member that most agents do not list. It counts as failed, because agents that have all
-   * restarted no longer list failed members. But if its own agent answers, its status stays: the
-   * agents of a new cluster list only themselves at first. The failed member of a node stays as
-   * long as the node. Other members are removed after a while, but only if most of the asked agents
-   * answer.
+   * Handles a member that most agents do not list. The member counts as failed, because agents that
+   * have all restarted no longer list failed members. If its own agent answers, however, its status
+   * is kept, because the agents of a new cluster list only themselves at first.
+   *
+   * <p>A failed member on a node is kept for as long as the node exists. Other members are removed
+   * after a while, but only if most observers answer.
    */
   private static Optional<ObservedMember> unlisted(
       ObservedMember member, ClusterView view, NodeMetadata nodeMetadata, Instant now) {
@@ -175,7 +175,7 @@ public record MemberList(List<ObservedMember> members, List<MembershipChange> ch
 
   /** A change of one member, as its Kubernetes Event describes it. */
   record MembershipChange(Kind kind, ObservedMember member) {
-    /** Kinds of changes; each is the reason of a Kubernetes Event. */
+    /** The kinds of change. Each kind is the reason of a Kubernetes Event. */
     enum Kind {
       JOINED("joined"),
       RECOVERED("is alive again"),
@@ -195,13 +195,13 @@ public record MemberList(List<ObservedMember> members, List<MembershipChange> ch
       }
     }
 
-    /** One line, such as {@code member node-2 (10.0.0.2:7946) failed: its process has ended}. */
+    /** One line, such as {@code member node-2 (10.0.0.2:7946) failed: its process has exited}. */
     String text() {
       String text = "member %s (%s) %s".formatted(member.name(), member.address(), kind.verb);
       return switch (member.failureCause()) {
         case null -> text;
         case HUNG -> text + ": its process does not respond";
-        case CRASHED -> text + ": its process has ended";
+        case CRASHED -> text + ": its process has exited";
         case UNREACHABLE -> text + ": its machine does not respond";
       };
     }

@@ -11,12 +11,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The list of members in a status. A small cluster lists all members, a large cluster those that
- * are not alive, are unreachable or are external. If they do not all fit, failed members come
- * first.
+ * Selects the members that a status lists. A small cluster lists all members. A large cluster lists
+ * the members that are not alive, are unreachable or are external. If they do not all fit, failed
+ * members come first.
  */
 public final class MemberSummary {
-  /** A status takes at most 64 kB: the list of members gets half of it. */
+  /** A status is limited to 64 kB, and the member list gets half of that. */
   private static final int MAX_BYTES = 32 << 10;
 
   /** Bytes of one member in JSON, without its values. */
@@ -59,7 +59,7 @@ public final class MemberSummary {
     return List.copyOf(listed);
   }
 
-  /** Without the fields that only slices have. */
+  /** Removes the fields that only slices have. */
   private static ObservedMember brief(ObservedMember member) {
     return ObservedMemberBuilder.builder(member).zone(null).rtt(null).build();
   }

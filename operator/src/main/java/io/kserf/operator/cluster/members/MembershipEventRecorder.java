@@ -8,11 +8,11 @@ import io.kserf.operator.kubernetes.EventRecorder;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Records changes of members and keys as Kubernetes Events on their SerfCluster, and logs them. */
+/** Records membership changes as Kubernetes Events on the SerfCluster, and logs them. */
 public final class MembershipEventRecorder {
   /**
-   * If more members change in the same way, they share one Event: a lost zone must not flood the
-   * API server.
+   * Further changes of the same kind share one Event, so that losing a zone does not flood the API
+   * server.
    */
   private static final int MAX_SINGLE_EVENTS = 10;
 

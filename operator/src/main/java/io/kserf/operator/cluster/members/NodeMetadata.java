@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the operator adds to the agents' view of members: nodes, zones, versions and round trips.
+ * What the operator adds to the agents' view of the members.
  *
- * @param agents names of the nodes that run an agent, which are the agents' names in the cluster
- * @param zones of nodes that have one
+ * @param agents the names of the nodes that run an agent, which are also the agents' member names
+ * @param zones the zone of each node that has one
  */
 public record NodeMetadata(
     Set<String> agents, Map<String, String> zones, RttEstimates rttEstimates) {
@@ -28,14 +28,14 @@ public record NodeMetadata(
         rttEstimates);
   }
 
-  /** By node, without nodes that have no zone. */
+  /** The zone of each node that has one. */
   public static Map<String, String> zonesOf(List<ClusterNode> nodes) {
     return nodes.stream()
         .filter(node -> !node.zone().isEmpty())
         .collect(Collectors.toMap(ClusterNode::name, ClusterNode::zone));
   }
 
-  /** Only the names of the nodes that run agents. */
+  /** Metadata that has only the names of the nodes that run agents. */
   public static NodeMetadata of(Set<String> agents) {
     return new NodeMetadata(agents, Map.of(), RttEstimates.unknown());
   }

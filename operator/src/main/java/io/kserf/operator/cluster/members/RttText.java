@@ -7,15 +7,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Round trips in a status: milliseconds with two significant digits, such as {@code 0.42ms}.
- * Estimates change all the time, and each write costs a request, so a text stays until the estimate
- * clearly differs.
+ * Formats round-trip times for a status as milliseconds with two significant digits, such as {@code
+ * 0.42ms}. Estimates change constantly and each write costs a request, so a value is kept until the
+ * estimate clearly differs from it.
  */
 public final class RttText {
   /** The ratio of the smaller to the larger value above which both count as equal. */
   private static final double SIMILAR_RATIO = 0.75;
 
-  /** Differences below this are noise of a busy machine. */
+  /** Smaller differences are noise from a busy machine. */
   private static final double NOISE_MILLIS = 0.1;
 
   private static final double NANOS_PER_MILLI = 1e6;
@@ -25,14 +25,14 @@ public final class RttText {
   private RttText() {}
 
   /**
-   * @param written the text in the status; null if there is none
-   * @param measured empty if unknown; the text then stays
+   * @param written the value in the status; null if there is none
+   * @param measured the current estimate; if it is empty, the written value is kept
    */
   static @Nullable String update(@Nullable String written, Optional<Duration> measured) {
     return measured.map(rtt -> isNear(written, rtt) ? written : of(rtt)).orElse(written);
   }
 
-  /** Whether the text need not be written anew. */
+  /** Whether the written value is close enough to be kept. */
   public static boolean isNear(@Nullable String written, Duration measured) {
     return millis(written).filter(millis -> isNear(millis, measured)).isPresent();
   }
@@ -50,7 +50,7 @@ public final class RttText {
     return String.format(Locale.ROOT, format, millis) + UNIT;
   }
 
-  /** Empty if it has another form. */
+  /** Parses a formatted value. Empty if it is malformed. */
   private static Optional<Double> millis(@Nullable String text) {
     if (text == null || !FORMAT.matcher(text).matches()) {
       return Optional.empty();

@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is to be done with the agents. A pure function of the observed state.
+ * The actions to take on the agents. A pure function of the observed state.
  *
- * @param commands that bring all agents into one cluster, with the wanted tags
+ * @param commands the commands that join all agents into one cluster and set their tags
  * @param rollout the replacement of outdated pods
  */
 public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
-  /** How many members an agent is given to join. One suffices; the others are spares. */
+  /** The number of addresses in a join command. One is enough; the others are fallbacks. */
   private static final int MAX_JOIN_TARGETS = 3;
 
   public AgentPlan {
@@ -51,7 +51,7 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
     return commands.stream().anyMatch(AgentCommand.Join.class::isInstance);
   }
 
-  /** Whether agents must still get other tags. */
+  /** Whether the tags of some agents still have to be changed. */
   public boolean hasTagChanges() {
     return commands.stream().anyMatch(AgentCommand.SetTags.class::isInstance);
   }
@@ -67,7 +67,7 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
         .toList();
   }
 
-  /** One agent of every other partition joins the largest one, and brings its whole partition. */
+  /** One agent of each smaller partition joins the largest partition, which merges the two. */
   private static List<AgentCommand> joinsOfPartitions(
       ObservedState observed, List<? extends Collection<String>> partitions) {
     if (partitions.size() < 2) {
@@ -107,8 +107,8 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
   }
 
   /**
-   * A seed that is an address is in the cluster if an alive member has it. One that is a host's
-   * name cannot be compared: it counts as joined while any external member is alive.
+   * A seed that is an IP address is in the cluster if an alive member has that address. A host name
+   * cannot be compared, so it counts as joined while any external member is alive.
    */
   private static boolean isInCluster(String seed, ObservedState observed, ClusterView view) {
     var agents = observed.nodeNames();
@@ -141,7 +141,9 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
     return commands;
   }
 
-  /** The tags that an agent should have: the cluster's, and the labels of its node. */
+  /**
+   * The tags that an agent should have: the tags in the spec and the selected labels of its node.
+   */
   static Map<String, String> desiredTags(ObservedState observed, ClusterNode node) {
     var spec = observed.cluster().getSpec();
     var tags = new TreeMap<>(spec.tags());

@@ -13,10 +13,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which agents have applied the encryption stage in the keyring's Secret, while it changes.
+ * Which agents have applied the encryption stage in the keyring Secret during a migration.
  *
- * @param confirmed when each agent last confirmed it, by name
- * @param refusals why other agents could not, a line each
+ * @param confirmed when each agent last confirmed the stage
+ * @param refusals one line for each agent that could not apply the stage
  */
 public record EncryptionAcknowledgements(
     SortedMap<String, Instant> confirmed, List<String> refusals) {
@@ -34,7 +34,7 @@ public record EncryptionAcknowledgements(
     return new EncryptionAcknowledgements(confirmed, List.copyOf(refusals));
   }
 
-  /** Commands every agent that has an address to apply the Secret. */
+  /** The commands that make every agent with an address apply the Secret. */
   static List<AgentCommand> commands(KeyringContent content, Collection<AgentPod> pods) {
     return pods.stream()
         .flatMap(pod -> pod.endpoint().stream())

@@ -36,7 +36,7 @@ public final class KeyringPlanExecutor {
     this.events = events;
   }
 
-  /** What to do about keys; both are empty if gossip is not encrypted and will not be. */
+  /** The plans for the keys. Both are empty if gossip is unencrypted and stays that way. */
   public record Plans(Optional<MigrationPlan> migration, Optional<KeyringPlan> keyring) {
     Optional<KeyRotationEvent> event() {
       return migration.flatMap(MigrationPlan::event).or(() -> keyring.flatMap(KeyringPlan::event));
@@ -85,7 +85,7 @@ public final class KeyringPlanExecutor {
         settings.mountDelay());
   }
 
-  /** The commands for agents now. */
+  /** The commands to send to the agents now. */
   public static List<AgentCommand> commands(ObservedState observed, Plans plans) {
     return plans
         .migration()
@@ -129,7 +129,7 @@ public final class KeyringPlanExecutor {
         .orElse(Instant.EPOCH);
   }
 
-  /** Waits for the API server only. */
+  /** Executes the plans. Blocks only on the API server. */
   public void apply(
       ObservedState observed,
       Plans plans,
@@ -138,7 +138,7 @@ public final class KeyringPlanExecutor {
       KubernetesClient client) {
     var keys = observed.keys();
     var newContent = keys.desired().or(() -> keys.stored().flatMap(plans::newContent));
-    // An operation that was decided before the Secret changes must not be executed after it.
+    // An operation that was planned for the old Secret must not run after the Secret has changed.
     keyringClient.setNextOperation(
         newContent.isPresent()
             ? Optional.empty()

@@ -90,7 +90,7 @@ public record ObservedState(
     return nodes.stream().map(ClusterNode::name).collect(Collectors.toSet());
   }
 
-  /** Whether agents have just begun to disagree. */
+  /** Whether agents have just started to disagree. */
   public boolean hasNewDisputes() {
     return !disputed.containsAll(view.disputed());
   }
@@ -112,17 +112,23 @@ public record ObservedState(
         .toList();
   }
 
-  /** Whether the operator has just begun to connect, so that missing answers mean nothing yet. */
+  /**
+   * Whether the operator has just started to connect, so that missing answers are not yet
+   * significant.
+   */
   public boolean isConnecting() {
     return now.isBefore(watchedSince.plus(ANSWER_TIMEOUT));
   }
 
-  /** Whether nothing is known of the members yet, and soon will be. */
+  /** Whether the members are unknown only because the operator is still connecting. */
   public boolean isUndecided() {
     return view.isUnknown() && isConnecting();
   }
 
-  /** Whether no reconcile has applied this spec yet, so that objects and agents are as before. */
+  /**
+   * Whether this spec has not been applied yet, so that objects and agents still reflect the
+   * previous spec.
+   */
   public boolean isSpecNew() {
     return cluster.getStatus() == null
         || !Objects.equals(
@@ -131,7 +137,7 @@ public record ObservedState(
 
   /** Whether the agent was tried and has not answered for too long. */
   public boolean isUnresponsive(AgentReport report) {
-    // In a very large cluster an agent may not have been tried yet, which is no problem.
+    // In a very large cluster, it is normal that an agent has not been polled yet.
     return !report.answers()
         && report.problem() != null
         && report.since().plus(ANSWER_TIMEOUT).isBefore(now);

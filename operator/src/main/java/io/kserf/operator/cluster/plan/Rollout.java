@@ -31,17 +31,20 @@ import java.util.stream.Stream;
  */
 public record Rollout(
     int updated, int total, List<String> podsToDelete, Optional<UpdateStatus> update) {
-  /** How far an agent is. Agents that do not work are replaced first, as that costs the least. */
+  /**
+   * The update stage of an agent. Broken agents are replaced first, because that disrupts the
+   * least.
+   */
   private enum Stage {
-    /** It has the newest settings, is ready and alive in the cluster. */
+    /** The agent is up to date, ready, and alive in the cluster. */
     UPDATED,
-    /** It is new or being replaced, and not yet ready and alive in the cluster. */
+    /** The agent is new or being replaced, and is not yet ready and alive in the cluster. */
     STARTING,
-    /** It is to be replaced, and its pod is not ready. */
+    /** The agent is outdated, and its pod is not ready. */
     NOT_READY,
-    /** It is to be replaced, and its pod is ready, but it is not alive in the cluster. */
+    /** The agent is outdated and its pod is ready, but it is not alive in the cluster. */
     NOT_IN_CLUSTER,
-    /** It is to be replaced, and works. */
+    /** The agent is outdated and healthy. */
     OUTDATED;
 
     boolean isToBeReplaced() {
@@ -87,7 +90,7 @@ public record Rollout(
         updated, agents.size(), nextPods(agents, zone, observed), Optional.of(update));
   }
 
-  /** Nothing is under way, and no agent is missing. */
+  /** Whether no update is in progress and no agent is missing. */
   public boolean isComplete() {
     return update.isEmpty() && updated >= total;
   }
@@ -104,7 +107,7 @@ public record Rollout(
 
   /** The progress in one line. */
   public String progress() {
-    var counted = "%d of %d agents run with the newest settings".formatted(updated, total);
+    var counted = "%d of %d agents run with the latest settings".formatted(updated, total);
     if (!(update.orElse(null) instanceof UpdateStatus status)) {
       return counted;
     }
@@ -136,7 +139,7 @@ public record Rollout(
         .toList();
   }
 
-  /** A zone whose update has begun comes first, then zones with agents that do not work. */
+  /** A zone whose update has started comes first, followed by zones with broken agents. */
   private static String nextZone(List<AgentState> agents) {
     return agents.stream()
         .filter(agent -> agent.stage() != Stage.UPDATED)

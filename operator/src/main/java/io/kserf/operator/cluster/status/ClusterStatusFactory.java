@@ -28,12 +28,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the status of a SerfCluster. A pure function of the observed state. */
+/** Computes the status of a SerfCluster. A pure function of the observed state. */
 public final class ClusterStatusFactory {
   public static final String CONVERGED = "Converged";
   public static final String DEGRADED = "Degraded";
 
-  /** How many problems or members a message lists. */
+  /** The maximum number of problems or members that a message lists. */
   static final int MAX_LISTED = 5;
 
   private ClusterStatusFactory() {}
@@ -72,7 +72,10 @@ public final class ClusterStatusFactory {
         .conditions(conditions);
   }
 
-  /** For the column REASON. Degraded comes first, because it names the cause of the others. */
+  /**
+   * The value of the REASON column. Degraded comes first, because it names the cause of the other
+   * conditions.
+   */
   private static Optional<String> reason(List<Condition> conditions) {
     return reasonIf(conditions, DEGRADED, Condition.Status.TRUE)
         .or(() -> reasonIf(conditions, Conditions.READY, Condition.Status.FALSE))
@@ -127,7 +130,7 @@ public final class ClusterStatusFactory {
         : new RoundTrips(RttText.of(spread.p50()), RttText.of(spread.p99()));
   }
 
-  /** For both at once: an old p99 could be below a new p50. */
+  /** Both percentiles are updated together, because an old p99 could be below a new p50. */
   private static boolean isNear(RoundTrips written, Spread spread) {
     return RttText.isNear(written.p50(), spread.p50())
         && RttText.isNear(written.p99(), spread.p99());
@@ -149,8 +152,8 @@ public final class ClusterStatusFactory {
             .or(() -> carriedOut.equals(generation) ? Optional.empty() : unready);
     boolean isCarriedOut = leftToDo.isEmpty() && !observed.cluster().getSpec().suspend();
 
-    // kubectl wait ignores a condition that is about an older spec. So Ready stays about the last
-    // one that was carried out.
+    // kubectl wait ignores a condition that refers to an older generation. So Ready keeps the last
+    // generation that was fully applied.
     var ready =
         new Conditions(
             previous.conditions(), isCarriedOut ? generation : carriedOut, observed.now());
@@ -222,24 +225,25 @@ public final class ClusterStatusFactory {
             .filter(report -> report.problem() != null)
             .findFirst()
             .map(report -> ", such as " + report.agent().name() + ": " + report.problem())
-            .orElse(", because no pod of theirs has an address yet");
+            .orElse(", because none of their pods has an address yet");
     return "none of %d agents answers the operator%s".formatted(desired, first);
   }
 
   private static void addReconciling(
       Conditions conditions, ObservedState observed, Optional<Problem> leftToDo) {
     if (observed.cluster().getSpec().suspend()) {
-      conditions.setReconciled("Suspended", "spec.suspend is true: nothing is changed");
+      conditions.setReconciled(
+          "Suspended", "spec.suspend is true, so the operator makes no changes");
     } else if (observed.isUndecided() && !observed.isSpecNew()) {
       conditions.keepPrevious(Conditions.RECONCILING);
     } else {
       leftToDo.ifPresentOrElse(
           conditions::setUnfinished,
-          () -> conditions.setReconciled("UpToDate", "nothing is under way"));
+          () -> conditions.setReconciled("UpToDate", "the cluster matches its spec"));
     }
   }
 
-  /** The first thing that has to happen until the cluster is what its spec says. */
+  /** The first step that remains before the cluster matches its spec. */
   private static Optional<Problem> whatIsLeftToDo(
       ObservedState observed, AgentPlan plan, KeyringPlanExecutor.Plans keys) {
     var specProblem = specProblem(observed);
@@ -255,7 +259,7 @@ public final class ClusterStatusFactory {
     }
     var rollout = plan.rollout();
     if (!observed.template().seenByController()) {
-      return Optional.of(Problem.temporary("RollingOut", "waiting for the DaemonSet's controller"));
+      return Optional.of(Problem.temporary("RollingOut", "waiting for the DaemonSet controller"));
     }
     if (!rollout.isComplete()) {
       return Optional.of(
@@ -267,7 +271,7 @@ public final class ClusterStatusFactory {
       return Optional.of(Problem.temporary("Joining", "agents are joining the cluster"));
     }
     if (plan.hasTagChanges()) {
-      return Optional.of(Problem.temporary("ChangingTags", "agents are getting other tags"));
+      return Optional.of(Problem.temporary("ChangingTags", "the agents' tags are being updated"));
     }
     return KeyStatusFactory.requestedChange(observed, keys);
   }
@@ -284,20 +288,21 @@ public final class ClusterStatusFactory {
       conditions.setFalse(
           CONVERGED,
           "ViewsDiffer",
-          "%d asked agents see different states of %s"
+          "the %d sampled agents disagree about %s"
               .formatted(voters, Listing.ofFirst(MAX_LISTED, observed.disputed(), ", ")));
     } else if (plan.hasJoins()) {
       conditions.setFalse(CONVERGED, "MembersMissing", missingMembers(observed, plan));
     } else if (!view.disputed().isEmpty()) {
-      // A change is spreading. To write each intermediate state would only delay the final one.
+      // A change is still propagating. Writing each intermediate state would only delay the final
+      // one.
       conditions.keepPrevious(CONVERGED);
     } else {
       conditions.setTrue(
           CONVERGED,
           "Converged",
           voters == 1
-              ? "the one asked agent sees the whole cluster"
-              : "%d asked agents see the same cluster".formatted(voters));
+              ? "the only sampled agent sees the whole cluster"
+              : "the %d sampled agents see the same cluster".formatted(voters));
     }
   }
 
@@ -305,7 +310,7 @@ public final class ClusterStatusFactory {
     var seeds = plan.missingSeeds(observed);
     return seeds.isEmpty()
         ? "not all agents are in one cluster"
-        : "not in the cluster: %s, of spec.seeds.external"
+        : "these entries of spec.seeds.external are not in the cluster: %s"
             .formatted(Listing.ofFirst(MAX_LISTED, seeds, ", "));
   }
 

@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The reasons of condition {@code Degraded}, the most important first, each once. */
+/** Collects the causes of the Degraded condition, most important first and without duplicates. */
 public final class DegradedReasons {
   /** The kubelet's reasons for a container that waits for its image. */
   private static final Pattern IMAGE_PROBLEM =
@@ -91,7 +91,7 @@ public final class DegradedReasons {
         .map(message -> Problem.temporary("KeyRotationRolledBack", message));
   }
 
-  /** A policy or quota prevents pods. The DaemonSet's Events say which. */
+  /** Detects that an admission policy or a quota prevents the DaemonSet from creating pods. */
   private static Optional<Problem> noPods(ObservedState observed) {
     boolean waits = observed.isConnecting() || !observed.template().seenByController();
     return waits || observed.nodes().isEmpty() || !observed.pods().isEmpty()
@@ -107,7 +107,7 @@ public final class DegradedReasons {
   static Problem nameConflict(HasMetadata object) {
     return Problem.permanent(
         "NameTaken",
-        "%s %s is not this SerfCluster's, and is left alone: delete or rename it, or give the SerfCluster another name"
+        "%s %s does not belong to this SerfCluster, so the operator does not change it: delete or rename it, or give the SerfCluster another name"
             .formatted(object.getKind(), ResourceNames.nameOf(object)));
   }
 
@@ -116,7 +116,7 @@ public final class DegradedReasons {
     if (IMAGE_PROBLEM.matcher(message).lookingAt()) {
       return Problem.temporary(
           "ImageNotPulled",
-          "node %s cannot pull the agent's image: %s; correct spec.agent.image, or give spec.agent.imagePullSecrets the registry's login"
+          "node %s cannot pull the agent's image: %s; correct spec.agent.image, or add the registry's credentials to spec.agent.imagePullSecrets"
               .formatted(node, message));
     }
     return message.contains("address already in use") || message.contains("free ports")

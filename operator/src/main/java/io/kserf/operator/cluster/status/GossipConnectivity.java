@@ -22,18 +22,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds agents whose gossip is blocked on the network, such as by a host's firewall. Pure.
+ * Finds agents whose gossip does not get through, and reports what was observed. The cause may be a
+ * firewall, packet loss or CPU starvation, which look the same from here. Pure.
  *
  * <p>If an agent answers the operator, but the cluster reports it as failed or does not list it,
- * its gossip is blocked. Most firewalls block only incoming packets: then the agent refutes its
- * failure with each push/pull that it starts, and fails again soon after. If only UDP or only TCP
- * is blocked, the cluster stays together, and agents report the broken paths.
+ * its gossip is not arriving. Most firewalls block only incoming packets. The agent then refutes
+ * its failure with each push/pull that it starts, and fails again soon after. If only UDP or only
+ * TCP fails, the cluster stays together and the agents report the broken paths.
  */
 final class GossipConnectivity {
   /** Enough time for a reachable agent to refute its failure, or to join. */
   private static final Duration SETTLE_TIME = Duration.ofSeconds(20);
 
-  /** Fewer failures may be packet loss. */
+  /** Fewer failures than this may be ordinary packet loss. */
   private static final int MIN_FAILURES = 3;
 
   /** In a cluster of N members, each member probes each other one about every N seconds. */
@@ -116,7 +117,7 @@ final class GossipConnectivity {
         && own.mapToInt(BlockedPath::failures).sum() >= MIN_FAILURES;
   }
 
-  /** Whether the keys are the cause, and not the network. */
+  /** Whether the cause is a key mismatch and not the network. */
   private static boolean hasOtherKeys(String agent, ObservedState observed) {
     return observed.commandFailures().stream()
         .anyMatch(failure -> failure.startsWith(agent + " ") && failure.contains("encrypt"));
@@ -133,10 +134,11 @@ final class GossipConnectivity {
   }
 
   /**
-   * Reports the fewest members that explain all broken paths, those with most broken paths first.
-   * The direction does not matter, as a lost answer looks like a lost request.
+   * Finds the fewest members that explain all broken paths, describes the one with the most broken
+   * paths, and counts the others. The direction of a path does not matter, because a lost response
+   * looks like a lost request.
    *
-   * @param paths all of one transport
+   * @param paths paths that all use the same transport
    */
   private static List<Problem> transportProblems(ObservedState observed, List<BlockedPath> paths) {
     var unexplained = paths;
@@ -161,8 +163,8 @@ final class GossipConnectivity {
   }
 
   /**
-   * The member with the most partners; of two that have only each other, the one that the other
-   * reports.
+   * The member that has broken paths to the most peers. If two members have broken paths only to
+   * each other, returns the one that the other reports.
    */
   private static String mostAffectedMember(List<BlockedPath> paths) {
     var partners = new TreeMap<String, Set<String>>();

@@ -21,13 +21,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the part of a SerfCluster's status about keys. Pure; shows only fingerprints. */
+/** Computes the key-related part of a SerfCluster's status. It shows only fingerprints. Pure. */
 final class KeyStatusFactory {
   static final String SYNCED = "KeyringSynced";
 
   private KeyStatusFactory() {}
 
-  /** While the keyring is lost the old status stays: its fingerprint identifies the keys. */
+  /**
+   * While the keyring is lost, the previous status is kept, because its fingerprint identifies the
+   * keys to recover.
+   */
   static @Nullable Keys keys(
       ObservedState observed, Optional<KeyringPlan> plan, SerfClusterStatus previous) {
     var lost =
@@ -46,7 +49,7 @@ final class KeyStatusFactory {
         .orElse(null);
   }
 
-  /** Unchanged while there is no Secret. */
+  /** The encryption status, which is left unchanged while the Secret does not exist. */
   static @Nullable EncryptionStatus encryption(
       ObservedState observed, Optional<MigrationPlan> plan, SerfClusterStatus previous) {
     return observed
@@ -115,9 +118,9 @@ final class KeyStatusFactory {
       }
       conditions.set(SYNCED, current.synced(), current.reason(), current.message());
     } else if (observed.keys().desired().flatMap(KeyringContent::keys).isPresent()) {
-      conditions.setUnknown(SYNCED, "Creating", "the keys are being made");
+      conditions.setUnknown(SYNCED, "Creating", "the keys are being generated");
     } else if (observed.keys().stored().isPresent()) {
-      conditions.setTrue(SYNCED, "Disabled", "gossip is in clear, and no agent has a key");
+      conditions.setTrue(SYNCED, "Disabled", "gossip is unencrypted, and no agent has a key");
     }
   }
 }

@@ -28,9 +28,9 @@ public final class ScriptFailures {
   }
 
   /**
-   * The problems by script, or under the empty key for all scripts.
+   * Returns the problem of each script. A problem that affects all scripts has the empty key.
    *
-   * @param agents by node
+   * @param agents the statistics of each node's agent
    */
   public static SortedMap<String, Problem> of(SortedMap<String, HandlerStats> agents) {
     var problems = new TreeMap<String, Problem>();

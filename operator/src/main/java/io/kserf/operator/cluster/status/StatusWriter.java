@@ -15,15 +15,18 @@ import java.time.Duration;
  * between are written together.
  */
 public final class StatusWriter {
-  /** Between two writes of a cluster's status. */
+  /** The minimum interval between two writes of a cluster's status. */
   private static final Duration STATUS_INTERVAL = Duration.ofSeconds(2);
 
-  /** Between two writes of its slices, on average. SerfServices and healing depend on them. */
+  /**
+   * The average interval between two writes of a cluster's slices. SerfServices and healing depend
+   * on the slices.
+   */
   private static final Duration SLICE_INTERVAL = Duration.ofMillis(500);
 
   /**
-   * One failure takes two writes, which must not wait for each other: first the agent stops
-   * answering, then its member is declared failed.
+   * One failure causes two writes, and the second must not be delayed: first the agent stops
+   * answering, and then its member is declared failed.
    */
   private static final int SLICE_BURST = 3;
 
@@ -58,7 +61,7 @@ public final class StatusWriter {
       }
       slices.recordWrite(cluster);
       MemberSliceStore.write(changes, context);
-      // After the slices are written, so that no Event is recorded twice.
+      // Events are recorded after the slices are written, so that none is recorded twice.
       membershipEventRecorder.record(cluster, memberList.changes(), context.getClient());
     }
     if (!status.equals(cluster.getStatus())) {

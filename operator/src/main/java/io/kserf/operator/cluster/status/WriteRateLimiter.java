@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how often each object is written: once per interval on average, with a burst after a
- * pause. Changes until the next write are written together. Thread-safe; remembers only objects
- * that were written lately.
+ * Limits each object to one write per interval on average, and allows a burst after a pause.
+ * Changes that occur before the next write are written together. Only recently written objects are
+ * remembered. Thread-safe.
  */
 final class WriteRateLimiter {
   private final long interval;
@@ -17,13 +17,13 @@ final class WriteRateLimiter {
   private final LongSupplier nanoTime;
 
   /**
-   * When the next write of an object would be due if all writes had kept the gap; by UID, guarded
-   * by this.
+   * For each UID, when the next write would be due if all writes had been evenly spaced. Guarded by
+   * this.
    */
   private final Map<String, Long> nextSlot = new HashMap<>();
 
   /**
-   * @param burst how many writes may follow each other at once, at least 1
+   * @param burst the number of writes that may follow each other without delay, at least 1
    */
   WriteRateLimiter(Duration interval, int burst, LongSupplier nanoTime) {
     this.interval = interval.toNanos();
@@ -39,7 +39,6 @@ final class WriteRateLimiter {
     return until == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, until - now - burst));
   }
 
-  /** Records a write. */
   synchronized void recordWrite(HasMetadata object) {
     long now = nanoTime.getAsLong();
     nextSlot.merge(

@@ -3,8 +3,6 @@ package io.kserf.operator.cluster.workload;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
 import io.kserf.operator.certificates.CertificateRotation;
 import io.kserf.operator.encryption.KeyringSecret;
@@ -30,8 +28,8 @@ final class AgentConfiguration {
   static final String TLS_CA = "ca.crt";
 
   /**
-   * Bytes of an encoded user event. Admission allows 512 for name and payload; the encoding adds up
-   * to 40, and every admitted event must be sendable.
+   * The maximum size of an encoded user event in bytes. Admission allows 512 for the name and
+   * payload, the encoding adds up to 40, and every admitted event must be sendable.
    */
   private static final int USER_EVENT_SIZE_LIMIT = 560;
 
@@ -72,8 +70,8 @@ final class AgentConfiguration {
   }
 
   /**
-   * For users of {@code kubectl kserf}. A separate Secret, so that its readers can neither pose as
-   * an agent nor sign certificates.
+   * The Secret for users of {@code kubectl kserf}. It is separate so that its readers can neither
+   * impersonate an agent nor sign certificates.
    */
   static Secret clientSecret(DesiredState desired) {
     return secretForClients(
@@ -81,8 +79,8 @@ final class AgentConfiguration {
   }
 
   /**
-   * For programs that read members and events. Only the token limits them: the client certificate
-   * is the same, and agents accept no command without a token.
+   * The Secret for programs that only read members and events. The token alone restricts them: the
+   * client certificate is the same, and agents accept no command without a token.
    */
   static Secret readerSecret(DesiredState desired) {
     return secretForClients(
@@ -108,8 +106,8 @@ final class AgentConfiguration {
   }
 
   /**
-   * Changes whenever agents must restart to apply their settings. Tags, seeds, keys and encryption
-   * do not count: running agents get them by RPC.
+   * A hash that changes whenever agents must restart to apply their settings. It excludes tags,
+   * seeds, keys and encryption, which running agents receive by RPC.
    */
   static String restartHash(DesiredState desired) {
     return Digest.of(

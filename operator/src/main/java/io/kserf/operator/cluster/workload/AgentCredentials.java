@@ -12,17 +12,17 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * The credentials that an agent starts with.
  *
- * @param token for RPC
+ * @param token the RPC token
  * @param keyring empty if gossip is not encrypted, or if there is a problem
- * @param problem why there is no keyring although there should be
+ * @param problem why a required keyring is missing
  */
 public record AgentCredentials(
     String token, Optional<GossipKeyring> keyring, Optional<Problem> problem) {
   private static final String HMAC = "HmacSHA256";
 
   /**
-   * The RPC token that can only read. It is derived from the full token, so it needs no state and
-   * changes with the full token, which cannot be computed from it.
+   * The read-only RPC token. It is derived from the full token, so it needs no state and changes
+   * with that token. The full token cannot be computed from it.
    */
   String readToken() {
     try {

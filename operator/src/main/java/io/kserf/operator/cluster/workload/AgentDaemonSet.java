@@ -36,8 +36,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The DaemonSet that runs one agent on the host network of every selected node, with minimal
- * rights.
+ * Builds the DaemonSet that runs one agent with minimal privileges on the host network of every
+ * selected node.
  */
 final class AgentDaemonSet {
   static final String RPC_PORT = "rpc";
@@ -46,13 +46,15 @@ final class AgentDaemonSet {
   /** With this flag an agent accepts only TLS on its RPC port. */
   static final String RPC_TLS_FLAG = "-rpc-tls-cert";
 
-  /** In a folder of its own, as it is no configuration file. */
+  /**
+   * The keyring is in a subdirectory, so that the agent does not read it as a configuration file.
+   */
   private static final String KEYRING_PATH = "keys/" + GossipKeyring.FILE;
 
   private static final long USER = 65532;
   private static final int OWNER_AND_GROUP_READ = 0440;
 
-  /** An agent waits 3 s at most for its leave; the rest is a margin. */
+  /** An agent takes at most 3 s to leave the cluster. The rest is a safety margin. */
   private static final long GRACE_SECONDS = 15;
 
   private AgentDaemonSet() {}
@@ -69,7 +71,7 @@ final class AgentDaemonSet {
         .withMatchLabels(ResourceNames.selector(cluster))
         .endSelector()
         .withNewUpdateStrategy()
-        // See Rollout.
+        // The operator replaces the pods itself; see Rollout.
         .withType("OnDelete")
         .endUpdateStrategy()
         .withTemplate(template)
@@ -132,7 +134,7 @@ final class AgentDaemonSet {
         .withStartupProbe(probe("/q/health/live", 2, 30))
         .withLivenessProbe(probe("/q/health/live", 10, 3))
         .withReadinessProbe(probe("/q/health/ready", 5, 2))
-        // So that a pod's status says why its agent stopped.
+        // This makes the pod's status show why the agent stopped.
         .withTerminationMessagePolicy("FallbackToLogsOnError")
         .withNewSecurityContext()
         .withAllowPrivilegeEscalation(false)
@@ -174,7 +176,10 @@ final class AgentDaemonSet {
         "/etc/kserf/rpc/" + AgentConfiguration.TLS_CA);
   }
 
-  /** In brackets, which IPv6 needs and IPv4 allows: the kubelet inserts the bare address. */
+  /**
+   * The kubelet inserts the bare address, so it is put in brackets, which IPv6 requires and IPv4
+   * allows.
+   */
   private static String onHostIp(int port) {
     return "[$(KSERF_HOST_IP)]:" + port;
   }
@@ -184,8 +189,8 @@ final class AgentDaemonSet {
         .withName(name)
         .withNewValueFrom()
         .withNewFieldRef()
-        // The API server's default. The reference is an atomic field: without this it would differ
-        // at each comparison, and be written again and again.
+        // This is the API server's default. The reference is an atomic field, so without it every
+        // comparison would find a difference and cause a write.
         .withApiVersion("v1")
         .withFieldPath(field)
         .endFieldRef()
@@ -243,8 +248,8 @@ final class AgentDaemonSet {
   }
 
   /**
-   * Without retired keys. Also mounted while gossip is not encrypted: if the Secret was deleted, an
-   * agent must not start at all, instead of starting without encryption.
+   * Mounts the keyring without the retired keys. It is mounted even while gossip is unencrypted: if
+   * the Secret is deleted, an agent must fail to start instead of starting without encryption.
    */
   private static Volume keyringVolume(String secret) {
     return new VolumeBuilder(secretVolume("keyring", secret))

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pod of an agent.
  *
- * @param node the node's name, which is the agent's in the cluster
- * @param address of the node; empty until the kubelet reports it
- * @param tls whether its RPC port uses TLS: pods from before an update may not
- * @param deleting whether it is being deleted
- * @param templateId of the {@link PodTemplateRevision} that it was made from
- * @param failure why the agent does not run: its last message before it stopped, or why its pod
- *     cannot start; empty if it runs
+ * @param node the name of the node, which is also the agent's member name
+ * @param address the node's IP address; empty until the kubelet reports it
+ * @param tls whether the RPC port uses TLS, which pods from before an update may not
+ * @param deleting whether the pod is being deleted
+ * @param templateId the ID of the {@link PodTemplateRevision} that the pod was created from
+ * @param failure the agent's last message before it stopped, or the reason why the pod cannot
+ *     start; empty if the agent is running
  */
 public record AgentPod(
     String name,
@@ -45,8 +45,7 @@ public record AgentPod(
     Optional<String> failure) {
 
   /**
-   * One pod per node, sorted by the node's name. If a node has several, one that is not being
-   * deleted.
+   * Returns one pod per node, sorted by node name. A pod that is not being deleted is preferred.
    */
   public static List<AgentPod> onePerNode(Collection<AgentPod> pods) {
     var preferred =
@@ -57,12 +56,15 @@ public record AgentPod(
             .values());
   }
 
-  /** Empty if the pod is meant for no node. */
+  /** Empty if the pod is not assigned to a node. */
   public static Optional<AgentPod> of(Pod pod) {
     return node(pod).map(node -> of(pod, node));
   }
 
-  /** Where it runs or, before the scheduler has placed it, where its DaemonSet wants it. */
+  /**
+   * The node that the pod runs on or, before it is scheduled, the node that its DaemonSet has
+   * chosen.
+   */
   private static Optional<String> node(Pod pod) {
     return Optional.ofNullable(pod.getSpec().getNodeName())
         .or(
@@ -103,7 +105,7 @@ public record AgentPod(
             .or(() -> schedulingFailure(status)));
   }
 
-  /** Why the scheduler cannot place it. */
+  /** Why the scheduler cannot place the pod. */
   private static Optional<String> schedulingFailure(PodStatus status) {
     return status.getConditions().stream()
         .filter(c -> "PodScheduled".equals(c.getType()) && "False".equals(c.getStatus()))

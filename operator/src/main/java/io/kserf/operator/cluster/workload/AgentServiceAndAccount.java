@@ -9,11 +9,11 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.kserf.operator.kubernetes.ResourceNames;
 
-/** The agents' Service and ServiceAccount. */
+/** Builds the Service and the ServiceAccount of the agents. */
 final class AgentServiceAndAccount {
   private AgentServiceAndAccount() {}
 
-  /** Headless: its name resolves to the addresses of the ready agents. */
+  /** A headless Service whose name resolves to the addresses of the ready agents. */
   static Service service(DesiredState desired) {
     var cluster = desired.cluster();
     var ports = AgentDaemonSet.ports(cluster.getSpec().ports());
@@ -27,7 +27,7 @@ final class AgentServiceAndAccount {
         .build();
   }
 
-  /** Has no rights, and pods get no token for it. */
+  /** A ServiceAccount without permissions. Its token is not mounted in pods. */
   static ServiceAccount serviceAccount(DesiredState desired) {
     var cluster = desired.cluster();
     return new ServiceAccountBuilder()

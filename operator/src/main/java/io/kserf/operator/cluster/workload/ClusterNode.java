@@ -16,12 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a SerfCluster needs to know of a node.
+ * The properties of a node that a SerfCluster needs.
  *
- * @param address the host IP of its pods: the first InternalIP or, without any, ExternalIP; empty
- *     while it has none
- * @param ready false if its condition Ready is False or Unknown
- * @param runsPods false if it has no room for any pod, as a virtual node of Fargate
+ * @param address the host IP of the node's pods: its first InternalIP, or else its first ExternalIP
+ * @param ready false if the node's Ready condition is False or Unknown
+ * @param runsPods false if the node has no capacity for pods, like a Fargate virtual node
  */
 public record ClusterNode(
     String name,
@@ -30,7 +29,7 @@ public record ClusterNode(
     List<Taint> taints,
     boolean ready,
     boolean runsPods) {
-  /** The taints that Kubernetes lets the pods of every DaemonSet on the host's network tolerate. */
+  /** The taints that Kubernetes tolerates automatically for DaemonSet pods on the host network. */
   private static final Set<String> TOLERATED_TAINTS =
       Stream.of(
               "not-ready",
@@ -58,7 +57,7 @@ public record ClusterNode(
     return CONTROL_PLANE_LABELS.stream().anyMatch(labels::containsKey);
   }
 
-  /** Empty if it has none. */
+  /** The node's zone, or an empty string if it has none. */
   public String zone() {
     return labels.getOrDefault(ZONE_LABEL, "");
   }

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * All inputs from which the owned objects are built.
  *
- * @param image of the agents where the SerfCluster names none
- * @param seeds see {@link SeedList}
+ * @param image the agent image to use if the SerfCluster does not name one
+ * @param seeds the result of {@link SeedList}
  */
 public record DesiredState(
     SerfCluster cluster,

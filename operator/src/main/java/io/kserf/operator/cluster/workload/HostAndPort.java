@@ -12,7 +12,9 @@ public final class HostAndPort {
     return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + port;
   }
 
-  /** The form in which members' addresses are written: IPv6 has many notations. */
+  /**
+   * Converts an address to the notation that member lists use. An IPv6 address has many notations.
+   */
   public static String normalized(String endpoint) {
     int colon = endpoint.lastIndexOf(':');
     var host = endpoint.substring(0, colon).replaceAll("[\\[\\]]", "");

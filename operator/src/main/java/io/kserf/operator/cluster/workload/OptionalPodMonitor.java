@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates a PodMonitor for the agents' metrics if the Prometheus operator is installed. Its CRD may
- * be added and removed at any time: the operator checks for it now and then, and watches
+ * Creates a PodMonitor for the agents' metrics if the Prometheus Operator is installed. Its CRD may
+ * be added or removed at any time, so the operator checks for it periodically and watches
  * PodMonitors only while it exists. Thread-safe.
  */
 final class OptionalPodMonitor {
@@ -43,7 +43,7 @@ final class OptionalPodMonitor {
           "SerfCluster {}: no PodMonitor: {}",
           ResourceNames.pathOf(cluster),
           ApiServerErrors.of(e));
-      nextCheck = Instant.MIN; // The CRD may have been removed since.
+      nextCheck = Instant.MIN; // The CRD may have been removed since the last check.
     }
   }
 
@@ -68,12 +68,12 @@ final class OptionalPodMonitor {
   private void setWatched(boolean isInstalled, Context<SerfCluster> context) {
     var sources = context.eventSourceRetriever();
     if (isInstalled && !watched) {
-      LOG.info("the CRD of PodMonitors is installed: Prometheus can scrape the agents' metrics");
+      LOG.info("the PodMonitor CRD is installed: Prometheus can scrape the agents' metrics");
       monitor
           .eventSource(sources.eventSourceContextForDynamicRegistration())
           .ifPresent(sources::dynamicallyRegisterEventSource);
     } else if (!isInstalled && watched) {
-      LOG.info("the CRD of PodMonitors is no longer installed");
+      LOG.info("the PodMonitor CRD is no longer installed");
       sources.dynamicallyDeRegisterEventSource(monitor.name());
     }
     watched = isInstalled;

@@ -23,7 +23,7 @@ final class OwnedResource<R extends HasMetadata>
   private final ClusterCache<Match<R>> matches = new ClusterCache<>();
 
   /**
-   * @param version of the object that was as desired
+   * @param version the resource version of the object that matched
    */
   private record Match<R>(String version, R desired) {}
 
@@ -48,7 +48,7 @@ final class OwnedResource<R extends HasMetadata>
             .build());
   }
 
-  /** Another owner's object of this kind and name; it is left alone. */
+  /** An object of this kind and name that has another owner. The operator does not change it. */
   Optional<HasMetadata> conflictingObject(SerfCluster cluster, Context<SerfCluster> context) {
     if (context
         .getSecondaryResourcesAsStream(resourceType())

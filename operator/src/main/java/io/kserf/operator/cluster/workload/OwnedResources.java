@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 
 /**
  * The objects that the operator creates for a SerfCluster, in order. Changes by other clients are
- * reverted: at once for watched objects, and with a later reconcile for Secrets, which the operator
- * has no right to watch (see {@link SecretCache#write}). Objects of other owners are never changed.
+ * reverted immediately for watched objects. Secrets are reverted in a later reconciliation, because
+ * the operator has no permission to watch them (see {@link SecretCache#write}). Objects of other
+ * owners are never changed.
  *
  * <p>Two Secrets change step by step, and are written before these objects: the keyring ({@link
  * KeyringSecret}) and the certificates ({@link CertificateRotation}).
@@ -68,10 +69,10 @@ public final class OwnedResources {
   }
 
   /**
-   * Creates and corrects the objects. The DaemonSet comes last: if a pod's volumes are missing, its
-   * kubelet retries only after a minute or two.
+   * Creates and corrects the objects. The DaemonSet comes last, because a kubelet that finds a
+   * pod's volumes missing retries only after a minute or two.
    *
-   * @param conflictingObjects that must not be touched
+   * @param conflictingObjects objects that must not be changed
    */
   public void apply(
       DesiredState desired, List<HasMetadata> conflictingObjects, Context<SerfCluster> context) {
@@ -104,7 +105,7 @@ public final class OwnedResources {
     return Stream.of(account, service, config, agents);
   }
 
-  /** Without these no agent can run. */
+  /** Whether the agents cannot run without this object. */
   private static boolean isNeededByAgents(HasMetadata object, SerfCluster cluster) {
     return List.of("ServiceAccount", "ConfigMap", "Secret").contains(object.getKind())
         && !List.of(ResourceNames.client(cluster), ResourceNames.reader(cluster))

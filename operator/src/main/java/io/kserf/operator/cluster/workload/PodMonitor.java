@@ -17,15 +17,15 @@ public final class PodMonitor extends CustomResource<PodMonitor.Spec, Void> impl
   public static final String GROUP = "monitoring.coreos.com";
   static final String VERSION = "v1";
 
-  /** Which pods, and where their metrics are. */
+  /** Selects the pods and their metrics endpoints. */
   @RegisterForReflection
   public record Spec(Selector selector, List<Endpoint> podMetricsEndpoints) {}
 
-  /** By labels. */
+  /** Selects pods by their labels. */
   @RegisterForReflection
   public record Selector(Map<String, String> matchLabels) {}
 
-  /** The name of a container's port, and a path there. */
+  /** The name of a container port, and the path of the metrics. */
   @RegisterForReflection
   public record Endpoint(String port, String path) {}
 

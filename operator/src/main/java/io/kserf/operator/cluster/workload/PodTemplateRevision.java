@@ -8,11 +8,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The pod template that the DaemonSet has now.
+ * The current pod template of the DaemonSet.
  *
- * @param seenByController whether the DaemonSet controller has seen the newest template: pods
- *     deleted earlier are created from the old one
- * @param id identifies the template; each pod has the id of the one that it was created from
+ * @param seenByController whether the DaemonSet controller has seen this template; a pod that is
+ *     deleted before then is recreated from the old template
+ * @param id identifies the template; each pod carries the ID of the template that it was created
+ *     from
  */
 public record PodTemplateRevision(boolean seenByController, String id) {
   /** A hash of what the operator has put into the template. */
@@ -37,7 +38,7 @@ public record PodTemplateRevision(boolean seenByController, String id) {
   }
 
   /**
-   * @param metadata of a template, or of a pod that was created from it
+   * @param metadata the metadata of a template, or of a pod that was created from it
    */
   static String idOf(ObjectMeta metadata) {
     var annotations = Optional.ofNullable(metadata.getAnnotations()).orElse(Map.of());

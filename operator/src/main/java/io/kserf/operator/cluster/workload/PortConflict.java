@@ -20,7 +20,7 @@ public final class PortConflict {
 
   private PortConflict() {}
 
-  /** The conflict; empty if there is none, or if the others are younger. */
+  /** Returns the conflict with the oldest such SerfCluster, if there is one. */
   public static Optional<Problem> of(
       SerfCluster cluster, Stream<SerfCluster> all, Collection<ClusterNode> nodes) {
     return all.filter(other -> BY_AGE.compare(other, cluster) < 0)
@@ -48,7 +48,7 @@ public final class PortConflict {
             node ->
                 Problem.permanent(
                     "PortsTaken",
-                    "SerfCluster %s takes port %d on node %s already: change spec.ports, or let spec.nodes.selector choose other nodes"
+                    "SerfCluster %s already uses port %d on node %s: change spec.ports, or select other nodes with spec.nodes.selector"
                         .formatted(ResourceNames.pathOf(other), port.get(), node)));
   }
 

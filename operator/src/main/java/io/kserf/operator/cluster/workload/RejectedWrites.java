@@ -12,16 +12,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers writes that the API server has rejected, instead of throwing: members are still
- * watched, and the status reports the cause.
+ * Records writes that the API server has rejected instead of throwing, so that members are still
+ * watched and the status reports the cause.
  */
 public final class RejectedWrites {
   /** Limits a hanging admission webhook to a tenth of a reconcile thread. */
   private static final int PAUSE_FACTOR = 9;
 
   /**
-   * With requests of up to 10 s this raises the share to a third, but a webhook that has recovered
-   * is detected sooner.
+   * With requests of up to 10 s, this cap raises that share to a third, but a recovered webhook is
+   * detected sooner.
    */
   private static final long MAX_PAUSE = Duration.ofSeconds(20).toNanos();
 
@@ -29,8 +29,8 @@ public final class RejectedWrites {
   private final ClusterCache<Rejection> rejections = new ClusterCache<>();
 
   /**
-   * @param generation of the SerfCluster: a new one may have fixed the cause
-   * @param retryAt when the next attempt may be made, in nanoseconds
+   * @param generation the generation of the SerfCluster, because a new one may have fixed the cause
+   * @param retryAt when the next attempt is allowed, in nanoseconds
    */
   private record Rejection(Problem problem, @Nullable Long generation, long retryAt) {
     boolean pausesWrites(SerfCluster cluster, long now) {
@@ -47,11 +47,12 @@ public final class RejectedWrites {
   }
 
   /**
-   * Runs writes until one is rejected. If that took long, nothing is written for some seconds, or
-   * until the SerfCluster's spec changes.
+   * Runs writes until one is rejected. After a slow rejection, writes are paused for a few seconds
+   * or until the SerfCluster's spec changes.
    *
-   * @return whether all was written
-   * @throws KubernetesClientException if the API server fails, or another client wrote in between
+   * @return whether everything was written
+   * @throws KubernetesClientException if the API server fails, or if another client wrote
+   *     concurrently
    */
   public boolean tryApply(SerfCluster cluster, Runnable writes) {
     long began = nanoTime.getAsLong();

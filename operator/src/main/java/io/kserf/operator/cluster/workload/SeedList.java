@@ -18,17 +18,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What agents join when they start: nodes of different zones, and the external seeds. Nodes whose
- * member is alive come first, and among them current seeds, so that the list changes only when it
- * must. If too few are alive, others fill the list: in a partition they may be alive on the other
- * side.
+ * Chooses the addresses that agents join when they start: nodes from different zones, and the
+ * external seeds. Nodes whose member is alive are preferred, and among them the current seeds, so
+ * that the list changes only when it must. If too few are alive, other nodes fill the list, because
+ * they may be alive on the other side of a partition.
  */
 public final class SeedList {
   private SeedList() {}
 
   /**
-   * @param nodes that take part
-   * @param known the members as they were last seen; a node whose member is none of them may be new
+   * @param nodes the nodes that run an agent
+   * @param known the members as they were last seen; a node without a member may be new
    */
   public static List<String> of(
       SerfCluster cluster, Collection<ClusterNode> nodes, Collection<ObservedMember> known) {
@@ -54,7 +54,7 @@ public final class SeedList {
     var nodeSeeds =
         Stream.concat(alternateZones(alive).stream(), alternateZones(others).stream())
             .limit(spec.seeds().count())
-            // So that the order does not depend on the current seeds.
+            // Sorting makes the order independent of the current seeds.
             .sorted(Comparator.comparing(ClusterNode::name))
             .map(node -> address(node, spec));
     return Stream.concat(nodeSeeds, spec.seeds().external().stream()).distinct().toList();

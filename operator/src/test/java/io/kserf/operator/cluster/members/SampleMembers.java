@@ -15,7 +15,6 @@ import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.certificates.ClusterCertificates;
 import io.kserf.operator.cluster.workload.AgentCredentials;
 import io.kserf.operator.encryption.GossipKeyring;
-import io.kserf.operator.membership.Views;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;

@@ -52,7 +52,7 @@ public final class Observed {
   private RttEstimates rttEstimates = RttEstimates.unknown();
   private List<ObservedMember> known = List.of();
   private KeyringObservation observation =
-      KeyringObservation.unknown(SampleMembers.NOON, "the agents were not asked yet");
+      KeyringObservation.unknown(SampleMembers.NOON, "the agents have not been polled yet");
 
   public static Observed nodes(String... names) {
     var observed = new Observed();

@@ -172,7 +172,7 @@ class ClusterStatusFactoryTest {
 
     assertThat(says(status(observed), "Degraded"))
         .startsWith("True NoPods")
-        .contains("kubectl describe daemonset fleet-agent shows why");
+        .contains("DaemonSet fleet-agent has no pods");
     assertThat(says(status(observed.watchedFor(3)), "Degraded")).startsWith("False");
   }
 
@@ -255,9 +255,9 @@ class ClusterStatusFactoryTest {
   void aRolloutIsProgress() {
     assertThat(says(status(healthy().old("b")), "Reconciling"))
         .isEqualTo(
-            "True RollingOut: 1 of 2 agents run with the newest settings; updating nodes without a zone");
+            "True RollingOut: 1 of 2 agents run with the latest settings; updating nodes without a zone");
     assertThat(says(status(healthy().withoutPod("b")), "Reconciling"))
-        .isEqualTo("True RollingOut: 1 of 2 agents run with the newest settings");
+        .isEqualTo("True RollingOut: 1 of 2 agents run with the latest settings");
     assertThat(says(status(healthy().template(new PodTemplateRevision(false, ""))), "Reconciling"))
         .startsWith("True RollingOut: waiting");
   }
