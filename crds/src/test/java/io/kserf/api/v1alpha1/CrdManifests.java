@@ -58,7 +58,7 @@ final class CrdManifests {
           SerfQuery.class,
           SerfService.class);
 
-  /** Counters that grow without bound; every other whole number is small. */
+  /** Counters that grow without bound. Every other integer is small. */
   private static final Set<String> INT64 =
       Set.of("observedGeneration", "lamportTime", "tolerationSeconds");
 
@@ -67,8 +67,8 @@ final class CrdManifests {
       Map.of("conditions", List.of("type"), "members", List.of("name"), "ports", List.of("name"));
 
   /**
-   * Lists of plain values without an order, to which each applier adds its own. All other lists are
-   * replaced as a whole, as in Kubernetes' own kinds, such as tolerations.
+   * Unordered lists of plain values, to which each field manager can add its own. All other lists
+   * are replaced as a whole, like the tolerations of a pod.
    */
   private static final Set<String> SETS =
       Set.of("nodes", "nodeLabelsAsTags", "external", "handlers");
@@ -105,7 +105,7 @@ final class CrdManifests {
     return crdName.substring(0, crdName.indexOf('.')) + ".yaml";
   }
 
-  /** Whole numbers as the API server stores them, without a fraction. */
+  /** Writes integers without a fraction, as the API server stores them. */
   private static String yaml(ByteArrayOutputStream bytes) {
     return bytes
         .toString(StandardCharsets.UTF_8)
@@ -122,7 +122,8 @@ final class CrdManifests {
             .findFirst()
             .orElseThrow();
     crd.getMetadata().setLabels(new TreeMap<>(Map.of("app.kubernetes.io/part-of", "kserf")));
-    // What the API server would add: tools that compare manifests would always see a difference.
+    // The API server would add these defaults, so tools that compare manifests would always see a
+    // difference.
     crd.getSpec().getNames().setListKind(kind.getSimpleName() + "List");
     crd.getSpec().setConversion(new CustomResourceConversionBuilder().withStrategy("None").build());
     for (var version : crd.getSpec().getVersions()) {
@@ -150,7 +151,7 @@ final class CrdManifests {
         root.setRequired(List.of("spec"));
       }
       if (kind != SerfMemberSlice.class) {
-        // Until the operator has seen an object, Flux, Helm and Argo CD must not take it for ready.
+        // Flux, Helm and Argo CD must not consider an object ready before the operator has seen it.
         properties
             .get("status")
             .setDefault(JsonNodeFactory.instance.objectNode().put("observedGeneration", -1));

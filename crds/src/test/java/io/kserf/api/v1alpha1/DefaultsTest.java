@@ -86,7 +86,7 @@ class DefaultsTest {
         .get("spec");
   }
 
-  /** As the API server does it: defaults of absent fields, then defaults within them. */
+  /** Applies defaults like the API server: first to absent fields, and then within them. */
   private static JsonNode defaulted(JsonNode value, JSONSchemaProps schema) {
     if (schema.getProperties() != null && value instanceof ObjectNode object) {
       schema

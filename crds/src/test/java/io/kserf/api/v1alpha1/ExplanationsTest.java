@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ExplanationsTest {
   private static final Pattern SENTENCES = Pattern.compile("[A-Z0-9_].*[^.: ]\\.", Pattern.DOTALL);
 
-  /** One line, as the API server puts its own text before it. */
+  /** Advice is a single line, because the API server puts its own text in front of it. */
   private static final Pattern ADVICE = Pattern.compile("[^\\n]{20,400}[^. ]");
 
   private final TreeMap<String, JSONSchemaProps> fields = new TreeMap<>();

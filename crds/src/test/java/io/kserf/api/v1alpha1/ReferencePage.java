@@ -200,7 +200,7 @@ final class ReferencePage {
         .orElse(Optional.ofNullable(field.getType()).orElse("any"));
   }
 
-  /** What is inside of a list, or the field itself. */
+  /** The item schema of a list, or else the field itself. */
   private static JSONSchemaProps inner(JSONSchemaProps field) {
     return field.getItems() == null ? field : field.getItems().getSchema();
   }

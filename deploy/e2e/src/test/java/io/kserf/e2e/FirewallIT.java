@@ -41,7 +41,7 @@ final class FirewallIT {
         "UDP dropped: DatagramsBlocked names the node",
         () ->
             says("DatagramsBlocked")
-                && degradedMessage().contains("open port 7946/udp on " + node + " "));
+                && degradedMessage().contains("UDP probes between " + node + " and "));
     assertThat(fleet.isWhole()).as("streams hold the cluster together").isTrue();
   }
 
@@ -54,7 +54,7 @@ final class FirewallIT {
     fleet.times.until(
         "the member is back for a moment: still GossipBlocked",
         () -> !fleet.isUnhealthy(node) && says("GossipBlocked"));
-    assertThat(degradedMessage()).contains("on node " + node, "open port 7946, UDP and TCP");
+    assertThat(degradedMessage()).contains("on node " + node, "blocks port 7946 (UDP and TCP)");
   }
 
   private boolean says(String reason) {

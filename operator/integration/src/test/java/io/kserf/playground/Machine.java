@@ -23,8 +23,8 @@ final class Machine implements AutoCloseable {
   }
 
   /**
-   * @param host the last number of its address, see {@link Playground#address}
-   * @param key base64; empty to gossip in clear
+   * @param host the last octet of the machine's address; see {@link Playground#address}
+   * @param key the key in base64; empty for unencrypted gossip
    */
   static Machine start(Playground playground, String name, int host, Optional<String> key) {
     String binary = playground.serf();

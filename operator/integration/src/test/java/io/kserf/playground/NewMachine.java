@@ -21,12 +21,15 @@ import java.util.concurrent.Executors;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A newly installed Debian with curl and Python, but without Java, git or {@code ps}: the root
- * folder of the programs that it runs. The project is at the same path there as here; processes and
- * network are this machine's. It downloads its JDK from here: the one that runs the tests.
+ * A fresh Debian installation with curl and Python, but without Java, git or {@code ps}, which
+ * serves as the root directory of the programs that it runs. The project has the same path inside
+ * and outside, and processes and the network are shared with the host. It downloads its JDK from a
+ * local server that serves the JDK of the tests.
  */
 final class NewMachine implements AutoCloseable {
-  /** Makes the folders $2... visible below the root $1, up to --, and runs the command after it. */
+  /**
+   * Mounts the directories $2... (up to --) below the root $1, and runs the command that follows.
+   */
   private static final String SCRIPT =
       """
       root=$1
@@ -57,10 +60,10 @@ final class NewMachine implements AutoCloseable {
   }
 
   /**
-   * Returns nothing where no root folder can be changed or there are no packages of Debian.
+   * Returns nothing if the root directory cannot be changed or Debian packages are unavailable.
    *
-   * @param cache an empty folder for the JDK
-   * @param folders that are visible there
+   * @param cache an empty directory for the JDK
+   * @param folders the directories to make visible inside
    */
   static Optional<NewMachine> create(Path cache, List<Path> folders) {
     Optional<Path> debian = FetchedBinary.NEW_DEBIAN.find();
@@ -85,7 +88,7 @@ final class NewMachine implements AutoCloseable {
     }
   }
 
-  /** What runs a command there. */
+  /** The command prefix that runs a command on this machine. */
   List<String> command(String... command) {
     var all = new ArrayList<>(List.of("unshare", "--mount", "--propagation", "private"));
     if (!"root".equals(System.getProperty("user.name"))) {

@@ -29,11 +29,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A playground as a user starts it, by {@code deploy/local/up --detach}, with its state in this
- * module's target folder. It runs on a {@link NewMachine}, or on this one where there is none.
- * Several may run side by side.
+ * A playground as a user starts it with {@code deploy/local/up --detach}, with its state in this
+ * module's target directory. It runs on a {@link NewMachine} if one is available, and otherwise on
+ * the host. Several may run side by side.
  */
-@SuppressWarnings("unchecked") // what JSON holds
+@SuppressWarnings("unchecked") // the types of parsed JSON
 final class Playground implements AutoCloseable {
   /** Far longer than anything takes, unless other builds run on the machine. */
   private static final Duration DEADLINE = Duration.ofMinutes(5);
@@ -58,8 +58,8 @@ final class Playground implements AutoCloseable {
    * If the binaries are not available, skips the calling test with a message that says what to
    * install; in CI the test fails.
    *
-   * @param name of the folder for its state
-   * @param cache an empty folder for the programs that it downloads
+   * @param name the name of the directory for the playground's state
+   * @param cache an empty directory for the programs that it downloads
    */
   static Playground start(String name, Path cache) {
     Path binaries = FetchedBinary.KUBERNETES.orSkip();
@@ -192,7 +192,7 @@ final class Playground implements AutoCloseable {
         .contains("KSERF_PLAYGROUND=" + folder);
   }
 
-  /** Empty where it has ended, or belongs to another user. */
+  /** Empty if the process has exited or belongs to another user. */
   private static String proc(Path process, String file) {
     try {
       return Files.readString(process.resolve(file), StandardCharsets.ISO_8859_1);
@@ -216,7 +216,7 @@ final class Playground implements AutoCloseable {
           .map(cluster -> cluster.get("status"))
           .map(status -> GenericKubernetesResource.get((Map<String, Object>) status, path));
     } catch (KubernetesClientException e) {
-      return Optional.empty(); // as while the API server is down
+      return Optional.empty(); // for example, while the API server is down
     }
   }
 
@@ -260,7 +260,7 @@ final class Playground implements AutoCloseable {
     }
   }
 
-  /** {@code deploy/local/down}, and nothing of the playground may be left. */
+  /** Runs {@code deploy/local/down}, and checks that nothing of the playground is left. */
   @Override
   public void close() {
     api.close();
@@ -294,7 +294,7 @@ final class Playground implements AutoCloseable {
     builder.environment().put("KSERF_PLAYGROUND_NETWORK", network);
     // The stand-in for the kubelet brings changed Secrets into pods within a moment.
     builder.environment().put("KSERF_MOUNT_DELAY", "1s");
-    // Less processor time for agents and programs in Go.
+    // Reduces the CPU time of agents and Go programs.
     builder
         .environment()
         .put("KSERF_JAVA_OPTS", System.getenv().getOrDefault("KSERF_JAVA_OPTS", ""));

@@ -41,7 +41,7 @@ import org.openqa.selenium.Dimension;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 /**
- * The playground from {@code deploy/local/up} on: {@code kubectl get serfclusters}, key rotations,
+ * The playground after {@code deploy/local/up}: {@code kubectl get serfclusters}, key rotations,
  * failures and an update. Each test leaves a healthy playground for the next.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -198,7 +198,7 @@ class PlaygroundIT {
       encrypt("{\"mode\": \"Disabled\", \"allowUnencrypted\": true, \"rotation\": null}");
 
       awaitThat("vm-1 cannot follow", () -> reason("KeyringSynced").equals("WaitingForMembers"));
-      assertThat(encryption("message")).contains("vm-1 cannot be told to send in clear");
+      assertThat(encryption("message")).contains("cannot make vm-1 send unencrypted gossip");
       assertThat(encryption("step")).isEqualTo("SendsEncrypted");
       assertThat(playground.members("alive")).isEqualTo(4);
       vm.leave();
@@ -228,7 +228,7 @@ class PlaygroundIT {
     prometheus = Prometheus.start(playground, metrics);
     await()
         .atMost(Duration.ofMinutes(1))
-        .ignoreExceptions() // until it serves
+        .ignoreExceptions() // until the server answers
         .until(() -> prometheus.hasValue("sum(up) == 4"));
 
     assertThat(prometheus.metadata())
@@ -260,7 +260,7 @@ class PlaygroundIT {
         .isEmpty();
   }
 
-  /** To take the picture in README.md anew, set {@code -Dkserf.ui.write=true}. */
+  /** To update the screenshot in README.md, set {@code -Dkserf.ui.write=true}. */
   private static void watchHealing(ChromeDriver browser) {
     awaitThat(
         "the node's point changes",
@@ -360,7 +360,8 @@ class PlaygroundIT {
     awaitThat("it is under way", () -> !update().isEmpty());
     playground.killComponent("operator");
     awaitThat("it is over", () -> update().isEmpty() && members("alive") == 4);
-    // Each agent was made when the one before it, of another zone, had been there for a while.
+    // Each agent was created only after the previous one, in another zone, had been running for a
+    // while.
     var made =
         playground
             .kubectl(

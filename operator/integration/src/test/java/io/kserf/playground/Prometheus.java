@@ -33,7 +33,7 @@ final class Prometheus implements AutoCloseable {
   /**
    * If Prometheus is not available, skips the calling test; in CI the test fails.
    *
-   * @param folder an empty one for its data
+   * @param folder an empty directory for its data
    */
   static Prometheus start(Playground playground, Path folder) {
     var program = FetchedBinary.PROMETHEUS.orSkip().toString();

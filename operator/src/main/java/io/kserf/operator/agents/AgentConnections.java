@@ -131,17 +131,12 @@ public final class AgentConnections implements AutoCloseable {
     boolean newToken = !credentials.token().equals(token);
     token = credentials.token();
     files.clientFor(credentials); // Existing connections use the new files when they reconnect.
-    boolean hasRemovedAgents =
-        connections
-            .values()
-            .removeIf(
-                connection -> {
-                  boolean isObsolete = newToken || !wanted.contains(connection.agent());
-                  if (isObsolete) {
-                    connection.close();
-                  }
-                  return isObsolete;
-                });
+    var obsolete =
+        connections.values().stream()
+            .filter(it -> newToken || !wanted.contains(it.agent()))
+            .toList();
+    obsolete.forEach(AgentConnection::close);
+    obsolete.forEach(connection -> connections.remove(connection.agent().name()));
     connectionPolicy.setAgentCount(agents.size());
     var added =
         agents.stream()
@@ -149,20 +144,23 @@ public final class AgentConnections implements AutoCloseable {
             .sorted(AgentSample.RANDOM_ORDER)
             .toList();
     added.forEach(agent -> connections.put(agent.name(), connect(agent, credentials)));
-    if (hasRemovedAgents || !added.isEmpty()) {
+    if (!obsolete.isEmpty() || !added.isEmpty()) {
       chooseObservers();
     }
   }
 
   private AgentConnection connect(AgentEndpoint agent, RpcCredentials credentials) {
-    return AgentConnection.start(
-        agent,
-        credentials,
-        files,
-        timeouts,
-        connectionPolicy,
-        () -> onChange(agent.name()),
-        (calls, stats) -> pollListener.onPoll(agent.name(), calls, stats));
+    var connection =
+        new AgentConnection(
+            agent,
+            credentials,
+            files,
+            timeouts,
+            connectionPolicy,
+            () -> onChange(agent.name()),
+            (calls, stats) -> pollListener.onPoll(agent.name(), calls, stats));
+    connection.start();
+    return connection;
   }
 
   /**
@@ -412,14 +410,10 @@ public final class AgentConnections implements AutoCloseable {
         chooseObservers();
       }
       // An observer's view has changed, so agents that were unreachable may be back.
-      connection
-          .report()
-          .viewIfAsked()
-          .ifPresent(
-              view -> {
-                connections.values().forEach(AgentConnection::reconnectNow);
-                nodePortProber.onViewChange(view);
-              });
+      if (connection.report().view() instanceof AgentView view) {
+        connections.values().forEach(AgentConnection::reconnectNow);
+        nodePortProber.onViewChange(view);
+      }
       if (connectionPolicy.isPolling()
           && !connection.isObserver()
           && connection.report().answers()) {
@@ -460,17 +454,14 @@ public final class AgentConnections implements AutoCloseable {
 
   private void chooseObservers() {
     var chosen =
-        ObserverSelection.choose(
-            connections.values().stream()
-                .map(
-                    connection ->
-                        new ObserverSelection.Candidate(
-                            connection.agent().name(),
-                            zoneOf(connection),
-                            connection.report().answers(),
-                            connection.report().view() != null))
-                .toList());
+        ObserverSelection.choose(connections.values().stream().map(this::candidate).toList());
     connections.forEach((name, connection) -> connection.setObserver(chosen.contains(name)));
     chosenObservers = connections.values().stream().filter(AgentConnection::isObserver).toList();
+  }
+
+  private ObserverSelection.Candidate candidate(AgentConnection connection) {
+    var report = connection.report();
+    return new ObserverSelection.Candidate(
+        report.agent().name(), zoneOf(connection), report.answers(), report.view() != null);
   }
 }

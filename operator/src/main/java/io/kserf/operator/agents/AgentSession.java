@@ -4,6 +4,7 @@ import io.kserf.operator.agents.connection.AgentConnection;
 import io.kserf.operator.conditions.ProblemException;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcQuery;
 import io.kserf.rpc.protocol.RpcMember;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -50,11 +51,11 @@ public final class AgentSession implements AutoCloseable {
    * @throws ProblemException if there are none
    * @throws RpcException if the agent does not answer
    */
-  public Set<String> matchingMembers(QueryRequest request) {
+  public Set<String> matchingMembers(RpcQuery request) {
     var names =
-        client.members(request.tags(), "alive", "").stream()
+        client.members(request.filterTags(), "alive", "").stream()
             .map(RpcMember::name)
-            .filter(request::targets)
+            .filter(name -> request.filterNodes().isEmpty() || request.filterNodes().contains(name))
             .collect(Collectors.toSet());
     if (names.isEmpty()) {
       throw ProblemException.temporary(
@@ -71,7 +72,7 @@ public final class AgentSession implements AutoCloseable {
    * @param expected names of the members that should acknowledge it
    * @throws RpcException as with {@link #broadcast}
    */
-  public RunningQuery ask(QueryRequest request, Set<String> expected) {
+  public RunningQuery ask(RpcQuery request, Set<String> expected) {
     var query = RunningQuery.start(client, request, this::receipt, expected);
     usedByQuery = true;
     return query;

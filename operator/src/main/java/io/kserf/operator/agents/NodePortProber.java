@@ -3,7 +3,6 @@ package io.kserf.operator.agents;
 import io.kserf.operator.agents.connection.AgentConnection;
 import io.kserf.operator.agents.connection.WakeSignal;
 import io.kserf.operator.membership.AgentView;
-import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.protocol.RpcPortProbe;
 import io.kserf.rpc.protocol.RpcRequest;
@@ -144,21 +143,19 @@ public final class NodePortProber implements AutoCloseable {
 
   private static RpcPortProbe ask(
       AgentConnection agent, PortProbeTarget target, List<String> nodes) {
-    try (var client = agent.newClient()) {
-      return ask(client, target, nodes);
-    }
-  }
 
-  private static RpcPortProbe ask(RpcClient client, PortProbeTarget target, List<String> nodes) {
     var answering = new ArrayList<String>();
     var answeringPartly = new ArrayList<String>();
     var silent = new ArrayList<String>();
-    for (int from = 0; from < nodes.size(); from += RpcRequest.ProbePort.MAX_NODES) {
-      var some = nodes.subList(from, Math.min(from + RpcRequest.ProbePort.MAX_NODES, nodes.size()));
-      var probe = client.probePort(some, target.port(), target.addressTags());
-      answering.addAll(probe.answering());
-      answeringPartly.addAll(probe.answeringPartly());
-      silent.addAll(probe.silent());
+    try (var client = agent.newClient()) {
+      for (int from = 0; from < nodes.size(); from += RpcRequest.ProbePort.MAX_NODES) {
+        var some =
+            nodes.subList(from, Math.min(from + RpcRequest.ProbePort.MAX_NODES, nodes.size()));
+        var probe = client.probePort(some, target.port(), target.addressTags());
+        answering.addAll(probe.answering());
+        answeringPartly.addAll(probe.answeringPartly());
+        silent.addAll(probe.silent());
+      }
     }
     return new RpcPortProbe(answering, answeringPartly, silent);
   }

@@ -32,11 +32,9 @@ public final class ObserverSelection {
             .thenComparing(Candidate::name);
     var rankInZone = new HashMap<String, Integer>();
     var countByZone = new HashMap<String, Integer>();
-    agents.stream()
-        .sorted(bestFirst)
-        .forEach(
-            agent ->
-                rankInZone.put(agent.name(), countByZone.merge(agent.zone(), 1, Integer::sum)));
+    for (var agent : agents.stream().sorted(bestFirst).toList()) {
+      rankInZone.put(agent.name(), countByZone.merge(agent.zone(), 1, Integer::sum));
+    }
     return agents.stream()
         .filter(agent -> rankInZone.getOrDefault(agent.name(), 0) <= AgentConnections.MAX_OBSERVERS)
         .sorted(

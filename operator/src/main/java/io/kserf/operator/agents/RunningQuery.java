@@ -1,6 +1,7 @@
 package io.kserf.operator.agents;
 
 import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcQuery;
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.rpc.protocol.RpcQueryRecord;
 import java.util.Objects;
@@ -50,11 +51,11 @@ public final class RunningQuery implements AutoCloseable {
    */
   static RunningQuery start(
       RpcClient client,
-      QueryRequest request,
+      RpcQuery request,
       LongFunction<AgentSession.Receipt> receiptOf,
       Set<String> expected) {
     var query = new RunningQuery(client, !request.event(), expected);
-    client.query(request.toRpc(), query::received);
+    client.query(request, query::received);
     var receipt = receiptOf.apply(client.lamportTime());
     synchronized (query) {
       query.receipt = receipt;

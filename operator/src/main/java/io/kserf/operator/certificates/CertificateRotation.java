@@ -135,9 +135,11 @@ public final class CertificateRotation {
       SerfCluster cluster, CertificateState current, AgentConnections connections) {
     var certificates = current.certificates();
     var proof = certificates.proof();
+    var name = serverName(cluster);
     var waitingFor =
         proof
-            .map(it -> connections.agentsNotAccepting(rpcCredentials(cluster, it)))
+            .map(it -> new RpcCredentials("", it.trusted(), it.certificate(), it.key(), name))
+            .map(connections::agentsNotAccepting)
             .orElse(List.of());
     if (proof.isEmpty()) {
       connections.stopTrustProbe();
@@ -172,12 +174,6 @@ public final class CertificateRotation {
     secret.getMetadata().setResourceVersion(next.version().isEmpty() ? null : next.version());
     secrets.write(cluster, secret, client);
     lastWritten.put(cluster, next.certificates());
-  }
-
-  private static RpcCredentials rpcCredentials(
-      SerfCluster cluster, ClusterCertificates.Proof proof) {
-    return new RpcCredentials(
-        "", proof.trusted(), proof.certificate(), proof.key(), serverName(cluster));
   }
 
   /** The DNS name in the certificates of a cluster's agents. */

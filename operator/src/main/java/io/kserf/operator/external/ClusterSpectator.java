@@ -4,6 +4,7 @@ import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
+import io.kserf.serf.MemberStatus;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
 import io.kserf.spectator.Spectator;
@@ -50,15 +51,13 @@ public final class ClusterSpectator implements AutoCloseable {
 
   /** The last known state of the cluster. It is unknown until a member has answered. */
   public ClusterView view() {
-    var members = spectator.members();
-    return members.isEmpty()
-        ? ClusterView.unknown()
-        : ClusterView.merge(
-            List.of(
-                // The spectator's view has an empty agent name, which no member can have.
-                AgentView.of(
-                    "",
-                    members.stream().flatMap(member -> observation(member).stream()).toList())));
+    var members =
+        spectator.members().stream()
+            .filter(member -> member.status() != MemberStatus.NONE)
+            .map(ClusterSpectator::observation)
+            .toList();
+    // The spectator's view has an empty agent name, which no member can have.
+    return ClusterView.merge(members.isEmpty() ? List.of() : List.of(AgentView.of("", members)));
   }
 
   /** Why no member answers. Empty if a member answers, or if the seeds have not been tried yet. */
@@ -80,21 +79,9 @@ public final class ClusterSpectator implements AutoCloseable {
     spectator.close();
   }
 
-  private static Optional<MemberObservation> observation(SerfMember member) {
-    return status(member)
-        .map(
-            status ->
-                new MemberObservation(
-                    member.name(), member.address().toString(), status, null, member.tags()));
-  }
-
-  private static Optional<ObservedMemberStatus> status(SerfMember member) {
-    return switch (member.status()) {
-      case ALIVE -> Optional.of(ObservedMemberStatus.ALIVE);
-      case LEAVING -> Optional.of(ObservedMemberStatus.LEAVING);
-      case LEFT -> Optional.of(ObservedMemberStatus.LEFT);
-      case FAILED -> Optional.of(ObservedMemberStatus.FAILED);
-      case NONE -> Optional.empty();
-    };
+  private static MemberObservation observation(SerfMember member) {
+    var status = ObservedMemberStatus.valueOf(member.status().name());
+    return new MemberObservation(
+        member.name(), member.address().toString(), status, null, member.tags());
   }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -171,27 +172,31 @@ public final class ClusterHandlers {
             .toList();
     var targets = new ArrayList<Delivery.Target>();
     var notReady = new HashSet<String>();
-    interested.stream()
-        .flatMap(registration -> registration.receivers().stream())
-        .filter(receiver -> isTarget.test(receiver.pod().node()))
-        .sorted(
-            Comparator.comparing((Receiver receiver) -> receiver.pod().path())
-                .thenComparing(Receiver::id))
-        .forEach(
-            receiver -> {
-              var pod = receiver.pod();
-              if (sentAt.map(pod::mayHaveBeenReadyAt).orElse(pod.isReady())) {
-                targets.add(
-                    new Delivery.Target(
-                        pod.node(), receiver.id(), pod.path(), receiver.handler().id().getName()));
-              } else {
-                notReady.add(pod.uid());
-              }
-            });
+    var receivers =
+        interested.stream()
+            .flatMap(registration -> registration.receivers().stream())
+            .filter(receiver -> isTarget.test(receiver.pod().node()))
+            .sorted(
+                Comparator.comparing((Receiver receiver) -> receiver.pod().path())
+                    .thenComparing(Receiver::id))
+            .toList();
+    for (var receiver : receivers) {
+      var pod = receiver.pod();
+      if (sentAt.map(pod::mayHaveBeenReadyAt).orElse(pod.isReady())) {
+        var handler = receiver.handler().id().getName();
+        targets.add(new Delivery.Target(pod.node(), receiver.id(), pod.path(), handler));
+      } else {
+        notReady.add(pod.uid());
+      }
+    }
     scriptNodes.stream()
         .filter(isTarget)
         .forEach(node -> targets.add(new Delivery.Target(node, HandlerSync.SCRIPTS, null, null)));
-    return new Delivery.Plan(targets, notReady.size(), !interested.isEmpty() || !targets.isEmpty());
+    var byNode =
+        targets.stream()
+            .collect(
+                Collectors.groupingBy(Delivery.Target::node, TreeMap::new, Collectors.toList()));
+    return new Delivery.Plan(byNode, notReady.size(), !interested.isEmpty() || !targets.isEmpty());
   }
 
   /**

@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,32 +43,19 @@ public final class Delivery implements AutoCloseable {
    * @param pod as {@code NAMESPACE/NAME}; null for the agent's scripts
    * @param handler the name of the SerfHandler; null for the agent's scripts
    */
-  record Target(String node, String endpoint, @Nullable String pod, @Nullable String handler) {}
+  public record Target(
+      String node, String endpoint, @Nullable String pod, @Nullable String handler) {}
 
-  /** The receivers of a message. */
-  public static final class Plan {
-    private final SortedMap<String, List<Target>> targets;
-    private final int notReady;
-    private final boolean hasHandlers;
-
-    /**
-     * @param notReady how many selected pods are left out
-     * @param hasHandlers whether any SerfHandler or script is registered for the message
-     */
-    Plan(List<Target> targets, int notReady, boolean hasHandlers) {
-      this.targets =
-          targets.stream()
-              .collect(Collectors.groupingBy(Target::node, TreeMap::new, Collectors.toList()));
-      this.notReady = notReady;
-      this.hasHandlers = hasHandlers;
-    }
-
+  /**
+   * The receivers of a message.
+   *
+   * @param targets the receivers on each node
+   * @param notReady how many selected pods are left out
+   * @param hasHandlers whether any SerfHandler or script is registered for the message
+   */
+  public record Plan(SortedMap<String, List<Target>> targets, int notReady, boolean hasHandlers) {
     public boolean hasReceivers() {
       return !targets.isEmpty();
-    }
-
-    public boolean hasHandlers() {
-      return hasHandlers;
     }
   }
 

@@ -8,6 +8,7 @@ import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.leadership.Leadership;
 import io.kserf.rpc.RpcClient;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * pods, it leaves the agents' endpoints as they are and sends no message: an incomplete list would
  * remove endpoints that work, and leave pods out. Thread-safe.
  */
+@Singleton
 public final class HandlerRegistry {
   /** How long a SerfHandler that cannot be read may delay the others. */
   private static final Duration MAX_LOADING_TIME = Duration.ofSeconds(30);

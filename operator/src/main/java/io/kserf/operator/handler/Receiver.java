@@ -38,9 +38,13 @@ record Receiver(String id, Handler handler, SelectedPod pod) {
 
     /** A message that is not gossiped reaches only the handlers of its own namespace. */
     boolean wants(HandlerSync.Message message) {
+      var name = message.name();
       return (message.namespace().isEmpty()
               || id.getNamespace().equals(Optional.of(message.namespace())))
-          && spec.events().stream().anyMatch(filter -> matches(filter, message));
+          && spec.events().stream()
+              .flatMap(filters -> HandlerFilter.parseList(filters).stream())
+              .anyMatch(
+                  it -> message.isQuery() ? it.matchesQuery(name) : it.matchesUserEvent(name));
     }
 
     boolean existedAt(Instant time) {
@@ -55,15 +59,6 @@ record Receiver(String id, Handler handler, SelectedPod pod) {
 
   static Receiver of(Handler handler, SelectedPod pod) {
     return new Receiver(Digest.of(handler.uid(), pod.uid()), handler, pod);
-  }
-
-  private static boolean matches(String filters, HandlerSync.Message message) {
-    return HandlerFilter.parseList(filters).stream()
-        .anyMatch(
-            filter ->
-                message.isQuery()
-                    ? filter.matchesQuery(message.name())
-                    : filter.matchesUserEvent(message.name()));
   }
 
   /** Empty if the pod has no port with the name that the handler uses. */

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -127,12 +126,12 @@ public final class ResourceNames {
    * owner is matched by its labels, so it is adopted.
    */
   public static boolean isOwnedBy(SerfCluster cluster, HasMetadata object) {
-    var owners = Optional.ofNullable(object.getMetadata().getOwnerReferences()).orElse(List.of());
-    var labels = Optional.ofNullable(object.getMetadata().getLabels()).orElse(Map.of());
+    var owners = object.getMetadata().getOwnerReferences();
+    var labels = object.getMetadata().getLabels();
     return owners.isEmpty()
         ? MANAGER.equals(labels.get(MANAGED_BY_LABEL))
             && nameOf(cluster).equals(labels.get(INSTANCE_LABEL))
-        : owners.stream().anyMatch(owner -> owner.getUid().equals(cluster.getMetadata().getUid()));
+        : object.hasOwnerReferenceFor(cluster);
   }
 
   /**

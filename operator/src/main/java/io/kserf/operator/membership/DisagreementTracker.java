@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * Distinguishes disagreement between agents from changes that are still spreading: gossip reaches
@@ -27,13 +27,8 @@ public final class DisagreementTracker {
   public synchronized SortedSet<String> lasting(Set<String> disputed, Instant now) {
     since.keySet().retainAll(disputed);
     disputed.forEach(member -> since.putIfAbsent(member, now));
-    var lasting = new TreeSet<String>();
-    since.forEach(
-        (member, start) -> {
-          if (!now.isBefore(start.plus(SPREAD_TIME))) {
-            lasting.add(member);
-          }
-        });
-    return Collections.unmodifiableSortedSet(lasting);
+    var lasting = new TreeMap<>(since);
+    lasting.values().removeIf(start -> now.isBefore(start.plus(SPREAD_TIME)));
+    return Collections.unmodifiableSortedSet(lasting.navigableKeySet());
   }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Round-trip times between members, estimated from their network coordinates. Each member is
@@ -87,11 +88,9 @@ public record RttEstimates(Map<String, Duration> medians, Optional<Spread> sprea
     if (names.size() <= REFERENCE_MEMBERS) {
       return names;
     }
-    var references = new ArrayList<String>();
-    for (int i = 0; i < REFERENCE_MEMBERS; i++) {
-      references.add(names.get((int) ((long) i * names.size() / REFERENCE_MEMBERS)));
-    }
-    return references;
+    return IntStream.range(0, REFERENCE_MEMBERS)
+        .mapToObj(i -> names.get(i * names.size() / REFERENCE_MEMBERS))
+        .toList();
   }
 
   /** Sorts the array in place. */

@@ -18,7 +18,6 @@ import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.agents.AgentSession;
 import io.kserf.operator.agents.NoReachableAgentException;
 import io.kserf.operator.agents.QueryProgress;
-import io.kserf.operator.agents.QueryRequest;
 import io.kserf.operator.agents.RunningQuery;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.apiserver.ApiServerErrors;
@@ -35,6 +34,7 @@ import io.kserf.operator.membership.TargetMatcher;
 import io.kserf.operator.watches.EventSources;
 import io.kserf.operator.watches.SerfClusterLookup;
 import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcQuery;
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.serf.event.HandlerFilter;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -392,24 +393,27 @@ final class MessageSender<
   }
 
   /** The Serf query that carries a message; empty for an event without a target. */
-  private static Optional<QueryRequest> queryOf(MessageSpec spec, byte[] payload) {
-    return switch (spec) {
-      case SerfEventSpec event when event.target().matchesAll() -> Optional.empty();
-      case SerfEventSpec event ->
-          Optional.of(QueryRequest.event(event.name(), payload, event.target()));
-      case SerfQuerySpec query ->
-          Optional.of(
-              QueryRequest.query(
-                  query.name(),
-                  payload,
-                  query.target(),
-                  Objects.requireNonNullElse(query.relayFactor(), 0),
-                  timeoutOf(query).orElse(Duration.ZERO)));
-    };
+  private static Optional<RpcQuery> queryOf(MessageSpec spec, byte[] payload) {
+    boolean isEvent = spec instanceof SerfEventSpec;
+    if (isEvent && spec.target().matchesAll()) {
+      return Optional.empty();
+    }
+    // Serf's filters also match substrings, but a target must match the whole value.
+    var tags = new TreeMap<>(spec.target().tags());
+    tags.replaceAll((_, expression) -> "^(?:" + expression + ")$");
+    int relays =
+        spec instanceof SerfQuerySpec query
+            ? Objects.requireNonNullElse(query.relayFactor(), 0)
+            : 0;
+    var timeout = timeoutOf(spec).orElse(Duration.ZERO);
+    return Optional.of(
+        new RpcQuery(
+            spec.name(), payload, spec.target().nodes(), tags, true, relays, timeout, isEvent));
   }
 
-  private static Optional<Duration> timeoutOf(SerfQuerySpec query) {
-    return Optional.ofNullable(query.timeout()).map(Durations::parse);
+  private static Optional<Duration> timeoutOf(MessageSpec spec) {
+    return Optional.ofNullable(spec instanceof SerfQuerySpec query ? query.timeout() : null)
+        .map(Durations::parse);
   }
 
   private S deliver(

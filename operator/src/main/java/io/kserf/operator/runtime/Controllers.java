@@ -8,6 +8,7 @@ import io.javaoperatorsdk.operator.processing.event.Event;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.leadership.Leadership;
+import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
  * Leadership#leads} itself. If the SDK's event processor is stopped during a reconcile, it never
  * reconciles that object again.
  */
+@Singleton
 public final class Controllers {
   /**
    * These reconcilers also run on a standby, where they only connect to the agents and observe the

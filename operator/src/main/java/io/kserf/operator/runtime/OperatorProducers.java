@@ -15,7 +15,6 @@ import io.kserf.operator.apiserver.ApiConnections;
 import io.kserf.operator.apiserver.RequestTimeout;
 import io.kserf.operator.config.OperatorProperties;
 import io.kserf.operator.config.OperatorSettings;
-import io.kserf.operator.handler.HandlerRegistry;
 import io.kserf.operator.healing.MonotonicClock;
 import io.kserf.operator.healing.SerfHealingPolicyReconciler;
 import io.kserf.operator.healing.Verdicts;
@@ -62,12 +61,6 @@ final class OperatorProducers {
 
   @Produces
   @Singleton
-  HandlerRegistry handlers(AgentEventSource agents, Leadership leadership, Clock clock) {
-    return new HandlerRegistry(agents, leadership, clock);
-  }
-
-  @Produces
-  @Singleton
   Verdicts verdicts(Clock clock) {
     return new Verdicts(clock);
   }
@@ -97,12 +90,6 @@ final class OperatorProducers {
   @Singleton
   Metrics metrics(OperatorMeters meters, Clock clock) {
     return new AggregatedMetrics(List.of(meters, new FailureLog(clock)));
-  }
-
-  @Produces
-  @Singleton
-  Controllers controllers(Operator operator) {
-    return new Controllers(operator);
   }
 
   @Produces

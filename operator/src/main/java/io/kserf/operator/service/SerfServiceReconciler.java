@@ -136,18 +136,11 @@ public final class SerfServiceReconciler extends LeaderOnlyReconciler<SerfServic
         .getSecondaryResourcesAsStream(EndpointSlice.class)
         .forEach(slice -> existing.put(slice.getMetadata().getName(), slice));
     var desired = new EndpointSlices(service, serviceName, selection).desired(existing.values());
-    desired.forEach(
-        (sliceName, slice) -> {
-          if (!isUpToDate(existing.get(sliceName), slice)) {
-            OwnedObjectWatches.apply(EndpointSlice.class, slice, context);
-          }
-        });
-    existing.forEach(
-        (sliceName, slice) -> {
-          if (!desired.containsKey(sliceName)) {
-            context.getClient().resource(slice).delete();
-          }
-        });
+    desired.values().stream()
+        .filter(slice -> !isUpToDate(existing.get(ResourceNames.nameOf(slice)), slice))
+        .forEach(slice -> OwnedObjectWatches.apply(EndpointSlice.class, slice, context));
+    existing.keySet().removeAll(desired.keySet());
+    existing.values().forEach(slice -> context.getClient().resource(slice).delete());
   }
 
   private static boolean isUpToDate(@Nullable EndpointSlice existing, EndpointSlice desired) {
@@ -164,20 +157,22 @@ public final class SerfServiceReconciler extends LeaderOnlyReconciler<SerfServic
   @Override
   public List<EventSource<?, SerfService>> prepareEventSources(
       EventSourceContext<SerfService> context) {
-    var sources = new ArrayList<EventSource<?, SerfService>>(members(context));
-    sources.addAll(endpointSlices(context));
+    var sources = new ArrayList<EventSource<?, SerfService>>();
+    // A change of a cluster's members triggers every SerfService that refers to the cluster.
+    sources.addAll(
+        OwnedObjectWatches.sources(
+            SerfMemberSlice.class,
+            TrimmedItemStore::withoutManagedFields,
+            slice -> servicesOf(SerfClusterLookup.clusterOf(slice), context),
+            context));
+    sources.addAll(
+        OwnedObjectWatches.sources(
+            EndpointSlice.class,
+            TrimmedItemStore::withoutManagedFields,
+            Mappers.fromOwnerReferences(SerfService.class, false),
+            context));
     sources.add(policies(context));
     return sources;
-  }
-
-  /** A change of a cluster's members triggers every SerfService that refers to the cluster. */
-  private static List<InformerEventSource<SerfMemberSlice, SerfService>> members(
-      EventSourceContext<SerfService> context) {
-    return OwnedObjectWatches.sources(
-        SerfMemberSlice.class,
-        TrimmedItemStore::withoutManagedFields,
-        slice -> servicesOf(SerfClusterLookup.clusterOf(slice), context),
-        context);
   }
 
   /** Watches the policies, because their status lists the drained nodes. */
@@ -199,15 +194,6 @@ public final class SerfServiceReconciler extends LeaderOnlyReconciler<SerfServic
     return Optional.ofNullable(policy.getStatus())
         .map(SerfHealingPolicyStatus::drainedNodes)
         .orElse(List.of());
-  }
-
-  private static List<InformerEventSource<EndpointSlice, SerfService>> endpointSlices(
-      EventSourceContext<SerfService> context) {
-    return OwnedObjectWatches.sources(
-        EndpointSlice.class,
-        TrimmedItemStore::withoutManagedFields,
-        Mappers.fromOwnerReferences(SerfService.class, false),
-        context);
   }
 
   private static Set<ResourceID> servicesOf(

@@ -32,8 +32,8 @@ abstract class AgentConnectionsFixture {
           Duration.ofMillis(100));
 
   /**
-   * With these, agents do not count as unreachable on a busy machine, and are polled again only
-   * after an event in their streams.
+   * With these timeouts, agents do not count as unreachable on a busy machine, and are polled again
+   * only after an event in their streams.
    */
   static final AgentTimeouts PATIENT =
       new AgentTimeouts(

@@ -199,7 +199,8 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     await()
         .during(Duration.ofMillis(500))
         .atMost(Duration.ofSeconds(30))
-        // The request for its view, which came while it connected, ends one pause.
+        // The request for the agent's view, which arrived while it was connecting, cuts one pause
+        // short.
         .until(() -> a.connections() <= 2);
   }
 
@@ -357,7 +358,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     polling.setAgentCount(5_000);
     try (var files = new TlsFiles();
         var connection =
-            AgentConnection.start(
+            new AgentConnection(
                 a.agent(),
                 FakeAgent.credentials("token"),
                 files,
@@ -365,6 +366,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
                 polling,
                 () -> {},
                 (_, _) -> {})) {
+      connection.start();
       awaitThat(() -> connection.report().answers() && a.connected() == 0);
       var received = a.received();
       a.answersAfter(Duration.ofSeconds(1));
@@ -380,7 +382,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     }
   }
 
-  /** Handshakes that begin at once all time out if the operator is short of processor time. */
+  /** Handshakes that start together all time out if the operator is short of CPU. */
   @ParameterizedTest
   @ValueSource(ints = {ConnectionPolicy.MAX_CONNECTIONS, ConnectionPolicy.MAX_CONNECTIONS + 20})
   void connectionsBeginOneAfterAnother(int agentCount) {
@@ -402,7 +404,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
             .sorted(Comparator.comparing(FakeAgent::agent, AgentSample.RANDOM_ORDER))
             .limit(AgentSample.SIZE)
             .toList();
-    // These would occupy all places for polls if they came first.
+    // These agents would occupy all polling slots if they came first.
     all.stream().filter(agent -> !sample.contains(agent)).forEach(FakeAgent::hangs);
 
     patientClusterOf(all.toArray(FakeAgent[]::new));

@@ -3,15 +3,17 @@ package io.kserf.operator.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kserf.api.v1alpha1.common.MemberSelector;
 import io.kserf.operator.agents.AgentSession.Receipt;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.connection.AgentTimeouts;
 import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcQuery;
 import io.kserf.rpc.protocol.RpcQueryRecord;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -116,7 +118,8 @@ class AgentSessionTest extends AgentConnectionsFixture {
     a.answers(
         response("a", "{\"pods\":{\"shop/web\":\"v1\"},\"failed\":0,\"omitted\":0}"),
         response("b", "{\"pods\":12}"));
-    var request = QueryRequest.query("load", new byte[0], MemberSelector.ALL, 0, Duration.ZERO);
+    var request =
+        new RpcQuery("load", new byte[0], List.of(), Map.of(), true, 0, Duration.ZERO, false);
 
     try (var session = cluster.openSession();
         var query = session.ask(request, Set.of("a", "b"))) {

@@ -15,7 +15,6 @@ import io.kserf.rpc.protocol.RpcRequestReader;
 import io.kserf.rpc.protocol.RpcResponse;
 import io.kserf.rpc.tls.TlsServer;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,7 +42,7 @@ public final class FakeAgent implements AutoCloseable {
   private final String token;
   private final ServerSocket server;
   private final Optional<TlsServer> tls;
-  private final List<Client> clients = new CopyOnWriteArrayList<>();
+  private final List<FakeAgentConnection> clients = new CopyOnWriteArrayList<>();
   private final List<RpcRequest> requests = new CopyOnWriteArrayList<>();
   private volatile List<RpcMember> members = List.of();
   private volatile CountDownLatch hanging = new CountDownLatch(0);
@@ -279,7 +278,7 @@ public final class FakeAgent implements AutoCloseable {
   }
 
   public void dropConnections() {
-    clients.forEach(Client::close); // Each leaves the list when its thread notices.
+    clients.forEach(FakeAgentConnection::close); // Each leaves the list when its thread notices.
   }
 
   @Override
@@ -307,9 +306,12 @@ public final class FakeAgent implements AutoCloseable {
 
   private void admit(Socket accepted) {
     try (accepted) {
-      var client = new Client(tls.isPresent() ? tls.get().handshake(accepted) : accepted);
+      var client =
+          new FakeAgentConnection(tls.isPresent() ? tls.get().handshake(accepted) : accepted);
       clients.add(client);
-      if (server.isClosed()) { // It was accepted before, and is not among those that were closed.
+      if (server
+          .isClosed()) { // The connection was accepted earlier, and is not among those that were
+                         // closed.
         client.close();
       }
       serve(client);
@@ -318,7 +320,7 @@ public final class FakeAgent implements AutoCloseable {
     }
   }
 
-  private void serve(Client client) {
+  private void serve(FakeAgentConnection client) {
     try (client) {
       var calls = new RpcRequestReader(client.socket.getInputStream());
       for (var call = calls.next(); call.isPresent(); call = calls.next()) {
@@ -337,7 +339,8 @@ public final class FakeAgent implements AutoCloseable {
     }
   }
 
-  private void answer(Client client, RpcCall call) throws IOException, InterruptedException {
+  private void answer(FakeAgentConnection client, RpcCall call)
+      throws IOException, InterruptedException {
     long seq = call.seq();
     if (!(call.request() instanceof RpcRequest.Handshake)
         && !(call.request() instanceof RpcRequest.Auth)) {
@@ -402,7 +405,8 @@ public final class FakeAgent implements AutoCloseable {
                   keyrings.execute(new KeyOperation(KeyOperation.Type.INSTALL, install.key()))));
       case RpcRequest.UseKey use ->
           client.write(
-              changed(seq, keyrings.execute(new KeyOperation(KeyOperation.Type.USE, use.key()))));
+              FakeKeys.response(
+                  seq, keyrings.execute(new KeyOperation(KeyOperation.Type.USE, use.key()))));
       case RpcRequest.RemoveKey remove ->
           client.write(
               changed(
@@ -431,7 +435,7 @@ public final class FakeAgent implements AutoCloseable {
         .toList();
   }
 
-  private void query(Client client, long seq) throws IOException {
+  private void query(FakeAgentConnection client, long seq) throws IOException {
     if (!refusal.isEmpty()) {
       client.write(RpcEncoder.response(seq, refusal));
       return;
@@ -440,14 +444,6 @@ public final class FakeAgent implements AutoCloseable {
     for (var answer : answers) {
       client.write(RpcEncoder.response(seq, "", answer));
     }
-  }
-
-  private static byte[] changed(long seq, RpcResponse.Keys outcome) {
-    var error =
-        outcome.numErr() == 0
-            ? ""
-            : "%d/%d nodes reported failure".formatted(outcome.numErr(), outcome.numNodes());
-    return RpcEncoder.response(seq, error, outcome);
   }
 
   private byte[] keys(long seq) {
@@ -465,7 +461,7 @@ public final class FakeAgent implements AutoCloseable {
         : RpcEncoder.response(seq, "", new RpcResponse.Keys(held, held, Map.of(), 0, 1, 1));
   }
 
-  private void event(Client client, long seq) throws IOException {
+  private void event(FakeAgentConnection client, long seq) throws IOException {
     if (!refusal.isEmpty()) {
       client.write(RpcEncoder.response(seq, refusal));
     } else if (losesAnswers) {
@@ -484,7 +480,7 @@ public final class FakeAgent implements AutoCloseable {
     handlerFailures = reasonByScript;
   }
 
-  /** Reports in its stats that datagrams to this member are lost. */
+  /** Makes the agent's statistics report that UDP packets to this member are lost. */
   public void failsToReachByUdp(String member) {
     udpFailures = Map.of(member, "5");
   }
@@ -497,36 +493,6 @@ public final class FakeAgent implements AutoCloseable {
         } catch (IOException e) {
           client.close();
         }
-      }
-    }
-  }
-
-  private static final class Client implements AutoCloseable {
-    private final Socket socket;
-    private final OutputStream out;
-    private final List<Long> streams = new CopyOnWriteArrayList<>();
-    private volatile boolean cut;
-
-    Client(Socket socket) throws IOException {
-      this.socket = socket;
-      this.out = socket.getOutputStream();
-    }
-
-    synchronized void write(byte[] message) throws IOException {
-      if (cut) {
-        out.write(message, 0, message.length / 2);
-        close();
-        return;
-      }
-      out.write(message);
-    }
-
-    @Override
-    public void close() {
-      try {
-        socket.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
       }
     }
   }

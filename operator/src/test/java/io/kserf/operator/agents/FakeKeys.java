@@ -1,6 +1,7 @@
 package io.kserf.operator.agents;
 
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
+import io.kserf.rpc.protocol.RpcEncoder;
 import io.kserf.rpc.protocol.RpcRequest;
 import io.kserf.rpc.protocol.RpcResponse;
 import java.util.ArrayList;
@@ -34,7 +35,9 @@ public final class FakeKeys {
     return List.copyOf(rings.getOrDefault(member, List.of()));
   }
 
-  /** From now on the member rejects changes with this message; an empty one ends that. */
+  /**
+   * Makes the member reject changes with this message. An empty message makes it accept them again.
+   */
   public synchronized void refuses(String member, String words) {
     refusals.put(member, words);
   }
@@ -88,7 +91,7 @@ public final class FakeKeys {
         : step(one) != Step.ENCRYPTED;
   }
 
-  /** The member's step on the way from clear to encrypted gossip, or back. */
+  /** The member's step in the migration between unencrypted and encrypted gossip. */
   public synchronized Step step(String member) {
     return steps.get(member);
   }
@@ -151,5 +154,14 @@ public final class FakeKeys {
           }
         });
     return new RpcResponse.Keys(null, Map.of(), words, words.size(), rings.size(), rings.size());
+  }
+
+  /** Encodes the outcome of a key operation as an agent does. */
+  static byte[] response(long seq, RpcResponse.Keys outcome) {
+    var error =
+        outcome.numErr() == 0
+            ? ""
+            : "%d/%d nodes reported failure".formatted(outcome.numErr(), outcome.numNodes());
+    return RpcEncoder.response(seq, error, outcome);
   }
 }

@@ -167,7 +167,10 @@ class KeyringPlanTest {
     assertThat(plan().operation()).contains(new KeyOperation(KeyOperation.Type.INSTALL, NEW));
   }
 
-  /** The operator may have had no processor meanwhile, and could not say what members lack. */
+  /**
+   * The operator may have been starved of CPU in the meantime, and could not tell which keys
+   * members lack.
+   */
   @Test
   void aKeyIsNotGivenUpBeforeMembersWereAskedToInstallIt() {
     managed = managed.begin(new GossipKeyring(List.of(NEW)), "", now);
@@ -248,8 +251,8 @@ class KeyringPlanTest {
   }
 
   /**
-   * However operators die, members restart and responses are lost, every member can always read
-   * what any other sends, and in the end all have the wanted keys.
+   * No matter how operators die, members restart and responses are lost, every member can always
+   * read what any other sends, and in the end all members have the desired keys.
    */
   @Property(tries = 100)
   void allMembersCanAlwaysReadEachOtherAndInTheEndHaveTheWantedKeys(@ForAll long seed) {

@@ -53,7 +53,8 @@ class RttEstimatesTest {
     var rttEstimates = RttEstimates.between(places);
 
     assertThat(rttEstimates.medians()).hasSize(1000);
-    // Of points spread evenly over 100 ms half of the pairs are within 29.3 ms, 99 % within 90 ms.
+    // For points spread evenly over 100 ms, half of the pairs are within 29.3 ms and 99% are within
+    // 90 ms.
     var spread = rttEstimates.spread().orElseThrow();
     assertThat(spread.p50()).isBetween(Duration.ofMillis(25), Duration.ofMillis(34));
     assertThat(spread.p99()).isBetween(Duration.ofMillis(85), Duration.ofMillis(95));

@@ -114,7 +114,7 @@ final class RbacManifests {
         WRITE_POLICY);
   }
 
-  /** Makes a role a part of one of Kubernetes' own; admin includes edit, and edit includes view. */
+  /** Aggregates a role to a built-in role. The admin role includes edit, and edit includes view. */
   private static String aggregated(String role, String part) {
     return role.replace(
         "labels: {",

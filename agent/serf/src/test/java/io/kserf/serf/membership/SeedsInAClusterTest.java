@@ -1,12 +1,9 @@
 package io.kserf.serf.membership;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.entry;
-
 import io.kserf.serf.MemoryStore;
 import io.kserf.serf.SerfOutcome;
-import io.kserf.serf.SerfTestCluster;
 import io.kserf.serf.SerfTestCluster.Node;
+import io.kserf.serf.SerfTestCluster;
 import io.kserf.serf.TestSettings;
 import io.kserf.swim.Address;
 import io.kserf.swim.membership.JoinTarget;
@@ -18,6 +15,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 /** Tests how members find each other again through seeds, and how often they retry. */
 class SeedsInAClusterTest {
@@ -27,7 +26,7 @@ class SeedsInAClusterTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
   private int lookUps;
 
-  private static TestSettings shortMemory(TestSettings settings) {
+  static TestSettings shortMemory(TestSettings settings) {
     return settings.reconnectTimeout(Duration.ofMinutes(3)).tombstoneTimeout(Duration.ofMinutes(3));
   }
 
@@ -45,7 +44,7 @@ class SeedsInAClusterTest {
     return node.seen.counters.getOrDefault("memberlist.tcp.connect", 0L);
   }
 
-  private static List<String> tries(Node node) {
+  static List<String> tries(Node node) {
     return node.seen.log.stream()
         .filter(line -> line.contains("attempting to rejoin through"))
         .toList();
@@ -329,86 +328,6 @@ class SeedsInAClusterTest {
     cluster.advance(Duration.ofMinutes(1));
 
     assertThat(a.view()).contains(entry("seed", "alive"));
-  }
-
-  @Test
-  void aSeedThatHasLeftIsNotLookedFor() {
-    List<Node> nodes = cluster.startJoined(SeedsInAClusterTest::shortMemory, "a", "b", "seed");
-    Node seed = nodes.getLast();
-    seed(nodes.getFirst(), seed.address);
-    seed.serf.leave(new SerfOutcome<>());
-    cluster.advance(Duration.ofSeconds(5));
-    seed.crash();
-
-    Node back = cluster.startAt(seed.address, "seed", settings -> settings);
-    cluster.advance(Duration.ofHours(2));
-
-    assertThat(nodes.getFirst().view()).containsOnlyKeys("a", "b");
-    assertThat(back.view()).containsOnlyKeys("seed");
-    assertThat(tries(nodes.getFirst())).isEmpty();
-  }
-
-  @Test
-  void aSeedThatLeftAndCameBackIsLookedForWhenItFailsLater() {
-    List<Node> nodes = cluster.startJoined(SeedsInAClusterTest::shortMemory, "a", "b", "seed");
-    Node a = nodes.getFirst();
-    Node seed = nodes.getLast();
-    seed(a, seed.address);
-    seed.serf.leave(new SerfOutcome<>());
-    cluster.advance(Duration.ofSeconds(5));
-    seed.crash();
-    cluster.advance(Duration.ofHours(1));
-    Node back = cluster.startAt(seed.address, "seed", settings -> settings);
-    back.join(a);
-    cluster.advance(Duration.ofHours(1));
-
-    back.crash();
-    cluster.advance(Duration.ofHours(1));
-    cluster.startAt(seed.address, "seed", settings -> settings);
-    cluster.advance(TEN_MINUTES);
-
-    assertThat(a.view()).contains(entry("seed", "alive"));
-  }
-
-  @Test
-  void aMemberThatWasPrunedIsNotLookedFor() {
-    assertNotLookedForAfter(a -> a.serf.forceLeave("lost", true, new SerfOutcome<>()), false);
-  }
-
-  @Test
-  void aMemberThatWasForcedToLeaveIsNotLookedFor() {
-    assertNotLookedForAfter(a -> a.serf.forceLeave("lost", false, new SerfOutcome<>()), false);
-  }
-
-  @Test
-  void aMemberThatWasForcedToLeaveAfterItWasReapedIsNotLookedFor() {
-    assertNotLookedForAfter(a -> a.serf.forceLeave("lost", false, new SerfOutcome<>()), true);
-  }
-
-  private interface Order {
-    void give(Node node);
-  }
-
-  private void assertNotLookedForAfter(Order order, boolean afterReaping) {
-    List<Node> nodes = cluster.startJoined(SeedsInAClusterTest::shortMemory, "a", "b", "lost");
-    Node a = nodes.getFirst();
-    seed(a, nodes.getLast().address);
-    nodes.getLast().crash();
-    cluster.advance(Duration.ofMinutes(1));
-    if (afterReaping) {
-      waitUntilReaped();
-    }
-    order.give(a);
-    cluster.advance(Duration.ofSeconds(10));
-    nodes.forEach(node -> node.seen.log.clear());
-
-    Node other = cluster.startAt(nodes.getLast().address, "lost", settings -> settings);
-    cluster.advance(Duration.ofHours(2));
-
-    assertThat(a.view()).containsOnlyKeys("a", "b");
-    assertThat(other.view()).containsOnlyKeys("lost");
-    assertThat(tries(a)).isEmpty();
-    assertThat(tries(nodes.get(1))).isEmpty();
   }
 
   @Test

@@ -25,8 +25,8 @@ public record ObservedMember(
                 + " its kernel. It will answer again, or fail after spec.failureTimeout.")
         @Nullable Boolean unreachable,
     @JsonPropertyDescription(
-            "Why the member has failed, if other members saw it. Hung: its process does not"
-                + " respond. Crashed: its process has exited, its machine responds. Unreachable: its"
+            "Why the member has failed, if other members observed it. Hung: its process does not"
+                + " respond. Crashed: its process has exited, but its machine responds. Unreachable: its"
                 + " machine does not respond.")
         @Nullable ObservedFailureCause failureCause,
     @JsonPropertyDescription("When the operator first saw this status.")

@@ -260,7 +260,7 @@ class AdmissionIT {
             });
 
     assertThat(api.kubectl("explain", "serfcluster.spec.encryption.mode"))
-        .contains("the operator makes the keys");
+        .contains("the operator generates the keys");
     assertThat(api.kubectl("explain", "serfevent.status.attempts"))
         .contains("sent the event to an agent");
     assertThat(api.kubectl("explain", "serfcluster", "--recursive")).doesNotContain("<empty>");

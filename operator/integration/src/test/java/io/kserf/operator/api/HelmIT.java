@@ -58,7 +58,7 @@ class HelmIT {
 
   @Test
   void itFailsIfTheClusterCannotStart() throws IOException {
-    fixture.clusterOfOne(); // It has the ports.
+    fixture.clusterOfOne(); // The older cluster holds the ports.
     writeChart("second");
 
     assertThat(install()).isEmpty();

@@ -12,7 +12,8 @@ final class Manifests {
   private static final String NAMESPACE = "admission";
 
   /**
-   * One a line: {@code KIND[/NAME] SPEC | ADVICE}, or {@code KIND[/NAME] SPEC => CHANGED | ADVICE}.
+   * One case per line: {@code KIND[/NAME] SPEC | ADVICE}, or {@code KIND[/NAME] SPEC => CHANGED |
+   * ADVICE}.
    */
   private static final String REFUSED =
       """

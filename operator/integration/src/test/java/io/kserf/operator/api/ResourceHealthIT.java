@@ -52,7 +52,7 @@ class ResourceHealthIT {
 
   private ClusterFixture fixture;
 
-  /** A conclusion, in the words of kstatus and of Argo CD. */
+  /** A health result, in the terms of kstatus and of Argo CD. */
   private enum Health {
     IN_PROGRESS("InProgress", "Progressing"),
     READY("Current", "Healthy"),
@@ -72,7 +72,7 @@ class ResourceHealthIT {
     }
   }
 
-  /** What both say, each with its reason. */
+  /** The results of both tools, each with its reason. */
   private record Conclusions(String kstatus, String argo) {
     boolean contain(String reason) {
       return kstatus.contains(reason) && argo.contains(reason);
@@ -151,8 +151,8 @@ class ResourceHealthIT {
   }
 
   /**
-   * @param isRequested whether the operator has asked the agents for what the new spec says
-   * @param agents do it
+   * @param isRequested whether the operator has sent the agents the commands for the new spec
+   * @param agents makes the agents apply those commands
    */
   private void assertInProgressUntilDone(
       String spec, Callable<Boolean> isRequested, Runnable agents) {

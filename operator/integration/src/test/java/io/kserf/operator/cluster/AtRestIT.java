@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class AtRestIT {
   private static final Duration SOON = Duration.ofMinutes(3);
 
-  /** So many that one request for each node in each reconciliation would exceed the limit. */
+  /** Large enough that one request per node in each reconciliation would exceed the limit. */
   private static final int NODES = 20;
 
   /** Longer than the interval of periodic reconciliations. */
@@ -35,7 +35,7 @@ class AtRestIT {
 
   @Test
   void aClusterCostsTheApiServerAtMostOneRequestASecondAndItsAgentsFew() {
-    // Its own API server, as every operator reacts to the nodes of other tests.
+    // The test has its own API server, because every operator reacts to the nodes of other tests.
     try (var api = ApiServer.start();
         var fixture = new ClusterFixture(api, "at-rest");
         var nodes = new ManyNodes(fixture.client, fixture.namespace, NODES);
@@ -43,7 +43,7 @@ class AtRestIT {
       startCluster(fixture, nodes);
       var agents = nodes.agents();
 
-      // The last write of the start may come late: then it is at rest in the next window.
+      // The last write of the startup may be late. The operator is then idle in the next window.
       await().atMost(WINDOW.multipliedBy(6)).untilAsserted(() -> isAtRestForAWindow(agents));
       assertThat(agents)
           .anyMatch(agent -> !agent.requests(RpcRequest.GetCoordinate.class).isEmpty());

@@ -88,9 +88,9 @@ class DriftIT {
   }
 
   /**
-   * By client-side and by server-side apply.
+   * Checks client-side and server-side apply.
    *
-   * @param option of kubectl, for the manifests in this folder, which were applied before
+   * @param option the kubectl option that selects the manifests, which were applied before
    */
   private void assertUnchanged(String option, String folder) {
     assertThat(kubectl("apply", option, folder).lines())
@@ -105,7 +105,7 @@ class DriftIT {
     assertThat(versions(option, folder)).isEqualTo(versions).contains("kubectl");
   }
 
-  /** What an apply changes, and no status. */
+  /** The fields that an apply can change, without the status. */
   private String versions(String option, String folder) {
     return kubectl(
         "get",

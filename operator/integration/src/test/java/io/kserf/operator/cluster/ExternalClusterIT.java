@@ -70,7 +70,7 @@ class ExternalClusterIT {
       status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 2, 1));
       assertThat(status.reason()).isEqualTo("MemberFailed");
 
-      // No member answers any more: the last state stays.
+      // When no member answers any more, the last state is kept.
       serf.close();
       status = fixture.awaitStatus(SOON, now -> reason(now, "Degraded").equals("NoMemberAnswers"));
       assertThat(condition(status, "Ready").message())
@@ -131,7 +131,7 @@ class ExternalClusterIT {
     assertThat(event.conditions())
         .extracting(Condition::message)
         .contains(
-            "SerfCluster fleet has spec.external, so it has no agents that could send the event: delete it, and create one with another spec.clusterRef");
+            "SerfCluster fleet has spec.external, so it has no agents that could send the message: recreate it with another spec.clusterRef");
     fixture.awaitQuery(
         "load",
         now -> now.conditions().stream().anyMatch(it -> it.reason().equals("ExternalCluster")));

@@ -17,8 +17,8 @@ public final class MemberSlices {
   private MemberSlices() {}
 
   /**
-   * @param before as they were last written
-   * @param zones of the nodes, each of which has an agent
+   * @param before the members as they were last written
+   * @param zones the zones of the nodes, each of which has an agent
    */
   public static List<ObservedMember> next(
       Collection<ObservedMember> before,

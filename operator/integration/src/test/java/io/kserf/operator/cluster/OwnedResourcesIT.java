@@ -29,8 +29,8 @@ class OwnedResourcesIT {
   }
 
   /**
-   * One a line: an object, a user's patch, a JSONPath, and part of the value there once the
-   * operator has reverted the patch.
+   * One case per line: an object, a user's patch, a JSONPath, and part of the value at that path
+   * once the operator has reverted the patch.
    */
   private static final String EDITS =
       """
@@ -174,8 +174,8 @@ class OwnedResourcesIT {
 
     assertThat(status.condition("Degraded").orElseThrow().message())
         .contains(
-            "Service fleet is not this SerfCluster's",
-            "ConfigMap fleet-config is not this SerfCluster's",
+            "Service fleet does not belong to this SerfCluster",
+            "ConfigMap fleet-config does not belong to this SerfCluster",
             "delete or rename it");
     assertThat(get("configmap/fleet-config", "{.data}{.metadata.ownerReferences}"))
         .isEqualTo("{\"mine\":\"yes\"}");

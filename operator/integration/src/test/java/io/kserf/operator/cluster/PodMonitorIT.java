@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
- * The CRD of PodMonitors is installed and deleted while the operator runs. The test has its own API
- * server, as this would affect the operators of other tests, too.
+ * The PodMonitor CRD is installed and deleted while the operator runs. The test has its own API
+ * server, because this would also affect the operators of other tests.
  */
 @Order(2)
 class PodMonitorIT {

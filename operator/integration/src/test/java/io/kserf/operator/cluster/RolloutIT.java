@@ -227,7 +227,7 @@ class RolloutIT {
     return fixture.fakeNodes.dying();
   }
 
-  /** Ends the old pod and starts a new one, which no agent has seen in the cluster yet. */
+  /** Stops the old pod and starts a new one, which no agent has seen in the cluster yet. */
   private FakeAgent comeBackAlone(String node) {
     fixture.fakeNodes.end(agents.remove(node));
     allAgentsSee(Set.of(node));

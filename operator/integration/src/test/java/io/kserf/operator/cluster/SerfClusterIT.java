@@ -371,7 +371,7 @@ class SerfClusterIT {
                             fixture.namespace,
                             "-o",
                             "jsonpath={.status.conditions[?(@.type=='Ready')].message}"))
-                    .contains(fixture.namespace + "/fleet takes port"));
+                    .contains(fixture.namespace + "/fleet already uses port"));
   }
 
   @Test

@@ -69,7 +69,7 @@ class TroubleIT {
   @Test
   void noNodeThatMatches() {
     fixture.cluster("");
-    says("Ready", "NoNodes", "kubectl get nodes --show-labels");
+    says("Ready", "NoNodes", "no node matches spec.nodes");
 
     var node = fixture.fakeNodes.node("a");
     fixture.fakeNodes.agent(node).sees(alive(node));
@@ -99,7 +99,7 @@ class TroubleIT {
     try (var _ = new DenyPolicy(fixture, example)) {
       fixture.cluster("");
 
-      says("Ready", "ObjectRejected", "no secrets here", "ask who has set that rule");
+      says("Ready", "ObjectRejected", "no secrets here", "contact the owner of the rule");
       assertThat(fixture.find("daemonset/fleet-agent", "{.metadata.name}")).isEmpty();
     }
 
@@ -284,7 +284,7 @@ class TroubleIT {
         "Degraded",
         "GossipBlocked",
         "agent on node " + lost + " answers the operator",
-        "open port 7946, UDP and TCP");
+        "blocks port 7946 (UDP and TCP)");
 
     healthy(agents);
     isOver("GossipBlocked");
@@ -303,9 +303,9 @@ class TroubleIT {
             () -> {
               assertThat(fixture.status().condition("Degraded").orElseThrow().message())
                   .contains(
-                      "%s does not reach %s by UDP, only by TCP"
-                          .formatted(name(agents, 0), unreachable),
-                      "open port 7946/udp on both and between them");
+                      "UDP probes between %s and %s get no answer"
+                          .formatted(unreachable, name(agents, 0)),
+                      "blocks port 7946/udp");
             });
   }
 

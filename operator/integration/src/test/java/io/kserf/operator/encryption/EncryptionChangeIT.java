@@ -101,7 +101,7 @@ class EncryptionChangeIT {
     var status = gossipCluster.awaitSynced("AgentsCannotFollow");
     assertThat(status.condition("KeyringSynced").orElseThrow().message())
         .contains(
-            gossipCluster.b + " says: Unsupported command", "spec.encryption.mode may be set back");
+            gossipCluster.b + " says: Unsupported command", "spec.encryption.mode can be reverted");
     assertThat(status.encryption().step()).isEqualTo(Step.ACCEPTS_BOTH);
     assertThat(status.encryption().target()).isEqualTo(Step.ENCRYPTED);
     assertThat(gossipCluster.keys.step(gossipCluster.b)).isEqualTo(Step.CLEAR);
@@ -137,8 +137,8 @@ class EncryptionChangeIT {
   }
 
   /**
-   * @param reached a condition for the step, which holds for later steps as well: on a busy machine
-   *     one may be over before it is seen
+   * @param reached a condition that holds for the step and all later steps, because on a busy
+   *     machine a step may finish before it is seen
    */
   private void killOperatorWhen(Predicate<Step> reached, EncryptedCluster gossipCluster) {
     await().atMost(SOON).until(() -> reached.test(gossipCluster.secretContent().stage().step()));
@@ -156,7 +156,7 @@ class EncryptionChangeIT {
 
     var status = gossipCluster.awaitSynced("WaitingForMembers");
     assertThat(status.condition("KeyringSynced").orElseThrow().message())
-        .contains("vm-1 cannot be told to encrypt", "serf leave");
+        .contains("cannot make vm-1 encrypt its gossip", "remove it from the cluster");
     assertThat(gossipCluster.keys.step(gossipCluster.a)).isEqualTo(Step.ACCEPTS_BOTH);
 
     gossipCluster.see(member("vm-1", "left", Map.of()));

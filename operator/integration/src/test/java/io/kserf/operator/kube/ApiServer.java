@@ -45,29 +45,33 @@ public final class ApiServer implements AutoCloseable {
   private static final String OPERATOR_TOKEN = "operator-of-a-test";
   private static final String OPERATOR = "system:serviceaccount:kserf-system:kserf-operator";
 
-  /** Shared by all clients: a client's own Vert.x would not end when the client is closed. */
+  /**
+   * All clients share this instance, because a client's own Vert.x would keep running after the
+   * client is closed.
+   */
   public static final Vertx VERTX = Vertx.vertx();
 
   private static final HttpClient.Factory HTTP = new ApiConnections(VERTX, ApiConnections.SILENCE);
 
-  /** Shared, too, as it takes long to prepare the reading of Kubernetes' objects. */
+  /** This is also shared, because preparing the deserializers for Kubernetes objects is slow. */
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
-  /** Fewer collections save programs in Go a quarter of their processor time. */
+  /** Less frequent garbage collection saves Go programs a quarter of their CPU time. */
   private static final String GOGC = "400";
 
   /** A strong reference, so that its level stays set. */
   private static final Logger ROOT_LOGGER = Logger.getLogger("");
 
   static {
-    // Without Quarkus' configuration everything is logged. That costs time, and the debug logs of
-    // the SDK and of the JDK's certificates have faults: events get lost, threads can deadlock.
+    // Without the Quarkus configuration, everything is logged. That is slow, and the debug logging
+    // of the SDK and of the JDK's certificate code has bugs that lose events and can deadlock
+    // threads.
     ROOT_LOGGER.setLevel(Level.WARNING);
     // The warnings of operators are the only trace of a test that has failed once.
     ROOT_LOGGER.addHandler(new ConsoleHandler());
 
-    // Tests poll this server for what they wait for, less often the longer they wait. At four
-    // requests a second from each test, polls were the server's most frequent requests.
+    // Tests poll this server with a growing interval. At four requests per second from each test,
+    // polls were the server's most frequent requests.
     Awaitility.setDefaultPollInterval((count, _) -> Duration.ofMillis(Math.min(100L * count, 800)));
   }
 
@@ -116,13 +120,15 @@ public final class ApiServer implements AutoCloseable {
   /** Another client, which the caller closes. */
   public KubernetesClient newClient() {
     var config = Config.fromKubeconfig(read(adminKubeconfig()));
-    // By default 10 s, in which a busy machine may not even have made the first connection.
+    // The default is 10 s, in which a busy machine may not even make the first connection.
     config.setConnectionTimeout(60_000);
     config.setRequestTimeout(60_000);
     return builder(config).build();
   }
 
-  /** As {@link #newClient}, with the rights that the manifests give the operator and no others. */
+  /**
+   * Like {@link #newClient}, but with only the permissions that the manifests give the operator.
+   */
   public KubernetesClient newOperatorClient() {
     return newOperatorClient(http -> {});
   }
@@ -160,7 +166,7 @@ public final class ApiServer implements AutoCloseable {
 
   private Config operatorConfig() {
     var config = Config.fromKubeconfig(read(operatorKubeconfig()));
-    // As application.properties says.
+    // The same value as in application.properties.
     config.setRequestRetryBackoffLimit(0);
     return config;
   }
@@ -177,7 +183,10 @@ public final class ApiServer implements AutoCloseable {
     return newOperatorClient(http -> http.addOrReplaceInterceptor("cutter", cutter));
   }
 
-  /** For the operator's ServiceAccount, with the rights that the manifests give it. */
+  /**
+   * A kubeconfig for the operator's ServiceAccount, with the permissions that the manifests give
+   * it.
+   */
   public Path operatorKubeconfig() {
     return folder.resolve("operator.kubeconfig");
   }
@@ -317,7 +326,7 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * @param folder a kustomization, from the root of the repository
+   * @param folder a kustomization directory, relative to the root of the repository
    */
   public void applyFolder(String folder) {
     kubectl("apply", "-k", Repository.path(folder).toString());
@@ -346,7 +355,10 @@ public final class ApiServer implements AutoCloseable {
         "serfservices.kserf.io");
   }
 
-  /** Waits until it knows these custom resources, which takes a moment after their definition. */
+  /**
+   * Waits until the API server serves these custom resources, which takes a moment after their CRDs
+   * are created.
+   */
   public void awaitServed(String... resources) {
     var kinds = String.join(",", resources);
     await("the API server knows " + kinds)
@@ -378,7 +390,7 @@ public final class ApiServer implements AutoCloseable {
     var peer = "http://127.0.0.1:" + FreePorts.free();
     return LoggedProcess.start(
         folder.resolve("etcd.log"),
-        // One thread is enough, and takes less processor time.
+        // One thread is enough, and uses less CPU time.
         Map.of("GOMAXPROCS", "1", "GOGC", GOGC),
         List.of(
             binaries.resolve("etcd").toString(),

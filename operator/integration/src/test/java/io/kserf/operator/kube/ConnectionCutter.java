@@ -21,8 +21,8 @@ public final class ConnectionCutter implements Interceptor {
   private volatile boolean isCut;
 
   /**
-   * @param part of the paths whose requests count
-   * @param limit the number of requests after which it cuts
+   * @param part a substring of the paths whose requests count
+   * @param limit the number of requests after which the connection is cut
    */
   public ConnectionCutter(String part, int limit) {
     this.part = part;

@@ -169,7 +169,7 @@ public final class FakeNodes implements AutoCloseable {
         .toList();
   }
 
-  /** Ends a pod that is being deleted, as its kubelet would. */
+  /** Terminates a pod that is being deleted, as its kubelet would. */
   public void end(FakeAgent agent) {
     agent.close();
     client

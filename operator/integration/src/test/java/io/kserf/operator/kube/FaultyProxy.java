@@ -112,7 +112,7 @@ public final class FaultyProxy implements AutoCloseable {
         Thread.ofVirtual().start(() -> serve(client));
       }
     } catch (IOException e) {
-      // The test is over.
+      // The test has finished.
     }
   }
 

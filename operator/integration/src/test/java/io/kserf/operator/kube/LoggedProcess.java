@@ -45,7 +45,7 @@ public final class LoggedProcess implements AutoCloseable {
     process.destroyForcibly().onExit().join();
   }
 
-  /** SIGTERM, and does not wait. */
+  /** Sends SIGTERM without waiting. */
   public void terminate() {
     process.destroy();
   }
@@ -58,7 +58,7 @@ public final class LoggedProcess implements AutoCloseable {
     }
   }
 
-  /** SIGTERM, and SIGKILL if that does not help within 10 s. */
+  /** Sends SIGTERM, and SIGKILL if the process has not exited after 10 s. */
   @Override
   public void close() {
     process.destroy();

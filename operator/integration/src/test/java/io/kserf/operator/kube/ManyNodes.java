@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 public final class ManyNodes implements AutoCloseable {
   private static final int RPC_PORT = 7373;
 
-  /** Another one in a build that runs beside this one. */
+  /** A concurrent build uses a different value. */
   private static final long LOOPBACK_NETWORK = 1 + ProcessHandle.current().pid() % 250;
 
   private static final int WRITERS = 8;

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * One {@link ApiServer} for all tests that take it as a parameter; it ends with the last of them.
+ * One {@link ApiServer} for all tests that take it as a parameter. It stops after the last of them.
  */
 public final class SharedApiServer implements ParameterResolver {
   private static final ExtensionContext.Namespace NAMESPACE =

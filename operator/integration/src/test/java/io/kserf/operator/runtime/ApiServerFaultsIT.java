@@ -169,7 +169,7 @@ class ApiServerFaultsIT {
                 });
     int sent = 0;
     try {
-      // Another ten if the two happened never to write at the same time.
+      // Ten more rounds run if the two clients have not yet written at the same time.
       while (proxy.answers(409) == 0 && sent < 100) {
         sent += 10;
         for (int i = sent - 10; i < sent; i++) {

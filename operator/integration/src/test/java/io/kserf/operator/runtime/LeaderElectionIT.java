@@ -37,11 +37,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Two operators as they are shipped, of which one leads, and what happens when the leader fails.
- * Operators that survive a test are used by the next one, as each start takes seconds of processor
- * time. The API server is this class's own, as it is killed.
+ * Two packaged operators, one of which leads, and what happens when the leader fails. Operators
+ * that survive a test are reused by the next one, because each start takes seconds of CPU time.
+ * This class has its own API server, because the tests kill it.
  */
-@Order(2) // After the busiest time, in which a start can take minutes.
+@Order(2) // Runs after the busiest part of the build, during which a start can take minutes.
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class LeaderElectionIT {
@@ -249,7 +249,7 @@ class LeaderElectionIT {
   void theStandbyIsReadyAndConnectedToTheAgents() {
     awaitLeaderAndStandby();
 
-    // On a busy machine the leader may have ended meanwhile.
+    // On a busy machine the leader may have exited in the meantime.
     await()
         .atMost(SOON)
         .ignoreExceptionsInstanceOf(UncheckedIOException.class)

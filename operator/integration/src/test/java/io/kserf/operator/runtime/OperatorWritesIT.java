@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An admission policy refuses writes that would give the operator's account further rights. */
+/** An admission policy refuses writes that would give the operator's account more permissions. */
 @ExtendWith(SharedApiServer.class)
 class OperatorWritesIT {
   private static final String SECRET =

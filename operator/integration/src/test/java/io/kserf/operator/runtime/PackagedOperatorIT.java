@@ -31,9 +31,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * The operator as it is shipped, in a process of its own, with no more rights than {@code
- * deploy/base} gives it, while the API server and the operator itself are killed. Each start takes
- * seconds of processor time, so each test uses one operator for as long as possible.
+ * The packaged operator in its own process, with only the permissions of {@code deploy/base}, while
+ * the API server and the operator itself are killed. Each start takes seconds of CPU time, so each
+ * test uses one operator for as long as possible.
  */
 @Order(1)
 class PackagedOperatorIT {
@@ -117,7 +117,10 @@ class PackagedOperatorIT {
                 return role;
               });
       awaitDegraded(
-          fixture, "Forbidden", "cannot get resource \"secrets\"", "kubectl apply -k deploy/base");
+          fixture,
+          "Forbidden",
+          "cannot get resource \"secrets\"",
+          "grant the operator its permissions");
       api.applyFolder("deploy/base");
       awaitDegraded(fixture, "AsExpected", "");
     }

@@ -307,7 +307,7 @@ class SerfServiceIT {
     var status =
         fixture.awaitService("web", now -> isReady(now) && now.endpoints().unusable() == 1);
     assertThat(status.condition("Ready").orElseThrow().message())
-        .contains("web2: its tag port is no port: none");
+        .contains("web2: its tag port is not a port number: none");
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public final class AgentConnection implements AutoCloseable {
   private final AgentTimeouts timeouts;
   private final ConnectionPolicy connectionPolicy;
   private final Runnable changed;
-  private final PollListener pollListener;
+  private final BiConsumer<RpcClient, HandlerStats> pollListener;
   private final WakeSignal wakeSignal = new WakeSignal();
   private final MemberListFetcher memberListFetcher;
 
@@ -63,19 +64,18 @@ public final class AgentConnection implements AutoCloseable {
   /** Null while the agent is polled or disconnected. */
   private volatile @Nullable RpcClient client;
 
-  /** Sends further requests after each poll that the agent has answered. */
-  public interface PollListener {
-    void onPoll(RpcClient calls, HandlerStats stats);
-  }
-
-  private AgentConnection(
+  /**
+   * @param changed called on any thread when the report has changed; must not block
+   * @param pollListener may send further requests after each poll that the agent has answered
+   */
+  public AgentConnection(
       AgentEndpoint agent,
       RpcCredentials credentials,
       TlsFiles files,
       AgentTimeouts timeouts,
       ConnectionPolicy connectionPolicy,
       Runnable changed,
-      PollListener pollListener) {
+      BiConsumer<RpcClient, HandlerStats> pollListener) {
     this.agent = agent;
     var plain =
         RpcOptions.of(agent.rpcAddress())
@@ -89,24 +89,6 @@ public final class AgentConnection implements AutoCloseable {
     this.memberListFetcher =
         new MemberListFetcher(agent.name(), timeouts.refresh(), System::nanoTime);
     this.report = AgentReport.unknown(agent, Instant.now());
-  }
-
-  /**
-   * @param changed called when the report has changed, on any thread: must not block
-   */
-  public static AgentConnection start(
-      AgentEndpoint agent,
-      RpcCredentials credentials,
-      TlsFiles files,
-      AgentTimeouts timeouts,
-      ConnectionPolicy connectionPolicy,
-      Runnable changed,
-      PollListener pollListener) {
-    var connection =
-        new AgentConnection(
-            agent, credentials, files, timeouts, connectionPolicy, changed, pollListener);
-    connection.startThread();
-    return connection;
   }
 
   public AgentEndpoint agent() {
@@ -245,7 +227,8 @@ public final class AgentConnection implements AutoCloseable {
     Optional.ofNullable(thread).ifPresent(Thread::interrupt);
   }
 
-  private void startThread() {
+  /** Starts the thread that runs the next poll, or that keeps the connection open. */
+  public void start() {
     var next = Thread.ofVirtual().name("agent-" + agent.name()).unstarted(this::run);
     thread = next; // Set before the thread checks closed, so that close() can interrupt it.
     next.start();
@@ -258,7 +241,7 @@ public final class AgentConnection implements AutoCloseable {
     try {
       var pause = connect();
       thread = null;
-      wakeSignal.pause(pause).thenRun(this::startThread);
+      wakeSignal.pause(pause).thenRun(this::start);
     } catch (InterruptedException _) {
       // The connection was closed.
     }
@@ -382,7 +365,7 @@ public final class AgentConnection implements AutoCloseable {
         updateReport(last -> last.answering(observer ? last.view() : null, Instant.now()));
       }
       updateHandlerStats(HandlerStats.of(stats));
-      pollListener.onPoll(calls, handlerStats);
+      pollListener.accept(calls, handlerStats);
       return true;
     } catch (RpcException e) {
       // Only a timeout closes the connection. After other errors it may already have been replaced.
@@ -446,7 +429,7 @@ public final class AgentConnection implements AutoCloseable {
       var next = change.apply(previous);
       isChanged = !next.equals(previous);
       if (isChanged) { // Keeping the old report avoids retaining a new copy of thousands of equal
-                       // members.
+        // members.
         report = next;
       }
     }

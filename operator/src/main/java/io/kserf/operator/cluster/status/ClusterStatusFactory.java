@@ -171,10 +171,9 @@ public final class ClusterStatusFactory {
     if (observed.isUndecided() && specProblem(observed).isEmpty()) {
       conditions.keepPrevious(Conditions.READY);
     } else {
-      unready.ifPresentOrElse(
-          problem -> conditions.setFalse(Conditions.READY, problem.reason(), problem.message()),
-          () ->
-              conditions.setTrue(Conditions.READY, "MostAgentsAlive", aliveText(observed, alive)));
+      var reason = unready.map(Problem::reason).orElse("MostAgentsAlive");
+      var message = unready.map(Problem::message).orElse(aliveText(observed, alive));
+      conditions.set(Conditions.READY, unready.isEmpty(), reason, message);
     }
   }
 

@@ -84,7 +84,7 @@ public record ClusterNode(
     return new ClusterNode(
         node.getMetadata().getName(),
         address,
-        Map.copyOf(labelsOf(node)),
+        Map.copyOf(node.getMetadata().getLabels()),
         List.copyOf(node.getSpec().getTaints()),
         isReady(node),
         !new Quantity("0").equals(node.getStatus().getAllocatable().get("pods")));
@@ -95,10 +95,6 @@ public record ClusterNode(
     return node.getStatus().getConditions().stream()
         .filter(condition -> "Ready".equals(condition.getType()))
         .allMatch(condition -> "True".equals(condition.getStatus()));
-  }
-
-  private static Map<String, String> labelsOf(Node node) {
-    return Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
   }
 
   private static boolean isTolerated(NodePlacement placement, Taint taint) {

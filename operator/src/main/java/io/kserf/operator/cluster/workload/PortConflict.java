@@ -1,6 +1,5 @@
 package io.kserf.operator.cluster.workload;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kserf.api.v1alpha1.cluster.Ports;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.conditions.Problem;
@@ -9,13 +8,12 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds an older SerfCluster that uses the same ports on the same node. */
 public final class PortConflict {
   private static final Comparator<SerfCluster> BY_AGE =
-      Comparator.comparing((SerfCluster cluster) -> createdAt(cluster))
+      Comparator.comparing((SerfCluster cluster) -> cluster.getMetadata().getCreationTimestamp())
           .thenComparing(ResourceNames::pathOf);
 
   private PortConflict() {}
@@ -39,30 +37,19 @@ public final class PortConflict {
     if (port.isEmpty()) {
       return Optional.empty();
     }
-    var ourNodes = nodeNames(cluster, nodes);
-    return nodeNames(other, nodes).stream()
-        .filter(ourNodes::contains)
-        .sorted()
+
+    var ourNodes = ClusterNode.select(cluster.getSpec().nodes(), nodes);
+    return ClusterNode.select(other.getSpec().nodes(), ourNodes).stream()
         .findFirst()
         .map(
             node ->
                 Problem.permanent(
                     "PortsTaken",
                     "SerfCluster %s already uses port %d on node %s: change spec.ports, or select other nodes with spec.nodes.selector"
-                        .formatted(ResourceNames.pathOf(other), port.get(), node)));
+                        .formatted(ResourceNames.pathOf(other), port.get(), node.name())));
   }
 
   private static Set<Integer> ports(Ports ports) {
     return Set.of(ports.gossip(), ports.rpc(), ports.http());
-  }
-
-  private static Set<String> nodeNames(SerfCluster cluster, Collection<ClusterNode> nodes) {
-    return ClusterNode.select(cluster.getSpec().nodes(), nodes).stream()
-        .map(ClusterNode::name)
-        .collect(Collectors.toSet());
-  }
-
-  private static String createdAt(HasMetadata object) {
-    return Optional.ofNullable(object.getMetadata().getCreationTimestamp()).orElse("");
   }
 }

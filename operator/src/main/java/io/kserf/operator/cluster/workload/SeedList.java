@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,16 +38,15 @@ public final class SeedList {
             .map(ObservedMember::name)
             .collect(Collectors.toSet());
     var currentSeeds =
-        Optional.ofNullable(cluster.getStatus())
-            .map(SerfClusterStatus::seeds)
-            .map(Set::copyOf)
-            .orElse(Set.of());
-    var byIsCurrent =
+        Optional.ofNullable(cluster.getStatus()).map(SerfClusterStatus::seeds).orElse(List.of());
+    var candidates =
         nodes.stream()
             .filter(node -> node.address().isPresent())
-            .sorted(Comparator.comparing(ClusterNode::name))
-            .collect(Collectors.partitioningBy(node -> currentSeeds.contains(address(node, spec))));
-    var candidates = Stream.of(true, false).map(byIsCurrent::get).flatMap(List::stream).toList();
+            .sorted(
+                Comparator.comparing(
+                        (ClusterNode node) -> !currentSeeds.contains(address(node, spec)))
+                    .thenComparing(ClusterNode::name))
+            .toList();
     var alive = candidates.stream().filter(node -> !notAlive.contains(node.name())).toList();
     var others = candidates.stream().filter(node -> notAlive.contains(node.name())).toList();
     var nodeSeeds =

@@ -159,7 +159,7 @@ public final class Observed {
     return this;
   }
 
-  /** Kubernetes calls the node not ready. */
+  /** Kubernetes reports the node as not ready. */
   public Observed down(String node) {
     nodes.replaceAll(
         there ->

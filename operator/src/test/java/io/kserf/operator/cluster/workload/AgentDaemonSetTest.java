@@ -157,7 +157,7 @@ class AgentDaemonSetTest {
         .containsExactly(
             new KeyToPath("keyring.json", null, "keys/keyring.json"),
             new KeyToPath("encryption.json", null, "encryption.json"));
-    // If it is deleted, agents do not start, instead of starting in clear.
+    // If the Secret is deleted, agents fail to start instead of starting without encryption.
     assertThat(volume.getSecret().getOptional()).isNotEqualTo(true);
     assertThat(AgentConfiguration.configMap(desired).getData().get("agent.json"))
         .contains("\"keyring_file_read_only\" : true");
