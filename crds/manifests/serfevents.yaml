@@ -173,10 +173,10 @@ spec:
               target:
                 default: {}
                 description: "Which members, and the pods on their nodes, get the\
-                  \ event. All if empty. An event with a target is sent as a query:\
-                  \ each matching member acknowledges it, and gets it again if it\
-                  \ does not. Members that run HashiCorp's serf see a query of this\
-                  \ name."
+                  \ event. If empty, all members get it. An event with a target is\
+                  \ sent as a query: each matching member acknowledges it, and gets\
+                  \ it again if it does not. Members that run HashiCorp's serf see\
+                  \ a query of this name."
                 properties:
                   nodes:
                     description: "Names of the selected members. In events and queries\
@@ -207,9 +207,9 @@ spec:
                 type: "object"
               ttlAfterFinished:
                 description: "How long to keep this object after the event was sent\
-                  \ or has failed, such as 30s, 10m or 1h30m. For ever if not set.\
-                  \ Leave it out where Flux or Argo CD apply the object: they would\
-                  \ create it again, which sends the event again."
+                  \ or has failed, such as 30s, 10m or 1h30m. If not set, the object\
+                  \ is kept. Do not set it if Flux or Argo CD applies the object,\
+                  \ because they would recreate it and send the event again."
                 maxLength: 16
                 type: "string"
                 x-kubernetes-validations:
@@ -266,26 +266,27 @@ spec:
               conditions:
                 description: "Ready: the event was sent, and no handler has failed.\
                   \ Delivered: the event was meant for at least one pod or script,\
-                  \ and all have accepted it. Reconciling: the operator is not finished,\
-                  \ or waits for something. Stalled: it cannot finish until you change\
+                  \ and all have accepted it. Reconciling: the operator is still working\
+                  \ or waiting. Stalled: the operator cannot finish until you change\
                   \ something."
                 items:
                   properties:
                     lastTransitionTime:
-                      description: "When status last changed."
+                      description: "When the status of the condition last changed."
                       format: "date-time"
                       type: "string"
                     message:
-                      description: "The reason as a sentence: what is wrong, where,\
-                        \ and what to do."
+                      description: "A human-readable message that says what is wrong,\
+                        \ where, and what to do."
                       maxLength: 32768
                       type: "string"
                     observedGeneration:
-                      description: "The generation of the spec that this is about."
+                      description: "The generation of the spec that this condition\
+                        \ reflects."
                       format: "int64"
                       type: "integer"
                     reason:
-                      description: "The reason for the status, as one word for programs."
+                      description: "A CamelCase identifier for the reason of the status."
                       maxLength: 1024
                       type: "string"
                     status:
@@ -321,7 +322,7 @@ spec:
                 format: "int32"
                 type: "integer"
               handlers:
-                description: "Which pods and scripts have accepted the event. Missing\
+                description: "Which pods and scripts have accepted the event. Omitted\
                   \ if no handler is registered for it."
                 properties:
                   accepted:
@@ -342,7 +343,7 @@ spec:
                       properties:
                         handler:
                           description: "The SerfHandler in the namespace of the pod.\
-                            \ Missing for a script."
+                            \ Omitted for a script."
                           type: "string"
                         httpStatus:
                           description: "The status code of the pod's last response,\
@@ -356,7 +357,7 @@ spec:
                           description: "The node of the pod or script."
                           type: "string"
                         pod:
-                          description: "The pod as NAMESPACE/NAME. Missing for a script."
+                          description: "The pod as NAMESPACE/NAME. Omitted for a script."
                           type: "string"
                       type: "object"
                     maxItems: 20
@@ -368,7 +369,7 @@ spec:
                     format: "int32"
                     type: "integer"
                   summary:
-                    description: "The accepted and expected receivers in one text,\
+                    description: "The numbers of accepted and expected receivers,\
                       \ such as 11/12."
                     type: "string"
                 type: "object"
@@ -377,12 +378,12 @@ spec:
                 format: "int64"
                 type: "integer"
               observedGeneration:
-                description: "The generation of the spec that this status is about."
+                description: "The generation of the spec that this status reflects."
                 format: "int64"
                 type: "integer"
               phase:
-                description: "Pending: waiting to be sent, see condition Ready. Sending:\
-                  \ handed to an agent, which has not confirmed it yet. Delivering:\
+                description: "Pending: waiting to be sent, see the Ready condition.\
+                  \ Sending: handed to an agent, which has not confirmed it yet. Delivering:\
                   \ sent, and some pods or scripts have not handled it yet. Delivered:\
                   \ all pods and scripts have accepted it. Broadcast: gossiped, and\
                   \ no SerfHandler or script is registered for it. Failed: not sent,\

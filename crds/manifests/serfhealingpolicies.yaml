@@ -272,7 +272,7 @@ spec:
                           minLength: 1
                           type: "string"
                         operator:
-                          description: "The operator, as in label selectors of Kubernetes."
+                          description: "The operator, as in Kubernetes label selectors."
                           enum:
                           - "DoesNotExist"
                           - "Exists"
@@ -750,26 +750,27 @@ spec:
                   \ than limits.maxUnhealthy allows, so no healing starts or continues.\
                   \ StepsUsable: a preflight check of the steps found no problem.\
                   \ NodesReported: the condition of nodes and the readiness of their\
-                  \ pods could be written. Reconciling: the operator is not finished,\
-                  \ or waits for something. Stalled: it cannot finish until you change\
+                  \ pods could be written. Reconciling: the operator is still working\
+                  \ or waiting. Stalled: the operator cannot finish until you change\
                   \ something."
                 items:
                   properties:
                     lastTransitionTime:
-                      description: "When status last changed."
+                      description: "When the status of the condition last changed."
                       format: "date-time"
                       type: "string"
                     message:
-                      description: "The reason as a sentence: what is wrong, where,\
-                        \ and what to do."
+                      description: "A human-readable message that says what is wrong,\
+                        \ where, and what to do."
                       maxLength: 32768
                       type: "string"
                     observedGeneration:
-                      description: "The generation of the spec that this is about."
+                      description: "The generation of the spec that this condition\
+                        \ reflects."
                       format: "int64"
                       type: "integer"
                     reason:
-                      description: "The reason for the status, as one word for programs."
+                      description: "A CamelCase identifier for the reason of the status."
                       maxLength: 1024
                       type: "string"
                     status:

@@ -34,7 +34,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: "Up to 100 members of the SerfCluster that the label kserf.io/cluster\
-          \ names. Only the operator writes this object: it reverts other changes."
+          \ names. Only the operator writes this object, and it reverts changes by\
+          \ others."
         properties:
           members:
             description: "Members, sorted by name."
@@ -47,19 +48,14 @@ spec:
                   description: "True if the member is not an agent of this SerfCluster."
                   type: "boolean"
                 failureCause:
-                  description: "Why the member has failed, if other members saw it.\
-                    \ Hung: its process does not respond. Crashed: its process has\
-                    \ ended, its machine responds. Unreachable: its machine does not\
-                    \ respond."
+                  description: "Why the member has failed, if other members observed\
+                    \ it. Hung: its process does not respond. Crashed: its process\
+                    \ has exited, but its machine responds. Unreachable: its machine\
+                    \ does not respond."
                   enum:
                   - "Crashed"
                   - "Hung"
                   - "Unreachable"
-                  type: "string"
-                joinTime:
-                  description: "When the operator first saw the member alive, or alive\
-                    \ again after it had left or failed. Only in SerfMemberSlices."
-                  format: "date-time"
                   type: "string"
                 lastTransitionTime:
                   description: "When the operator first saw this status."
@@ -69,31 +65,10 @@ spec:
                   description: "The member's name. An agent on a node has the node's\
                     \ name."
                   type: "string"
-                node:
-                  description: "The Kubernetes node that the member runs on. Missing\
-                    \ for external members. Only in SerfMemberSlices."
-                  type: "string"
-                protocol:
-                  description: "Versions of the gossip protocol (memberlist's) that\
-                    \ the member supports. Only in SerfMemberSlices."
-                  properties:
-                    current:
-                      description: "Version in use."
-                      format: "int32"
-                      type: "integer"
-                    max:
-                      description: "Highest supported version."
-                      format: "int32"
-                      type: "integer"
-                    min:
-                      description: "Lowest supported version."
-                      format: "int32"
-                      type: "integer"
-                  type: "object"
                 rtt:
-                  description: "Median round trip time to the other members, such\
+                  description: "Median round-trip time to the other members, such\
                     \ as 0.42ms, estimated from network coordinates. Changes of less\
-                    \ than a quarter or 0.1 ms are not written. Only in SerfMemberSlices."
+                    \ than 25% or 0.1 ms are not written."
                   type: "string"
                 status:
                   description: "Alive, Leaving, Left or Failed."
@@ -113,14 +88,10 @@ spec:
                     \ no answer from it, not even from its kernel. It will answer\
                     \ again, or fail after spec.failureTimeout."
                   type: "boolean"
-                version:
-                  description: "The image tag of an agent of this SerfCluster. Only\
-                    \ in SerfMemberSlices."
-                  type: "string"
                 zone:
-                  description: "The member's zone: the node's label topology.kubernetes.io/zone,\
-                    \ or else the member's tag of that name, or its tag zone. Only\
-                    \ in SerfMemberSlices."
+                  description: "The member's zone: the node label topology.kubernetes.io/zone,\
+                    \ or else the member's tag of that name, or else its tag named\
+                    \ zone."
                   type: "string"
               required:
               - "address"

@@ -102,7 +102,7 @@ spec:
                       type: "integer"
                     portFromTag:
                       description: "Name of the tag that contains a member's own port.\
-                        \ Members whose tag is not a port are no endpoints."
+                        \ Members whose tag is not a port number do not become endpoints."
                       maxLength: 128
                       minLength: 1
                       type: "string"
@@ -132,8 +132,8 @@ spec:
                     \ : !has(b.protocol) || b.protocol == 'TCP')))"
               selector:
                 default: {}
-                description: "Which members are endpoints while they are alive. All\
-                  \ if empty."
+                description: "Which members are endpoints while they are alive. If\
+                  \ empty, all members are selected."
                 properties:
                   nodes:
                     description: "Names of the selected members. In events and queries\
@@ -163,10 +163,10 @@ spec:
                       rule: "self.all(key, !self[key].contains('{'))"
                 type: "object"
               serviceName:
-                description: "Name of the Service in this namespace; the name of this\
-                  \ object if not set. If the Service does not exist, the operator\
-                  \ creates it. An existing Service must have no selector: with one,\
-                  \ Kubernetes would manage its endpoints."
+                description: "The name of the Service in this namespace. Defaults\
+                  \ to the name of this object. If the Service does not exist, the\
+                  \ operator creates it. An existing Service must have no selector:\
+                  \ with one, Kubernetes would manage its endpoints."
                 maxLength: 63
                 type: "string"
                 x-kubernetes-validations:
@@ -188,25 +188,26 @@ spec:
             properties:
               conditions:
                 description: "Ready: the Service has endpoints, and they are up to\
-                  \ date. Reconciling: the operator is not finished, or waits for\
-                  \ something. Stalled: it cannot finish until you change something."
+                  \ date. Reconciling: the operator is still working or waiting. Stalled:\
+                  \ the operator cannot finish until you change something."
                 items:
                   properties:
                     lastTransitionTime:
-                      description: "When status last changed."
+                      description: "When the status of the condition last changed."
                       format: "date-time"
                       type: "string"
                     message:
-                      description: "The reason as a sentence: what is wrong, where,\
-                        \ and what to do."
+                      description: "A human-readable message that says what is wrong,\
+                        \ where, and what to do."
                       maxLength: 32768
                       type: "string"
                     observedGeneration:
-                      description: "The generation of the spec that this is about."
+                      description: "The generation of the spec that this condition\
+                        \ reflects."
                       format: "int64"
                       type: "integer"
                     reason:
-                      description: "The reason for the status, as one word for programs."
+                      description: "A CamelCase identifier for the reason of the status."
                       maxLength: 1024
                       type: "string"
                     status:
@@ -233,7 +234,7 @@ spec:
                 - "type"
                 x-kubernetes-list-type: "map"
               endpoints:
-                description: "Number of matching members, by their use as endpoints."
+                description: "The number of matching members by endpoint state."
                 properties:
                   leaving:
                     description: "Members that are leaving or whose node is drained:\
@@ -245,13 +246,13 @@ spec:
                     format: "int32"
                     type: "integer"
                   unusable:
-                    description: "Members that cannot be endpoints, see condition\
-                      \ Ready."
+                    description: "Members that cannot be endpoints, see the Ready\
+                      \ condition."
                     format: "int32"
                     type: "integer"
                 type: "object"
               observedGeneration:
-                description: "The generation of the spec that this status is about."
+                description: "The generation of the spec that this status reflects."
                 format: "int64"
                 type: "integer"
               serviceName:

@@ -56,9 +56,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: "A gossip cluster with one agent on every selected node. Its\
-          \ status shows the members as most of the asked agents see them. If you\
+          \ status shows the members as most of the sampled agents see them. If you\
           \ delete it, the agents leave gracefully. With spec.external it has no agents,\
-          \ and shows the members of a cluster elsewhere."
+          \ and shows the members of a cluster that runs elsewhere."
         properties:
           spec:
             default: {}
@@ -80,12 +80,11 @@ spec:
                 description: "How the agents run."
                 properties:
                   handlers:
-                    description: "Scripts that every agent runs on events, as for\
-                      \ serf agent's flag -event-handler: SCRIPT or FILTER=SCRIPT,\
+                    description: "Scripts that every agent runs on events, in the\
+                      \ syntax of serf agent's -event-handler flag: SCRIPT or FILTER=SCRIPT,\
                       \ such as user:deploy=/opt/deploy.sh. They run in the agent's\
                       \ container and need /bin/sh, which the stock image does not\
-                      \ have: set agent.image to an image of your own, or use a SerfHandler.\
-                      \ None if not set."
+                      \ have: set agent.image to an image of your own, or use a SerfHandler."
                     items:
                       maxLength: 1024
                       minLength: 1
@@ -94,16 +93,17 @@ spec:
                     type: "array"
                     x-kubernetes-list-type: "set"
                   image:
-                    description: "Container image of the agent. The image of the operator's\
-                      \ own release if not set."
+                    description: "Container image of the agent. Defaults to the image\
+                      \ of the operator's release."
                     maxLength: 512
                     minLength: 1
                     type: "string"
                     x-kubernetes-validations:
-                    - message: "agent.image has blanks: an image is like registry.example.com/kserf-agent:1.0"
+                    - message: "agent.image must not contain spaces: an example of\
+                        \ an image is registry.example.com/kserf-agent:1.0"
                       rule: "!self.matches('[[:space:]]')"
                   imagePullSecrets:
-                    description: "Secrets for pulling that image. None if not set."
+                    description: "Secrets for pulling the agent image."
                     items:
                       properties:
                         name:
@@ -121,7 +121,7 @@ spec:
                     x-kubernetes-list-type: "atomic"
                   logLevel:
                     default: "INFO"
-                    description: "How much the agents log. Default: INFO."
+                    description: "The log level of the agents. Default: INFO."
                     enum:
                     - "DEBUG"
                     - "ERR"
@@ -131,7 +131,7 @@ spec:
                     type: "string"
                   priorityClassName:
                     default: "system-node-critical"
-                    description: "Priority class of the agent's pods. Use a high one:\
+                    description: "Priority class of the agent's pods. Use a high priority:\
                       \ if an agent is evicted or cannot be scheduled, its node looks\
                       \ failed. Default: system-node-critical."
                     maxLength: 253
@@ -185,7 +185,7 @@ spec:
                   tls:
                     description: "The issuer of the operator's and the agents' certificates.\
                       \ If not set, the operator issues them itself, with a certificate\
-                      \ authority for this SerfCluster only."
+                      \ authority that is specific to this SerfCluster."
                     properties:
                       issuerRef:
                         description: "A cert-manager issuer with its own certificate\
@@ -234,8 +234,8 @@ spec:
                         default: "10%"
                         description: "How many agents the operator may replace at\
                           \ the same time: a number, or a percentage of all agents,\
-                          \ rounded up. They are always in one zone (the node's label\
-                          \ topology.kubernetes.io/zone). Default: 10%."
+                          \ rounded up. These agents are always in the same zone (node\
+                          \ label topology.kubernetes.io/zone). Default: 10%."
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: "update.maxUnavailable takes a number from 1, or\
@@ -244,9 +244,9 @@ spec:
                             \ : self >= 1 && self <= 5000"
                       timeout:
                         default: "5m"
-                        description: "How long a replaced agent may take until it\
-                          \ is ready and alive in the cluster. After that, condition\
-                          \ Degraded names its node. The update continues when the\
+                        description: "How long a replaced agent may take to become\
+                          \ ready and alive in the cluster. After that, the Degraded\
+                          \ condition names its node. The update continues when the\
                           \ agent is back or the settings change. Default: 5m."
                         maxLength: 18
                         type: "string"
@@ -290,8 +290,7 @@ spec:
                               minLength: 1
                               type: "string"
                             operator:
-                              description: "The operator, as in label selectors of\
-                                \ Kubernetes."
+                              description: "The operator, as in Kubernetes label selectors."
                               enum:
                               - "DoesNotExist"
                               - "Exists"
@@ -345,7 +344,7 @@ spec:
               encryption:
                 default:
                   mode: "Managed"
-                description: "Encryption of the gossip."
+                description: "How gossip is encrypted."
                 properties:
                   allowUnencrypted:
                     description: "Must be true with mode Disabled: anyone who reaches\
@@ -353,12 +352,12 @@ spec:
                     type: "boolean"
                   mode:
                     default: "Managed"
-                    description: "Managed: the operator makes the keys and keeps them\
-                      \ in a Secret. Secret: the keys come from secretRef. Disabled:\
-                      \ gossip is sent in clear, see allowUnencrypted. You can change\
-                      \ the mode without a restart of agents, but members outside\
+                    description: "Managed: the operator generates the keys and stores\
+                      \ them in a Secret. Secret: the keys come from secretRef. Disabled:\
+                      \ gossip is not encrypted; see allowUnencrypted. You can change\
+                      \ the mode without restarting the agents, but members outside\
                       \ Kubernetes must leave during a change from or to Disabled:\
-                      \ see status.encryption and condition KeyringSynced. Default:\
+                      \ see status.encryption and the KeyringSynced condition. Default:\
                       \ Managed."
                     enum:
                     - "Disabled"
@@ -366,9 +365,10 @@ spec:
                     - "Secret"
                     type: "string"
                   rotation:
-                    description: "For mode Managed: how often the operator changes\
-                      \ the key. Never if not set. To change it now, set the annotation\
-                      \ kserf.io/rotate-keys of the SerfCluster to a new value."
+                    description: "For mode Managed: how often the operator rotates\
+                      \ the key. If not set, there is no scheduled rotation. To rotate\
+                      \ the key now, set the annotation kserf.io/rotate-keys of the\
+                      \ SerfCluster to a new value."
                     properties:
                       interval:
                         description: "Time from the start of one rotation to the start\
@@ -377,8 +377,8 @@ spec:
                         type: "string"
                         x-kubernetes-validations:
                         - message: "rotation.interval takes a duration of at least\
-                            \ 1h, such as 24h or 720h: a rotation takes minutes, and\
-                            \ every member has to follow"
+                            \ 1h, such as 24h or 720h: a rotation takes minutes and\
+                            \ involves every member"
                           rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
                             \ && duration(self) >= duration('1h')"
                     required:
@@ -389,8 +389,8 @@ spec:
                       \ is a JSON list of up to 8 base64 keys of 16, 24 or 32 bytes,\
                       \ the primary key first. To change the keys, edit this list:\
                       \ the operator installs the new keys, makes all members use\
-                      \ the primary one, and removes the old ones. Condition KeyringSynced\
-                      \ shows the progress."
+                      \ the primary one, and removes the old ones. The KeyringSynced\
+                      \ condition shows the progress."
                     properties:
                       name:
                         description: "The name of the Secret. A SerfHandler reads\
@@ -408,12 +408,12 @@ spec:
                     \ a Secret whose key keyring.json is a JSON list of base64 keys\
                     \ of 16, 24 or 32 bytes, the primary key first"
                   rule: "self.mode != 'Secret' || has(self.secretRef)"
-                - message: "encryption.secretRef goes with mode Secret only: set encryption.mode\
-                    \ to Secret, or leave secretRef out"
+                - message: "encryption.secretRef requires mode Secret: set encryption.mode\
+                    \ to Secret, or remove secretRef"
                   rule: "self.mode == 'Secret' || !has(self.secretRef)"
-                - message: "encryption.rotation goes with mode Managed only, where\
-                    \ the operator makes the keys: leave it out, and with mode Secret\
-                    \ edit the Secret to rotate"
+                - message: "encryption.rotation requires mode Managed, in which the\
+                    \ operator generates the keys: remove it; in mode Secret, edit\
+                    \ the Secret to rotate the keys"
                   rule: "self.mode == 'Managed' || !has(self.rotation)"
                 - message: "encryption.mode Disabled sends gossip in the clear: anyone\
                     \ who reaches the gossip port can read and join the cluster. If\
@@ -421,9 +421,9 @@ spec:
                   rule: "self.mode != 'Disabled' || (has(self.allowUnencrypted) &&\
                     \ self.allowUnencrypted)"
               external:
-                description: "Makes this the SerfCluster of members that run elsewhere:\
-                  \ of Serf, Consul or Nomad. The operator runs no agents. It follows\
-                  \ the cluster without joining it, for status and SerfServices."
+                description: "Makes this SerfCluster represent a Serf, Consul or Nomad\
+                  \ cluster that runs elsewhere. The operator runs no agents. It follows\
+                  \ the cluster without joining it, to provide the status and SerfServices."
                 properties:
                   label:
                     description: "The label of the cluster's gossip, if it has one."
@@ -433,8 +433,8 @@ spec:
                   secretRef:
                     description: "The Secret whose key keyring.json is a JSON list\
                       \ of up to 8 base64 keys of 16, 24 or 32 bytes, the primary\
-                      \ key first. The operator notices changes. Not set if the gossip\
-                      \ is not encrypted."
+                      \ key first. The operator picks up changes. Omit this field\
+                      \ if gossip is not encrypted."
                     properties:
                       name:
                         description: "The name of the Secret. A SerfHandler reads\
@@ -447,11 +447,12 @@ spec:
                     - "name"
                     type: "object"
                   seeds:
-                    description: "Members that the operator asks first; it learns\
-                      \ of the others from them. Name several, or a DNS name of several:\
-                      \ one has to answer when the operator starts. Each is HOST or\
-                      \ HOST:PORT, with IPv6 addresses in brackets and port 7946 if\
-                      \ not set. Consul's port is 8301, Nomad's 4648."
+                    description: "The members that the operator contacts first, and\
+                      \ from which it discovers the others. List several members,\
+                      \ or a DNS name that resolves to several, because one of them\
+                      \ must answer when the operator starts. Each is HOST or HOST:PORT,\
+                      \ with IPv6 addresses in brackets and port 7946 if not set.\
+                      \ Consul's port is 8301, Nomad's 4648."
                     items:
                       maxLength: 259
                       minLength: 1
@@ -469,11 +470,11 @@ spec:
                 - "seeds"
                 type: "object"
               failureTimeout:
-                description: "How long a member must show no sign of life before it\
-                  \ is Failed, such as 5s or 1m. Set it above the longest time for\
-                  \ which your nodes can pause or disconnect. A member whose agent\
-                  \ has exited fails sooner. A change restarts the agents. Default:\
-                  \ 5s for profile LAN, 25s for WAN, 4s for Local, 800ms for Fast."
+                description: "How long a member must be silent before it is declared\
+                  \ Failed, such as 5s or 1m. Set it above the longest time for which\
+                  \ your nodes can pause or disconnect. A member whose agent has exited\
+                  \ fails sooner. A change restarts the agents. Default: 5s for profile\
+                  \ LAN, 25s for WAN, 4s for Local, 800ms for Fast."
                 maxLength: 16
                 type: "string"
                 x-kubernetes-validations:
@@ -505,8 +506,8 @@ spec:
                     default:
                       matchLabels:
                         kubernetes.io/os: "linux"
-                    description: "Selects the nodes that run an agent. If not set:\
-                      \ every node that runs Linux. If empty: every node."
+                    description: "Selects the nodes that run an agent. Defaults to\
+                      \ all Linux nodes. An empty selector selects all nodes."
                     properties:
                       matchExpressions:
                         description: "Further requirements on an object's labels;\
@@ -519,8 +520,7 @@ spec:
                               minLength: 1
                               type: "string"
                             operator:
-                              description: "The operator, as in label selectors of\
-                                \ Kubernetes."
+                              description: "The operator, as in Kubernetes label selectors."
                               enum:
                               - "DoesNotExist"
                               - "Exists"
@@ -575,7 +575,8 @@ spec:
                     items:
                       properties:
                         effect:
-                          description: "The taint's effect. All effects if not set."
+                          description: "The taint's effect. If not set, all effects\
+                            \ match."
                           enum:
                           - "NoExecute"
                           - "NoSchedule"
@@ -588,15 +589,15 @@ spec:
                           type: "string"
                         operator:
                           description: "Equal compares the value, Exists does not.\
-                            \ Equal if not set."
+                            \ Defaults to Equal."
                           enum:
                           - "Equal"
                           - "Exists"
                           type: "string"
                         tolerationSeconds:
-                          description: "For how many seconds an agent stays on a node\
-                            \ that gets such a taint with effect NoExecute. For ever\
-                            \ if not set."
+                          description: "How many seconds an agent stays on a node\
+                            \ that gets a matching NoExecute taint. If not set, the\
+                            \ agent stays indefinitely."
                           format: "int64"
                           minimum: 0
                           type: "integer"
@@ -614,8 +615,8 @@ spec:
                           \ or use operator: Equal"
                         rule: "!has(self.value) || !has(self.operator) || self.operator\
                           \ == 'Equal'"
-                      - message: "tolerationSeconds goes with effect: NoExecute only:\
-                          \ set that, or leave it out"
+                      - message: "tolerationSeconds requires effect: NoExecute: set\
+                          \ that effect, or remove tolerationSeconds"
                         rule: "!has(self.tolerationSeconds) || (has(self.effect) &&\
                           \ self.effect == 'NoExecute')"
                       - message: "nodes have no such taint: keys are like topology.kubernetes.io/zone,\
@@ -645,25 +646,24 @@ spec:
                 properties:
                   gossip:
                     default: 7946
-                    description: "Port of the gossip, UDP and TCP. Every node and\
-                      \ every machine that joins from outside must reach it. Default:\
-                      \ 7946."
+                    description: "The gossip port (UDP and TCP). Every node and every\
+                      \ machine that joins from outside must reach it. Default: 7946."
                     format: "int32"
                     maximum: 65535
                     minimum: 1
                     type: "integer"
                   http:
                     default: 9746
-                    description: "Port of the agent's health (/q/health) and metrics\
-                      \ (/metrics), TCP. Default: 9746."
+                    description: "The HTTP port for the agent's health checks (/q/health)\
+                      \ and metrics (/metrics). Default: 9746."
                     format: "int32"
                     maximum: 65535
                     minimum: 1
                     type: "integer"
                   rpc:
                     default: 7373
-                    description: "Port of Serf's RPC, TCP. The operator and the kserf\
-                      \ command line connect to it with a token. Default: 7373."
+                    description: "The RPC port (TCP). The operator and the kserf command\
+                      \ line connect to it with a token. Default: 7373."
                     format: "int32"
                     maximum: 65535
                     minimum: 1
@@ -677,9 +677,9 @@ spec:
               profile:
                 default: "LAN"
                 description: "Timing of gossip and failure detection. Serf's presets:\
-                  \ LAN for one data centre, WAN across data centres, Local for one\
-                  \ machine. Fast is for up to about 50 nodes in one good network:\
-                  \ it detects a crash within 1 s, but gives more false alarms. Default:\
+                  \ LAN for one data center, WAN across data centers, Local for one\
+                  \ machine. Fast is for up to about 50 nodes on one reliable network:\
+                  \ it detects a crash within 1 s, but raises more false alarms. Default:\
                   \ LAN."
                 enum:
                 - "Fast"
@@ -719,18 +719,19 @@ spec:
                 type: "object"
               suspend:
                 default: false
-                description: "If true, the operator changes neither the objects of\
-                  \ this SerfCluster nor the keys and tags of its members, and makes\
-                  \ no agent join. Agents continue to run, and status is still updated.\
-                  \ Default: false."
+                description: "If true, the operator does not change the objects of\
+                  \ this SerfCluster or the keys and tags of its members, and does\
+                  \ not join agents. The agents continue to run, and the status is\
+                  \ still updated. Default: false."
                 type: "boolean"
               tags:
                 additionalProperties:
                   maxLength: 500
                   type: "string"
-                description: "Tags of every agent; changes need no restart. The operator\
-                  \ removes tags that come neither from here nor from nodeLabelsAsTags.\
-                  \ Serf's limit for all tags of a member is 512 bytes."
+                description: "Tags that every agent gets. Changes take effect without\
+                  \ a restart. The operator removes tags that come neither from here\
+                  \ nor from nodeLabelsAsTags. Serf's limit for all tags of a member\
+                  \ is 512 bytes."
                 maxProperties: 32
                 type: "object"
                 x-kubernetes-validations:
@@ -751,8 +752,8 @@ spec:
               rule: "!has(self.external) || !has(self.failureTimeout) && !has(self.tags)\
                 \ && !has(self.nodeLabelsAsTags) && !has(self.packetSize) && !has(self.agent.image)\
                 \ && !has(self.agent.handlers) && !has(self.agent.tls)"
-            - message: "the members of a cluster with spec.external stand in external.seeds:\
-                \ leave out spec.seeds"
+            - message: "the members of a cluster with spec.external are listed in\
+                \ external.seeds: leave out spec.seeds"
               rule: "!has(self.external) || !has(self.seeds.external)"
             - message: "the keys of a cluster with spec.external come from external.secretRef:\
                 \ leave out spec.encryption"
@@ -776,29 +777,30 @@ spec:
                 type: "object"
               conditions:
                 description: "Ready: most agents are alive in the cluster, or with\
-                  \ spec.external a member answers. Converged: all asked agents, or\
-                  \ with spec.external all members, see the same cluster. KeyringSynced:\
+                  \ spec.external a member answers. Converged: all sampled agents,\
+                  \ or with spec.external all members, see the same cluster. KeyringSynced:\
                   \ all members have the keys and encrypt with the primary one. Degraded:\
-                  \ there is a problem, see its message. Reconciling: the operator\
-                  \ is not finished, or waits for something. Stalled: it cannot finish\
-                  \ until you change something."
+                  \ there is a problem, which the message describes. Reconciling:\
+                  \ the operator is still working or waiting. Stalled: the operator\
+                  \ cannot finish until you change something."
                 items:
                   properties:
                     lastTransitionTime:
-                      description: "When status last changed."
+                      description: "When the status of the condition last changed."
                       format: "date-time"
                       type: "string"
                     message:
-                      description: "The reason as a sentence: what is wrong, where,\
-                        \ and what to do."
+                      description: "A human-readable message that says what is wrong,\
+                        \ where, and what to do."
                       maxLength: 32768
                       type: "string"
                     observedGeneration:
-                      description: "The generation of the spec that this is about."
+                      description: "The generation of the spec that this condition\
+                        \ reflects."
                       format: "int64"
                       type: "integer"
                     reason:
-                      description: "The reason for the status, as one word for programs."
+                      description: "A CamelCase identifier for the reason of the status."
                       maxLength: 1024
                       type: "string"
                     status:
@@ -829,18 +831,18 @@ spec:
                   \ from or to mode Disabled."
                 properties:
                   lastTransitionTime:
-                    description: "When this step began."
+                    description: "When this step started."
                     format: "date-time"
                     type: "string"
                   message:
-                    description: "What the operator waits for. Missing if no change\
-                      \ is in progress."
+                    description: "What the operator is waiting for. Omitted if no\
+                      \ change is in progress."
                     type: "string"
                   step:
                     description: "Clear: agents have no key. AcceptsBoth: they send\
-                      \ clear gossip, and accept clear and encrypted gossip. SendsEncrypted:\
-                      \ they send encrypted gossip, and accept both. Encrypted: they\
-                      \ send and accept encrypted gossip only."
+                      \ unencrypted gossip, and accept unencrypted and encrypted gossip.\
+                      \ SendsEncrypted: they send encrypted gossip, and accept both.\
+                      \ Encrypted: they send and accept encrypted gossip only."
                     enum:
                     - "AcceptsBoth"
                     - "Clear"
@@ -849,7 +851,7 @@ spec:
                     type: "string"
                   target:
                     description: "The step at which the current change ends. All agents\
-                      \ complete one step before the next one begins. Missing if no\
+                      \ complete one step before the next one starts. Omitted if no\
                       \ change is in progress."
                     enum:
                     - "AcceptsBoth"
@@ -859,14 +861,14 @@ spec:
                     type: "string"
                 type: "object"
               keys:
-                description: "The keys of the gossip, identified by fingerprints."
+                description: "The gossip keys, identified by fingerprints."
                 properties:
                   heldBy:
                     description: "For each key, how many alive members have it."
                     items:
                       properties:
                         fingerprint:
-                          description: "The start of the key's SHA-256."
+                          description: "A prefix of the key's SHA-256 hash."
                           type: "string"
                         members:
                           description: "How many alive members have the key."
@@ -879,8 +881,8 @@ spec:
                     type: "array"
                     x-kubernetes-list-type: "atomic"
                   primary:
-                    description: "Fingerprint of the primary key, with which agents\
-                      \ encrypt: the start of its SHA-256."
+                    description: "The fingerprint of the primary key, which the agents\
+                      \ encrypt with: a prefix of its SHA-256 hash."
                     type: "string"
                   rotation:
                     description: "Progress of the current key rotation, and the time\
@@ -888,24 +890,23 @@ spec:
                     properties:
                       completedRequest:
                         description: "The value of annotation kserf.io/rotate-keys\
-                          \ whose rotation was completed last. Missing while keys\
+                          \ whose rotation was completed last. Omitted while keys\
                           \ change, and after a rollback."
                         type: "string"
                       lastRotated:
-                        description: "When all members last began to encrypt with\
-                          \ another key."
+                        description: "When all members last switched to a new key."
                         format: "date-time"
                         type: "string"
                       message:
-                        description: "What the operator waits for, or why the last\
-                          \ rotation was rolled back."
+                        description: "What the operator is waiting for, or why the\
+                          \ last rotation was rolled back."
                         type: "string"
                       phase:
                         description: "Idle: no rotation is in progress. Installing:\
-                          \ all members get the new key. Using: they begin to encrypt\
+                          \ all members get the new key. Using: they start to encrypt\
                           \ with it. Removing: they remove the old key. RollingBack:\
-                          \ a member could not take the new key, so all return to\
-                          \ the old one."
+                          \ a member could not install the new key, so all return\
+                          \ to the old one."
                         enum:
                         - "Idle"
                         - "Installing"
@@ -914,7 +915,7 @@ spec:
                         - "Using"
                         type: "string"
                       since:
-                        description: "When this phase began. Missing in phase Idle."
+                        description: "When this phase started. Omitted in phase Idle."
                         format: "date-time"
                         type: "string"
                     type: "object"
@@ -932,19 +933,14 @@ spec:
                       description: "True if the member is not an agent of this SerfCluster."
                       type: "boolean"
                     failureCause:
-                      description: "Why the member has failed, if other members saw\
+                      description: "Why the member has failed, if other members observed\
                         \ it. Hung: its process does not respond. Crashed: its process\
-                        \ has ended, its machine responds. Unreachable: its machine\
+                        \ has exited, but its machine responds. Unreachable: its machine\
                         \ does not respond."
                       enum:
                       - "Crashed"
                       - "Hung"
                       - "Unreachable"
-                      type: "string"
-                    joinTime:
-                      description: "When the operator first saw the member alive,\
-                        \ or alive again after it had left or failed. Only in SerfMemberSlices."
-                      format: "date-time"
                       type: "string"
                     lastTransitionTime:
                       description: "When the operator first saw this status."
@@ -953,32 +949,6 @@ spec:
                     name:
                       description: "The member's name. An agent on a node has the\
                         \ node's name."
-                      type: "string"
-                    node:
-                      description: "The Kubernetes node that the member runs on. Missing\
-                        \ for external members. Only in SerfMemberSlices."
-                      type: "string"
-                    protocol:
-                      description: "Versions of the gossip protocol (memberlist's)\
-                        \ that the member supports. Only in SerfMemberSlices."
-                      properties:
-                        current:
-                          description: "Version in use."
-                          format: "int32"
-                          type: "integer"
-                        max:
-                          description: "Highest supported version."
-                          format: "int32"
-                          type: "integer"
-                        min:
-                          description: "Lowest supported version."
-                          format: "int32"
-                          type: "integer"
-                      type: "object"
-                    rtt:
-                      description: "Median round trip time to the other members, such\
-                        \ as 0.42ms, estimated from network coordinates. Changes of\
-                        \ less than a quarter or 0.1 ms are not written. Only in SerfMemberSlices."
                       type: "string"
                     status:
                       description: "Alive, Leaving, Left or Failed."
@@ -998,15 +968,6 @@ spec:
                         \ get no answer from it, not even from its kernel. It will\
                         \ answer again, or fail after spec.failureTimeout."
                       type: "boolean"
-                    version:
-                      description: "The image tag of an agent of this SerfCluster.\
-                        \ Only in SerfMemberSlices."
-                      type: "string"
-                    zone:
-                      description: "The member's zone: the node's label topology.kubernetes.io/zone,\
-                        \ or else the member's tag of that name, or its tag zone.\
-                        \ Only in SerfMemberSlices."
-                      type: "string"
                   required:
                   - "address"
                   - "name"
@@ -1016,8 +977,8 @@ spec:
                 type: "array"
                 x-kubernetes-list-type: "atomic"
               members:
-                description: "Number of members by status, as most of the asked agents\
-                  \ see them."
+                description: "Number of members by status, as most of the sampled\
+                  \ agents see them."
                 properties:
                   alive:
                     description: "Members that are alive."
@@ -1047,24 +1008,23 @@ spec:
                     type: "integer"
                 type: "object"
               observedGeneration:
-                description: "The generation of the spec that this status is about."
+                description: "The generation of the spec that this status reflects."
                 format: "int64"
                 type: "integer"
               reason:
                 description: "What is wrong: the reason of Degraded, or else the reason\
-                  \ why the cluster is not Ready or not Converged. Missing if nothing\
+                  \ why the cluster is not Ready or not Converged. Omitted if nothing\
                   \ is wrong."
                 type: "string"
               rtt:
-                description: "Estimated round trip times between members."
+                description: "Estimated round-trip times between members."
                 properties:
                   p50:
-                    description: "Median round trip time between two members, such\
-                      \ as 0.42ms. Changes of less than a quarter or 0.1 ms are not\
-                      \ written."
+                    description: "Median round-trip time between two members, such\
+                      \ as 0.42ms. Changes of less than 25% or 0.1 ms are not written."
                     type: "string"
                   p99:
-                    description: "99th percentile of the round trip times between\
+                    description: "99th percentile of the round-trip times between\
                       \ two members."
                     type: "string"
                 required:
@@ -1079,10 +1039,10 @@ spec:
                 type: "array"
                 x-kubernetes-list-type: "atomic"
               truncated:
-                description: "True if memberList does not have all members."
+                description: "True if memberList omits some members."
                 type: "boolean"
               update:
-                description: "Progress of the agents' update. Missing if none is in\
+                description: "Progress of the agents' update. Omitted if none is in\
                   \ progress."
                 properties:
                   lastTransitionTime:
@@ -1094,7 +1054,7 @@ spec:
                     format: "int32"
                     type: "integer"
                   updated:
-                    description: "Agents that run with the newest image and settings."
+                    description: "Agents that run with the latest image and settings."
                     format: "int32"
                     type: "integer"
                   waitingFor:
@@ -1106,7 +1066,7 @@ spec:
                     type: "array"
                     x-kubernetes-list-type: "atomic"
                   zone:
-                    description: "The zone whose agents are being replaced. Missing\
+                    description: "The zone whose agents are being replaced. Omitted\
                       \ for nodes without a zone."
                     type: "string"
                 type: "object"

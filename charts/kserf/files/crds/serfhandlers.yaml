@@ -99,7 +99,7 @@ spec:
                     type: "string"
                     x-kubernetes-validations:
                     - message: "http.path starts with a slash, such as /-/reload,\
-                        \ and other characters than those of a URL must be percent-encoded"
+                        \ and characters that are not allowed in a URL must be percent-encoded"
                       rule: "self.matches('^/([-A-Za-z0-9._~!$&()*+,;=:@/?]|%[0-9A-Fa-f]{2})*$')"
                   port:
                     anyOf:
@@ -132,8 +132,8 @@ spec:
                   timeout:
                     default: "10s"
                     description: "How long a pod may take for one event, including\
-                      \ retries, at most 5m. Later events for the same pod wait meanwhile.\
-                      \ Default: 10s."
+                      \ retries, at most 5m. Later events for the same pod wait in\
+                      \ the meantime. Default: 10s."
                     maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
@@ -160,7 +160,7 @@ spec:
                           minLength: 1
                           type: "string"
                         operator:
-                          description: "The operator, as in label selectors of Kubernetes."
+                          description: "The operator, as in Kubernetes label selectors."
                           enum:
                           - "DoesNotExist"
                           - "Exists"
@@ -219,25 +219,26 @@ spec:
               conditions:
                 description: "Ready: the agents can deliver to all selected pods that\
                   \ are ready, and no pod has failed its latest request. Reconciling:\
-                  \ the operator is not finished, or waits for something. Stalled:\
-                  \ it cannot finish until you change something."
+                  \ the operator is still working or waiting. Stalled: the operator\
+                  \ cannot finish until you change something."
                 items:
                   properties:
                     lastTransitionTime:
-                      description: "When status last changed."
+                      description: "When the status of the condition last changed."
                       format: "date-time"
                       type: "string"
                     message:
-                      description: "The reason as a sentence: what is wrong, where,\
-                        \ and what to do."
+                      description: "A human-readable message that says what is wrong,\
+                        \ where, and what to do."
                       maxLength: 32768
                       type: "string"
                     observedGeneration:
-                      description: "The generation of the spec that this is about."
+                      description: "The generation of the spec that this condition\
+                        \ reflects."
                       format: "int64"
                       type: "integer"
                     reason:
-                      description: "The reason for the status, as one word for programs."
+                      description: "A CamelCase identifier for the reason of the status."
                       maxLength: 1024
                       type: "string"
                     status:
@@ -264,7 +265,7 @@ spec:
                 - "type"
                 x-kubernetes-list-type: "map"
               observedGeneration:
-                description: "The generation of the spec that this status is about."
+                description: "The generation of the spec that this status reflects."
                 format: "int64"
                 type: "integer"
               pods:

@@ -457,25 +457,26 @@ spec:
               conditions:
                 description: "Ready: all steps have run, or the healing has ended.\
                   \ Otherwise the message says what the healing waits for. Reconciling:\
-                  \ the operator is not finished, or waits for something. Stalled:\
-                  \ it cannot finish until you change something."
+                  \ the operator is still working or waiting. Stalled: the operator\
+                  \ cannot finish until you change something."
                 items:
                   properties:
                     lastTransitionTime:
-                      description: "When status last changed."
+                      description: "When the status of the condition last changed."
                       format: "date-time"
                       type: "string"
                     message:
-                      description: "The reason as a sentence: what is wrong, where,\
-                        \ and what to do."
+                      description: "A human-readable message that says what is wrong,\
+                        \ where, and what to do."
                       maxLength: 32768
                       type: "string"
                     observedGeneration:
-                      description: "The generation of the spec that this is about."
+                      description: "The generation of the spec that this condition\
+                        \ reflects."
                       format: "int64"
                       type: "integer"
                     reason:
-                      description: "The reason for the status, as one word for programs."
+                      description: "A CamelCase identifier for the reason of the status."
                       maxLength: 1024
                       type: "string"
                     status:

@@ -184,7 +184,7 @@ spec:
               target:
                 default: {}
                 description: "Which members, and the pods on their nodes, get the\
-                  \ query. All if empty."
+                  \ query. If empty, all members get it."
                 properties:
                   nodes:
                     description: "Names of the selected members. In events and queries\
@@ -215,8 +215,9 @@ spec:
                 type: "object"
               timeout:
                 description: "How long to wait for responses, such as 5s or 2m, at\
-                  \ most 1h. If not set, members have Serf's default for the size\
-                  \ of the cluster, some seconds, and pods have 10s."
+                  \ most 1h. If not set, members have Serf's default timeout, which\
+                  \ is a few seconds and depends on the cluster size, and pods have\
+                  \ 10s."
                 maxLength: 16
                 type: "string"
                 x-kubernetes-validations:
@@ -225,10 +226,10 @@ spec:
                   rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
                     \ && duration(self) > duration('0s') && duration(self) <= duration('1h')"
               ttlAfterFinished:
-                description: "How long to keep this object after the query has ended,\
-                  \ such as 30s, 10m or 1h30m. For ever if not set. Leave it out where\
-                  \ Flux or Argo CD apply the object: they would create it again,\
-                  \ which asks again."
+                description: "How long to keep this object after the query has finished,\
+                  \ such as 30s, 10m or 1h30m. If not set, the object is kept. Do\
+                  \ not set it if Flux or Argo CD applies the object, because they\
+                  \ would recreate it and send the query again."
                 maxLength: 16
                 type: "string"
                 x-kubernetes-validations:
@@ -240,8 +241,8 @@ spec:
             - "name"
             type: "object"
             x-kubernetes-validations:
-            - message: "a SerfQuery is asked once, so its spec cannot change: create\
-                \ a copy to ask again"
+            - message: "a SerfQuery is sent once, so its spec cannot change: create\
+                \ a copy to send it again"
               rule: "self == oldSelf"
             - message: "payload, payloadBase64 and payloadFrom exclude each other:\
                 \ set one of them"
@@ -273,28 +274,30 @@ spec:
                 format: "int32"
                 type: "integer"
               conditions:
-                description: "Ready: the query has ended, and no handler has failed;\
-                  \ if not, the reason says why. Delivered: the query was meant for\
-                  \ at least one pod, and all have answered. Reconciling: the operator\
-                  \ is not finished, or waits for something. Stalled: it cannot finish\
-                  \ until you change something."
+                description: "Ready: the query has finished, and no handler has failed;\
+                  \ if not, the reason says why. Delivered: all pods that the query\
+                  \ was meant for have answered or, if there are none, at least one\
+                  \ member has answered. Reconciling: the operator is still working\
+                  \ or waiting. Stalled: the operator cannot finish until you change\
+                  \ something."
                 items:
                   properties:
                     lastTransitionTime:
-                      description: "When status last changed."
+                      description: "When the status of the condition last changed."
                       format: "date-time"
                       type: "string"
                     message:
-                      description: "The reason as a sentence: what is wrong, where,\
-                        \ and what to do."
+                      description: "A human-readable message that says what is wrong,\
+                        \ where, and what to do."
                       maxLength: 32768
                       type: "string"
                     observedGeneration:
-                      description: "The generation of the spec that this is about."
+                      description: "The generation of the spec that this condition\
+                        \ reflects."
                       format: "int64"
                       type: "integer"
                     reason:
-                      description: "The reason for the status, as one word for programs."
+                      description: "A CamelCase identifier for the reason of the status."
                       maxLength: 1024
                       type: "string"
                     status:
@@ -326,7 +329,7 @@ spec:
                 format: "int32"
                 type: "integer"
               handlers:
-                description: "Which pods have answered. Missing if no SerfHandler\
+                description: "Which pods have answered. Omitted if no SerfHandler\
                   \ is registered for the query."
                 properties:
                   accepted:
@@ -347,7 +350,7 @@ spec:
                       properties:
                         handler:
                           description: "The SerfHandler in the namespace of the pod.\
-                            \ Missing for a script."
+                            \ Omitted for a script."
                           type: "string"
                         httpStatus:
                           description: "The status code of the pod's last response,\
@@ -361,7 +364,7 @@ spec:
                           description: "The node of the pod or script."
                           type: "string"
                         pod:
-                          description: "The pod as NAMESPACE/NAME. Missing for a script."
+                          description: "The pod as NAMESPACE/NAME. Omitted for a script."
                           type: "string"
                       type: "object"
                     maxItems: 20
@@ -373,19 +376,20 @@ spec:
                     format: "int32"
                     type: "integer"
                   summary:
-                    description: "The accepted and expected receivers in one text,\
+                    description: "The numbers of accepted and expected receivers,\
                       \ such as 11/12."
                     type: "string"
                 type: "object"
               observedGeneration:
-                description: "The generation of the spec that this status is about."
+                description: "The generation of the spec that this status reflects."
                 format: "int64"
                 type: "integer"
               phase:
-                description: "Pending: waiting to be sent, see condition Ready. Asking:\
-                  \ sent, and responses may still arrive. Done: all members and pods\
-                  \ have responded, or the time for that is over. Failed: the query\
-                  \ was refused or is malformed, or its responses were lost too often."
+                description: "Pending: waiting to be sent, see the Ready condition.\
+                  \ Asking: sent, and responses may still arrive. Done: all members\
+                  \ and pods have responded, or the timeout has passed. Failed: the\
+                  \ query was refused or is malformed, or its responses were lost\
+                  \ too often."
                 enum:
                 - "Asking"
                 - "Done"
@@ -410,12 +414,12 @@ spec:
                       description: "The response in base64, if it is binary data."
                       type: "string"
                     pod:
-                      description: "The pod as NAMESPACE/NAME. Missing if the member\
+                      description: "The pod as NAMESPACE/NAME. Omitted if the member\
                         \ itself has responded."
                       type: "string"
                     truncated:
-                      description: "True if the response was longer than 1024 bytes,\
-                        \ and was cut."
+                      description: "True if the response was longer than 1024 bytes\
+                        \ and was truncated."
                       type: "boolean"
                   type: "object"
                 maxItems: 100
@@ -429,9 +433,9 @@ spec:
                 description: "The member that the query was sent from."
                 type: "string"
               truncated:
-                description: "True if responses are missing from the list or were\
-                  \ cut. The list holds 100 responses and 32 KiB, and a response has\
-                  \ at most 1024 bytes."
+                description: "True if responses were omitted from the list or truncated.\
+                  \ The list holds at most 100 responses and 32 KiB, and a response\
+                  \ has at most 1024 bytes."
                 type: "boolean"
             type: "object"
         required:

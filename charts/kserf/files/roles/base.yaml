@@ -13,7 +13,7 @@ rules:
   - apiGroups: [kserf.io]
     resources: [serfclusters/status, serfevents/status, serfqueries/status, serfhandlers/status, serfservices/status]
     verbs: [patch]
-  # Delete events and queries when their ttlAfterFinished is over.
+  # Delete events and queries when their ttlAfterFinished has passed.
   - apiGroups: [kserf.io]
     resources: [serfevents, serfqueries]
     verbs: [delete]

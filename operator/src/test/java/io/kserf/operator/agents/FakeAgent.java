@@ -311,7 +311,7 @@ public final class FakeAgent implements AutoCloseable {
       clients.add(client);
       if (server
           .isClosed()) { // The connection was accepted earlier, and is not among those that were
-                         // closed.
+        // closed.
         client.close();
       }
       serve(client);
@@ -400,7 +400,7 @@ public final class FakeAgent implements AutoCloseable {
       case RpcRequest.ListKeys list -> client.write(keys(seq));
       case RpcRequest.InstallKey install ->
           client.write(
-              changed(
+              FakeKeys.response(
                   seq,
                   keyrings.execute(new KeyOperation(KeyOperation.Type.INSTALL, install.key()))));
       case RpcRequest.UseKey use ->
@@ -409,7 +409,7 @@ public final class FakeAgent implements AutoCloseable {
                   seq, keyrings.execute(new KeyOperation(KeyOperation.Type.USE, use.key()))));
       case RpcRequest.RemoveKey remove ->
           client.write(
-              changed(
+              FakeKeys.response(
                   seq, keyrings.execute(new KeyOperation(KeyOperation.Type.REMOVE, remove.key()))));
       case RpcRequest.SetEncryption set ->
           client.write(RpcEncoder.response(seq, keyrings.setEncryption(name, set)));

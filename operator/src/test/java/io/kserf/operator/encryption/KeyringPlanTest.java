@@ -125,7 +125,7 @@ class KeyringPlanTest {
 
     assertThat(plan().newKeyring()).isEmpty();
     assertThat(plan().operation()).isEmpty();
-    assertThat(plan().message()).contains("vm failed", "kserf force-leave");
+    assertThat(plan().message()).contains("vm failed", "remove it from the cluster");
   }
 
   @Test
@@ -187,7 +187,7 @@ class KeyringPlanTest {
 
     assertThat(plan().operation()).isEmpty();
     assertThat(plan().synced()).isEqualTo(Condition.Status.TRUE);
-    assertThat(plan().message()).contains("left alone: " + GossipKeyring.fingerprint(OTHER));
+    assertThat(plan().message()).contains("does not manage: " + GossipKeyring.fingerprint(OTHER));
   }
 
   @Test

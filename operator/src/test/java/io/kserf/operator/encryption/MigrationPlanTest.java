@@ -102,7 +102,11 @@ class MigrationPlanTest {
     assertThat(plan.newContent()).isEmpty();
     assertThat(plan.reason()).isEqualTo("WaitingForMembers");
     assertThat(plan.message())
-        .contains("vm-1 cannot be told to encrypt", "serf leave", "with the key", "SendsEncrypted");
+        .contains(
+            "cannot make vm-1 encrypt",
+            "remove it from the cluster",
+            "with the key",
+            "SendsEncrypted");
 
     outsiders = List.of();
     write();
@@ -124,7 +128,7 @@ class MigrationPlanTest {
     assertThat(plan.sendToAgents()).isTrue();
     assertThat(plan.reason()).isEqualTo("AgentsCannotFollow");
     assertThat(plan.message())
-        .contains("1 of 2", "b reports: Unsupported command", "encryption.mode may be set back");
+        .contains("1 of 2", "b reports: Unsupported command", "encryption.mode can be reverted");
   }
 
   @Test

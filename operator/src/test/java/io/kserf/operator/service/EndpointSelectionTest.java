@@ -135,7 +135,7 @@ class EndpointSelectionTest {
 
     assertThat(selection.groups()).isEmpty();
     assertThat(selection.unusable()).containsKey("a");
-    assertThat(selection.unusable().get("a")).contains("its tag port is no port");
+    assertThat(selection.unusable().get("a")).contains("its tag port is not a port number");
   }
 
   @ParameterizedTest

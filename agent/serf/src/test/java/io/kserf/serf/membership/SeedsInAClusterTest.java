@@ -1,9 +1,12 @@
 package io.kserf.serf.membership;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
 import io.kserf.serf.MemoryStore;
 import io.kserf.serf.SerfOutcome;
-import io.kserf.serf.SerfTestCluster.Node;
 import io.kserf.serf.SerfTestCluster;
+import io.kserf.serf.SerfTestCluster.Node;
 import io.kserf.serf.TestSettings;
 import io.kserf.swim.Address;
 import io.kserf.swim.membership.JoinTarget;
@@ -15,8 +18,6 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.entry;
 
 /** Tests how members find each other again through seeds, and how often they retry. */
 class SeedsInAClusterTest {

@@ -70,7 +70,7 @@ class ClusterStatusFactoryTest {
         .isEqualTo("True MostAgentsAlive: 2 of 2 agents are alive in the cluster");
     assertThat(says(status, "Reconciling")).startsWith("False UpToDate");
     assertThat(says(status, "Converged"))
-        .isEqualTo("True Converged: 2 asked agents see the same cluster");
+        .isEqualTo("True Converged: the 2 sampled agents see the same cluster");
     assertThat(says(status, "Degraded")).startsWith("False AsExpected");
   }
 
@@ -152,7 +152,7 @@ class ClusterStatusFactoryTest {
             .sees("b", alive("a"), alive("b"), failed("vm"));
 
     assertThat(says(status(observed), "Converged"))
-        .isEqualTo("False ViewsDiffer: 2 asked agents see different states of vm");
+        .isEqualTo("False ViewsDiffer: the 2 sampled agents disagree about vm");
   }
 
   @Test
@@ -327,7 +327,7 @@ class ClusterStatusFactoryTest {
         healthy().of(with(before)).node("c", Map.of()).sees("c", alive("a"), failed("b"));
 
     assertThat(says(status(observed.disputesLast(false)), "Converged"))
-        .isEqualTo("True Converged: 2 asked agents see the same cluster");
+        .isEqualTo("True Converged: the 2 sampled agents see the same cluster");
     assertThat(says(status(observed.disputesLast(true)), "Converged"))
         .startsWith("False ViewsDiffer");
   }
