@@ -20,6 +20,9 @@ public final class IdentityInterner implements Identities {
 
   private int cleanUpAtSize = MIN_CLEAN_UP_SIZE;
 
+  /** Creates an empty interner. */
+  public IdentityInterner() {}
+
   @Override
   public synchronized Identity shared(Identity identity) {
     WeakReference<Identity> reference = identities.get(identity.name());

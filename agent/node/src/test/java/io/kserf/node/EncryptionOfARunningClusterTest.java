@@ -83,10 +83,10 @@ class EncryptionOfARunningClusterTest {
   void sendingInClearDemandsAcceptingIt() {
     assertThatThrownBy(
             () -> members.start("a", config -> config.encryptKey(KEY).clear(false, true)))
-        .hasMessageContaining("has to accept it");
+        .hasMessageContaining("must also accept cleartext");
     Serf b = members.start("b");
     assertThatThrownBy(() -> b.setEncryption(List.of(KEY), false, true))
-        .hasMessageContaining("has to accept it");
+        .hasMessageContaining("must also accept cleartext");
     assertThat(b.isEncrypted()).isFalse();
   }
 
