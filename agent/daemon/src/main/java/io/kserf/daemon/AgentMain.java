@@ -8,140 +8,122 @@ import io.kserf.daemon.log.ConsoleLog;
 import io.kserf.daemon.log.LogFormat;
 import io.kserf.daemon.log.LogRouter;
 import io.kserf.daemon.log.LogWriter;
+import io.kserf.daemon.os.ProcessName;
+import io.kserf.daemon.os.Signals;
 import io.kserf.swim.Log.Level;
 import java.io.PrintStream;
 import java.security.Security;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 
-/** {@code kserf agent}: has the arguments, output and exit codes of {@code serf agent}. */
+/** Runs {@code kserf agent}, with the arguments, output and exit codes of {@code serf agent}. */
 public final class AgentMain {
+  /** The first argument of an AOT training run. It is not a command for users. */
+  public static final String AOT_TRAINING = "aot-training";
+
   private static final int FAILED = 1;
   private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(10);
 
-  /** The first argument that agent/bin/kserf-aot passes; not a command for users. */
-  public static final String AOT_TRAINING = "aot-training";
+  private final ConsoleLog consoleLog;
+  private final LogWriter log = new LogWriter(Clock.systemDefaultZone());
+  private final BlockingQueue<LifecycleSignal> signals = new LinkedBlockingQueue<>();
 
-  private static final List<String> HELP_FLAGS = List.of("-h", "-help", "--help");
+  private AgentMain(ConsoleLog consoleLog) {
+    this.consoleLog = consoleLog;
+  }
 
-  private AgentMain() {}
-
+  /**
+   * @param args {@code agent} or {@link #AOT_TRAINING}, followed by the flags
+   */
   public static void main(String... args) {
-    List<String> words = List.of(args);
-    if (!words.isEmpty() && words.getFirst().equals(AOT_TRAINING)) {
-      System.exit(AotTrainingRun.run(words));
+    ProcessName.set();
+    List<String> flags = List.of(args).subList(1, args.length);
+    boolean training = args[0].equals(AOT_TRAINING);
+    System.exit(training ? AotTrainingRun.run(flags) : run(flags, System.out, System.err));
+  }
+
+  /** Runs an agent until it stops, and returns its exit code. */
+  public static int run(List<String> words, PrintStream out, PrintStream err) {
+    if (words.stream().anyMatch(Set.of("-h", "-help", "--help")::contains)) {
+      err.print(AgentHelp.TEXT);
+      return 0;
     }
-    if (!words.isEmpty() && words.getFirst().equals("agent")) {
-      words = words.subList(1, words.size());
+    LogFormat format = AgentConfig.defaultLogFormat(System.getenv());
+    try (var consoleLog = new ConsoleLog(out, format, Clock.systemUTC())) {
+      try {
+        return new AgentMain(consoleLog).runDaemon(words);
+      } catch (BadFlagException e) {
+        if (format == LogFormat.JSON) {
+          consoleLog.heading(Level.ERR, String.valueOf(e.getMessage()));
+        } else {
+          err.println(e.getMessage());
+          out.print(AgentHelp.TEXT);
+        }
+      } catch (ConfigException e) {
+        e.notes().forEach(note -> consoleLog.heading(note.level(), note.text()));
+        consoleLog.heading(Level.ERR, String.valueOf(e.getMessage()));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (RuntimeException | Error e) {
+        // If the main thread died, other threads would keep a useless process alive.
+        consoleLog.heading(
+            Level.ERR, "Internal error, please report it: " + e + " " + List.of(e.getStackTrace()));
+      }
+      return FAILED;
     }
-    System.exit(run(words, System.out, System.err));
+  }
+
+  private int runDaemon(List<String> words) throws InterruptedException {
+    UnixSignal.forwardTo(this::onSignal);
+    Signals.handle("ALRM", () -> {}); // Serf ignores SIGALRM, which would terminate a JVM.
+
+    LogRouter.install(log);
+    disableDnsCache();
+    consoleLog.setFormat(AgentConfig.logFormatOfFlags(words, System.getenv()));
+    Supplier<AgentConfig> readConfig = () -> AgentConfig.read(words, System.getenv());
+    AgentConfig config = readConfig.get();
+    consoleLog.setFormat(config.logFormat());
+    return new Daemon(config, readConfig, consoleLog, log, signals).run();
   }
 
   /**
-   * Logs an uncaught exception in one line, and ends the agent. Otherwise its other threads would
-   * keep a process alive that does nothing and ignores signals.
+   * Passes a signal to the daemon. If the daemon hangs, for example on a disk or a resolver, and
+   * does not handle SIGINT or SIGTERM in time, the process exits anyway. Each signal has its own
+   * thread, so this method can block.
    */
-  private static int reportInternalError(ConsoleLog consoleLog, Throwable e) {
-    consoleLog.heading(
-        Level.ERR, "Internal error, please report it: " + e + " " + List.of(e.getStackTrace()));
-    return FAILED;
-  }
-
-  /**
-   * Passes a signal to the agent. If the agent hangs, because of a disk or a resolver for instance,
-   * and does not handle the signal in time, the process ends anyway.
-   */
-  private static void forward(
-      UnixSignal signal, BlockingQueue<LifecycleSignal> signals, ConsoleLog consoleLog) {
+  private void onSignal(UnixSignal signal) {
     var caught = new LifecycleSignal.Caught(signal);
     signals.add(caught);
     if (!signal.endsAgent()) {
       return;
     }
-    Thread.ofPlatform()
-        .daemon()
-        .name("kserf-signal")
-        .start(
-            () -> {
-              try {
-                Thread.sleep(SIGNAL_TIMEOUT);
-              } catch (InterruptedException e) {
-                return;
-              }
-              if (signals.contains(caught)) {
-                consoleLog.heading(
-                    Level.ERR,
-                    "Caught signal: %s, but the agent has not reacted for %d s: the process ends"
-                        .formatted(signal, SIGNAL_TIMEOUT.toSeconds()));
-                consoleLog.close();
-                Runtime.getRuntime().halt(FAILED);
-              }
-            });
-  }
-
-  /** Runs an agent to its end, and returns its exit code. */
-  public static int run(List<String> words, PrintStream out, PrintStream err) {
-    if (words.stream().anyMatch(HELP_FLAGS::contains)) {
-      err.print(AgentHelp.TEXT);
-      return 0;
+    try {
+      Thread.sleep(SIGNAL_TIMEOUT);
+    } catch (InterruptedException e) {
+      return;
     }
-    Map<String, String> environment = System.getenv();
-    LogFormat format = AgentConfig.defaultLogFormat(environment);
-    try (var consoleLog = new ConsoleLog(out, format, Clock.systemUTC())) {
-      try {
-        return run(words, environment, consoleLog);
-      } catch (BadFlagException e) {
-        if (format == LogFormat.JSON) {
-          consoleLog.heading(Level.ERR, String.valueOf(e.getMessage()));
-          return FAILED;
-        }
-        err.println(e.getMessage());
-        out.print(AgentHelp.TEXT);
-        return FAILED;
-      }
+    if (signals.contains(caught)) {
+      consoleLog.heading(
+          Level.ERR,
+          "Caught signal: %s, but the agent has not responded for %d s: exiting"
+              .formatted(signal, SIGNAL_TIMEOUT.toSeconds()));
+      consoleLog.close();
+      Runtime.getRuntime().halt(FAILED);
     }
   }
 
   /**
-   * Turns off Java's DNS cache, which keeps addresses for 30 s and failed lookups for 10 s: a name
-   * may have new addresses by now, and the system has caches of its own. Must be called after
-   * {@link LogRouter#install}: Java logs this change, and another log handler would ask a name
-   * server for the host's name and wait for the answer.
+   * Turns off Java's DNS cache, which would keep addresses for 30 s and failed lookups for 10 s.
+   * Call this after {@link LogRouter#install}: Java logs the change, and the default log handler
+   * would block on a DNS lookup of the host name.
    */
   private static void disableDnsCache() {
     Security.setProperty("networkaddress.cache.ttl", "0");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
-  }
-
-  private static int run(
-      List<String> words, Map<String, String> environment, ConsoleLog consoleLog) {
-    Supplier<AgentConfig> readConfig = () -> AgentConfig.read(words, environment);
-    BlockingQueue<LifecycleSignal> signals = new LinkedBlockingQueue<>();
-    try {
-      UnixSignal.forwardTo(signal -> forward(signal, signals, consoleLog));
-      var log = new LogWriter(Clock.systemDefaultZone());
-      LogRouter.install(log);
-      disableDnsCache();
-      consoleLog.setFormat(AgentConfig.logFormatOfFlags(words, environment));
-      AgentConfig config = readConfig.get();
-      consoleLog.setFormat(config.logFormat());
-      return new Daemon(config, readConfig, consoleLog, log, signals).run();
-    } catch (ConfigException e) {
-      e.notes().forEach(note -> consoleLog.heading(note.level(), note.text()));
-      consoleLog.heading(Level.ERR, String.valueOf(e.getMessage()));
-      return FAILED;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return FAILED;
-    } catch (BadFlagException e) {
-      throw e;
-    } catch (RuntimeException | Error e) {
-      return reportInternalError(consoleLog, e);
-    }
   }
 }

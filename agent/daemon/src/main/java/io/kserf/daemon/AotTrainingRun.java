@@ -37,7 +37,7 @@ final class AotTrainingRun {
   private final int rpcPort = freePort();
   private final int httpPort = freePort();
 
-  private AotTrainingRun() {}
+  private AotTrainingRun() throws IOException {}
 
   /**
    * Returns the agent's exit code.
@@ -54,11 +54,9 @@ final class AotTrainingRun {
     }
   }
 
-  private static int freePort() {
+  private static int freePort() throws IOException {
     try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new IllegalStateException("no free port on loopback: " + e.getMessage(), e);
     }
   }
 

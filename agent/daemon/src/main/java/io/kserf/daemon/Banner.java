@@ -1,6 +1,8 @@
 package io.kserf.daemon;
 
 import io.kserf.daemon.config.AgentConfig;
+import io.kserf.daemon.config.Endpoint;
+import io.kserf.daemon.config.RpcConfig;
 import io.kserf.daemon.config.Setting;
 import io.kserf.node.Serf;
 import io.kserf.node.SerfConfig;
@@ -9,11 +11,9 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** The summary that the agent prints when it runs, in Serf's layout, because scripts read it. */
 final class Banner {
-  private static final Pattern WITH_PORT = Pattern.compile("[^:]*:\\d+|\\[.*]:\\d+");
 
   private Banner() {}
 
@@ -25,11 +25,9 @@ final class Banner {
     if (!advertise.isEmpty()) {
       lines.add("Advertise addr: '" + resolve(advertise) + "'");
     }
-    config
-        .rpc()
-        .address()
-        .ifPresent(rpc -> lines.add("                   RPC addr: '" + rpc + "'"));
-    config.rpc().socket().ifPresent(rpc -> lines.add("                 RPC socket: '" + rpc + "'"));
+    RpcConfig rpc = config.rpc();
+    rpc.address().ifPresent(tcp -> lines.add("                   RPC addr: '" + tcp + "'"));
+    rpc.socket().ifPresent(path -> lines.add("                 RPC socket: '" + path + "'"));
     lines.add("                  Encrypted: " + serf.isEncrypted());
     lines.add("                   Snapshot: " + !config.get(Setting.SNAPSHOT_PATH).isEmpty());
     lines.add("                    Profile: " + config.get(Setting.PROFILE));
@@ -44,18 +42,12 @@ final class Banner {
 
   /** Resolves a host name to its address, and adds the default port if there is none. */
   static String resolve(String configured) {
-    String address =
-        WITH_PORT.matcher(configured).matches()
-            ? configured
-            : configured + ":" + SerfConfig.DEFAULT_PORT;
-    int colon = address.lastIndexOf(':');
+    var endpoint = Endpoint.withDefaultPort("address", configured, SerfConfig.DEFAULT_PORT);
     try {
-      // Go takes brackets around IPv4, too; the JDK does not.
-      String host = address.substring(0, colon).replaceFirst("^\\[(.*)]$", "$1");
-      byte[] ip = InetAddress.getByName(host).getAddress();
-      return Address.of(ip, Integer.parseInt(address.substring(colon + 1))).toString();
+      byte[] ip = InetAddress.getByName(endpoint.host()).getAddress();
+      return Address.of(ip, endpoint.port()).toString();
     } catch (UnknownHostException e) {
-      return address;
+      return endpoint.toString();
     }
   }
 }

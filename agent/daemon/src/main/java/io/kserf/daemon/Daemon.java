@@ -84,21 +84,18 @@ final class Daemon {
   int run() throws InterruptedException {
     config.notes().forEach(note -> consoleLog.heading(note.level(), note.text()));
     try {
-      syslog = config.syslog().map(Daemon::openSyslog);
-      return runAgent();
+      if (config.syslog().isPresent()) {
+        syslog = Optional.of(SyslogWriter.open(config.syslog().get()));
+      }
+      return config.get(Setting.SPECTATE).isEmpty() ? runAgent() : spectate();
+    } catch (IOException e) {
+      consoleLog.heading(Level.ERR, "Syslog setup failed: " + e.getMessage());
+      return FAILED;
     } catch (AgentException e) {
       consoleLog.heading(Level.ERR, String.valueOf(e.getMessage()));
       return FAILED;
     } finally {
       syslog.ifPresent(SyslogWriter::close);
-    }
-  }
-
-  private static SyslogWriter openSyslog(Facility facility) {
-    try {
-      return SyslogWriter.open(facility);
-    } catch (IOException e) {
-      throw AgentException.syslog(String.valueOf(e.getMessage()));
     }
   }
 
@@ -108,9 +105,7 @@ final class Daemon {
   }
 
   private int runAgent() throws InterruptedException {
-    if (!config.get(Setting.SPECTATE).isEmpty()) {
-      return spectate();
-    }
+
     Optional<HttpPort> http = config.http().map(HttpPort::open);
     try (AgentMetrics metrics = AgentMetrics.start(config, log)) {
       Telemetry telemetry =
@@ -124,7 +119,7 @@ final class Daemon {
     consoleLog.heading("Starting Serf agent...");
     try (Agent agent = Agent.start(config, log, telemetry);
         Discovery _ = startDiscovery(agent)) {
-      agent.serf().stopped().whenComplete((_, _) -> signals.add(new LifecycleSignal.Stopped()));
+      agent.serf().stopped().thenRun(() -> signals.add(new LifecycleSignal.Stopped()));
       consoleLog.heading("Starting Serf agent RPC...");
       try (RpcServer rpc =
           RpcServer.start(
@@ -179,13 +174,9 @@ final class Daemon {
 
   private static LifecycleSignal join(Agent agent, List<String> seeds, boolean replay) {
     try {
-      int contacted = agent.join(seeds, replay);
-      agent.serf().addSeeds(seeds, replay);
-      return new LifecycleSignal.Joined(contacted);
-    } catch (SwimException | SerfException e) {
-      return new LifecycleSignal.NotJoined(String.valueOf(e.getMessage()));
+      return new LifecycleSignal.Joined(agent.joinSeeds(seeds, replay));
     } catch (RuntimeException | Error e) { // The agent waits for an outcome.
-      return new LifecycleSignal.NotJoined("Internal error, please report it: " + e);
+      return new LifecycleSignal.NotJoined(Agent.reasonOf(e));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.kserf.daemon;
 
+
 /** A signal or event that {@link Daemon} handles. */
 sealed interface LifecycleSignal {
   record Caught(UnixSignal signal) implements LifecycleSignal {}
@@ -17,11 +18,7 @@ sealed interface LifecycleSignal {
   /** The agent has left the cluster, and the client that ordered it, if any, has its answer. */
   record Left() implements LifecycleSignal {}
 
-  /**
-   * The member stopped by itself.
-   *
-   * @param reason may be empty
-   */
+  /** The member has stopped by itself. */
   record Stopped() implements LifecycleSignal {}
 
   /** No seed has answered, and no retry is left. */

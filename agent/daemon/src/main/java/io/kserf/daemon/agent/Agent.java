@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A member with the additions of Serf's agent: event handlers, a tags file, and a log of all
@@ -33,7 +32,6 @@ public final class Agent implements AutoCloseable {
   private final EventFanout rawEvents;
   private final JoinState joinState;
   private final Log log;
-  private final ReentrantLock tagsLock = new ReentrantLock();
 
   private Agent(
       Serf serf, Optional<TagsFile> tagsFile, AgentConfig config, Log log, Telemetry telemetry) {
@@ -73,16 +71,12 @@ public final class Agent implements AutoCloseable {
   }
 
   private void subscribeToEvents() {
-    events.add(this::logEvent);
+    events.add(event -> log.log(Level.INFO, () -> "agent: Received event: " + textOf(event)));
     events.add(handlers::onEvent);
     events.add(podHandlers::onEvent);
     handlers.start();
     events.subscribeTo(serf.events());
     rawEvents.subscribeTo(serf.rawEvents());
-  }
-
-  private void logEvent(ClusterEvent event) {
-    log.log(Level.INFO, () -> "agent: Received event: " + textOf(event));
   }
 
   static String textOf(ClusterEvent event) {
@@ -133,6 +127,20 @@ public final class Agent implements AutoCloseable {
     }
   }
 
+  /** Like {@link #join}, but the member keeps looking for the seeds that did not answer. */
+  public int joinSeeds(Collection<String> seeds, boolean replay) {
+    int contacted = join(seeds, replay);
+    serf.addSeeds(seeds, replay);
+    return contacted;
+  }
+
+  /** Describes a failed operation for the user. Unexpected exceptions are reported as bugs. */
+  public static String reasonOf(Throwable e) {
+    return e instanceof SwimException || e instanceof SerfException
+        ? String.valueOf(e.getMessage())
+        : "Internal error, please report it: " + e;
+  }
+
   /** Blocks until the leave was broadcast and had time to spread. */
   public void leave() {
     log.log(Level.INFO, () -> "agent: requesting graceful leave from Serf");
@@ -178,7 +186,8 @@ public final class Agent implements AutoCloseable {
     try {
       return serf.userEvent(name, payload, target);
     } catch (SwimException | SerfException e) {
-      throw logged("send user event", e);
+      logFailure("send user event", e);
+      throw e;
     }
   }
 
@@ -193,35 +202,25 @@ public final class Agent implements AutoCloseable {
     try {
       return serf.query(name, payload, params);
     } catch (SwimException | SerfException e) {
-      throw logged("start user query", e);
+      logFailure("start user query", e);
+      throw e;
     }
-  }
-
-  /** Logs the failure, and returns the exception for the caller to throw. */
-  private RuntimeException logged(String operation, RuntimeException e) {
-    logFailure(operation, e);
-    return e;
   }
 
   private void logFailure(String operation, Throwable e) {
     log.log(Level.WARN, () -> "agent: failed to %s: %s".formatted(operation, e.getMessage()));
   }
 
-  /** Blocks. Deletes tags, and then sets others. The member keeps all other tags. */
-  public void changeTags(Collection<String> delete, Map<String, String> set) {
-    tagsLock.lock();
-    try {
-      var tags = new HashMap<>(serf.localMember().tags());
-      tags.keySet().removeAll(delete);
-      tags.putAll(set);
-      replaceTags(tags);
-    } finally {
-      tagsLock.unlock();
-    }
+  /** Deletes some tags and then sets others; all other tags are kept. Blocks. */
+  public synchronized void changeTags(Collection<String> delete, Map<String, String> set) {
+    var tags = new HashMap<>(serf.localMember().tags());
+    tags.keySet().removeAll(delete);
+    tags.putAll(set);
+    replaceTags(tags);
   }
 
   /** Blocks. Replaces all tags, and the tags file if there is one. */
-  private void replaceTags(Map<String, String> tags) {
+  private synchronized void replaceTags(Map<String, String> tags) {
     tagsFile.ifPresent(file -> file.write(tags));
     try {
       serf.setTags(tags);
@@ -239,14 +238,8 @@ public final class Agent implements AutoCloseable {
    */
   public void reload(AgentConfig config) {
     handlers.replace(config.handlers());
-    if (tagsFile.isPresent() || serf.localMember().tags().equals(config.tags())) {
-      return;
-    }
-    tagsLock.lock();
-    try {
+    if (tagsFile.isEmpty() && !serf.localMember().tags().equals(config.tags())) {
       replaceTags(config.tags());
-    } finally {
-      tagsLock.unlock();
     }
   }
 

@@ -2,14 +2,13 @@ package io.kserf.daemon.agent;
 
 import io.kserf.daemon.config.Endpoint;
 import io.kserf.daemon.config.Setting;
-import io.kserf.swim.SocketError;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.Locale;
 
 /** The agent cannot start. The message says at which step and why, in Serf's words. */
 public final class AgentException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
 
   private AgentException(String message) {
     super(message);
@@ -30,11 +29,6 @@ public final class AgentException extends RuntimeException {
   /** No member of the cluster answers that should be followed. */
   static AgentException spectator(String why) {
     return new AgentException("Failed to look into the cluster: " + why);
-  }
-
-  /** The operating system's log cannot be written to. */
-  public static AgentException syslog(String why) {
-    return new AgentException("Syslog setup failed: " + why);
   }
 
   /** The agent cannot answer multicast DNS queries. */
@@ -67,23 +61,21 @@ public final class AgentException extends RuntimeException {
   }
 
   private static String reasonOf(IOException cause, Setting<String> setting) {
-    if (cause instanceof UnknownHostException) {
-      return "no such host (is the name in " + setting + " right?)";
+    String message = String.valueOf(cause.getMessage());
+    String lower = message.toLowerCase(Locale.ROOT);
+    String reason;
+    if (lower.contains("address already in use")) {
+      reason = "bind: address already in use (stop the process that uses the port, or change %s)";
+    } else if (lower.contains("cannot assign requested address")
+        || lower.contains("protocol family unavailable")) { // IPv6 is disabled.
+      reason = "bind: cannot assign requested address (set %s to an address of this machine)";
+    } else if (lower.contains("permission denied")) {
+      reason = "bind: permission denied (ports below 1024 require root: set %s to a higher port)";
+    } else if (cause instanceof UnknownHostException) {
+      reason = "no such host (check the name in %s)";
+    } else {
+      return message;
     }
-    return switch (SocketError.of(cause)) {
-      case ADDRESS_IN_USE ->
-          "bind: address already in use (another process has it: stop that one, or give "
-              + setting
-              + " another port)";
-      case ADDRESS_NOT_AVAILABLE ->
-          "bind: cannot assign requested address (it is not an address of this machine: give "
-              + setting
-              + " one that is)";
-      case PERMISSION_DENIED ->
-          "bind: permission denied (ports below 1024 are for root: give "
-              + setting
-              + " a higher one)";
-      default -> String.valueOf(cause.getMessage());
-    };
+    return reason.formatted(setting);
   }
 }

@@ -20,10 +20,8 @@ public final class AgentStats {
     sections.put("serf", agent.serf().stats());
     sections.put("tags", self.tags());
     sections.put("event_handlers", handlers(agent));
-    agent
-        .handlers()
-        .failures()
-        .forEach((handler, why) -> section(sections, "handler_failures").put(handler, why));
+    Map<String, String> failures = agent.handlers().failures();
+    failures.forEach((action, reason) -> section(sections, "handler_failures").put(action, reason));
     if (agent.handlers().lacksShell()) {
       section(sections, "handlers").put("shell", "missing");
     }

@@ -4,7 +4,6 @@ import io.kserf.node.SerfEvents;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -17,10 +16,6 @@ public final class EventFanout {
   private final String kind;
   private final Log log;
   private final List<Consumer<ClusterEvent>> receivers = new CopyOnWriteArrayList<>();
-
-  // Both guarded by this.
-  private final List<ClusterEvent> early = new ArrayList<>();
-  private boolean keepsEarly;
 
   /**
    * @param kind names the kind of events in the log
@@ -35,41 +30,22 @@ public final class EventFanout {
     void cancel();
   }
 
-  /** Keeps all events until there is a receiver, which then gets them first. */
-  synchronized void keepEarlyEvents() {
-    keepsEarly = true;
-  }
-
-  public synchronized Registration add(Consumer<ClusterEvent> receiver) {
+  public Registration add(Consumer<ClusterEvent> receiver) {
     // A receiver that was added twice gets every event twice, so each has an identity of its own.
     Consumer<ClusterEvent> entry = receiver::accept;
-    early.forEach(entry);
-    early.clear();
-    keepsEarly = false;
+
     receivers.add(entry);
     return () -> receivers.remove(entry);
   }
 
   void subscribeTo(SerfEvents events) {
-    events
-        .subscribe(this::deliver)
-        .exceptionallyCompose(
-            failure -> {
-              log.log(
-                  Level.ERR,
-                  () -> "agent: Lost %s events: %s".formatted(kind, failure.getMessage()));
-              subscribeTo(events);
-              return java.util.concurrent.CompletableFuture.completedFuture(null);
-            });
-  }
-
-  private void deliver(ClusterEvent event) {
-    synchronized (this) {
-      if (keepsEarly) {
-        early.add(event);
-        return;
-      }
-    }
-    receivers.forEach(receiver -> receiver.accept(event));
+    var subscription = events.subscribe(event -> receivers.forEach(next -> next.accept(event)));
+    subscription.exceptionally(
+        failure -> {
+          log.log(
+              Level.ERR, () -> "agent: Lost %s events: %s".formatted(kind, failure.getMessage()));
+          subscribeTo(events);
+          return null;
+        });
   }
 }

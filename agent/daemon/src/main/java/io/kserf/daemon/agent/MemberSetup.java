@@ -5,8 +5,8 @@ import io.kserf.daemon.config.Setting;
 import io.kserf.node.SerfConfig;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.keys.KeyText;
-import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
+import io.kserf.swim.Log;
 import io.kserf.swim.Pacing;
 import io.kserf.swim.SwimConfig.Profile;
 import io.kserf.swim.Telemetry;
@@ -106,15 +106,10 @@ final class MemberSetup {
     if (!config.tags().isEmpty()) {
       throw AgentException.setup("Tags config not allowed while using tag files");
     }
-    Optional<Map<String, String>> savedTags = tagsFile.get().read();
-    savedTags.ifPresent(
-        tags ->
-            log.log(
-                Level.INFO,
-                () ->
-                    "agent: Restored %d tag(s) from %s"
-                        .formatted(tags.size(), tagsFile.get().path())));
-    return savedTags.orElse(Map.of());
+    Optional<Map<String, String>> saved = tagsFile.get().read();
+    saved.ifPresent(
+        tags -> logInfo("Restored %d tag(s) from %s", tags.size(), tagsFile.get().path()));
+    return saved.orElse(Map.of());
   }
 
   /**
@@ -133,15 +128,13 @@ final class MemberSetup {
       List<byte[]> keys = JsonFile.readList(Path.of(file)).stream().map(this::decodeKey).toList();
       if (keys.isEmpty() && config.get(Setting.KEYRING_FILE_READ_ONLY)) {
         // Its owner may leave it empty; a file that the agent itself writes is never empty.
-        log.log(Level.INFO, () -> "agent: No keys in %s, gossip is in clear".formatted(file));
+        logInfo("No keys in %s, gossip is not encrypted", file);
         return keys;
       }
       if (keys.isEmpty()) {
         throw AgentException.setup("Keyring file contains no keys");
       }
-      log.log(
-          Level.INFO,
-          () -> "agent: Restored keyring with %d keys from %s".formatted(keys.size(), file));
+      logInfo("Restored keyring with %d keys from %s", keys.size(), file);
       return keys;
     } catch (IOException e) {
       throw AgentException.setup(JsonFile.explain("keyring", Path.of(file), e));
@@ -156,5 +149,9 @@ final class MemberSetup {
           "Failed to decode key from keyring: %s (in %s)"
               .formatted(e.getMessage(), config.get(Setting.KEYRING_FILE)));
     }
+  }
+
+  private void logInfo(String format, Object... arguments) {
+    log.log(Level.INFO, () -> "agent: " + format.formatted(arguments));
   }
 }

@@ -1,11 +1,14 @@
 package io.kserf.daemon.agent;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.kserf.node.storage.AtomicFile;
 import io.kserf.serf.SerfException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /** The file in which an agent keeps its tags, so that changes survive a restart. */
@@ -32,9 +35,22 @@ record TagsFile(Path path) {
    */
   void write(Map<String, String> tags) {
     try {
-      JsonFile.write(path, new TreeMap<>(tags));
+      AtomicFile.write(path, format(tags));
     } catch (IOException e) {
       throw new SerfException("Failed to write tags file: " + JsonFile.explain(path, e), e);
     }
+  }
+
+  /** Formats the tags as Serf does: sorted, indented by two spaces, without a final newline. */
+  private static String format(Map<String, String> tags) {
+    var json = new StringJoiner(",\n", "{\n", "\n}").setEmptyValue("{}");
+    new TreeMap<>(tags).forEach((key, value) -> json.add("  " + quote(key) + ": " + quote(value)));
+    return json.toString();
+  }
+
+  /** Go's JSON encoder also escapes the characters that are special in HTML. */
+  private static String quote(String text) {
+    String quoted = '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+    return quoted.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026");
   }
 }

@@ -8,7 +8,6 @@ import io.kserf.serf.keys.KeyText;
 import io.kserf.swim.Log;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -82,11 +81,12 @@ public record AgentConfig(
       throw new ConfigException("Unknown profile: " + profile);
     }
     if (settings.get(Setting.GOSSIP_EXTRA_BYTES) < 0) {
-      throw new ConfigException(
-          "gossip_extra_bytes %d must be 0 or more"
-              .formatted(settings.get(Setting.GOSSIP_EXTRA_BYTES)));
+      throw new ConfigException("gossip_extra_bytes must not be negative");
     }
-    requireValidSyslogAndMetrics(settings);
+    // These three are parsed again when they are used, but an invalid value must prevent the start.
+    facility(settings);
+    endpoint(Setting.STATSITE_ADDR, settings);
+    endpoint(Setting.STATSD_ADDR, settings);
     RpcConfig rpc = RpcConfig.of(settings, environment, notes);
     Optional<Endpoint> http = endpoint(Setting.HTTP_ADDR, settings);
     return new AgentConfig(
@@ -99,13 +99,6 @@ public record AgentConfig(
         rpc,
         http,
         List.copyOf(notes));
-  }
-
-  /** These are parsed again where they are used; errors must prevent the start. */
-  private static void requireValidSyslogAndMetrics(Settings settings) {
-    facility(settings);
-    endpoint(Setting.STATSITE_ADDR, settings);
-    endpoint(Setting.STATSD_ADDR, settings);
   }
 
   /** The value of one setting. */
@@ -133,13 +126,12 @@ public record AgentConfig(
     if (!settings.get(Setting.ENABLE_SYSLOG)) {
       return Optional.empty();
     }
-    String name = settings.get(Setting.SYSLOG_FACILITY);
-    Optional<Facility> facility = Facility.named(name);
-    if (facility.isEmpty()) {
-      throw new ConfigException(
-          "Syslog setup failed: invalid syslog facility: " + name.toUpperCase(Locale.ROOT));
+    String name = settings.get(Setting.SYSLOG_FACILITY).toUpperCase(Locale.ROOT);
+    try {
+      return Optional.of(Facility.valueOf(name));
+    } catch (IllegalArgumentException e) {
+      throw new ConfigException("Syslog setup failed: invalid syslog facility: " + name);
     }
-    return facility;
   }
 
   /** Whether to compress messages. As in Serf, only the flag can turn it off. */
@@ -147,17 +139,16 @@ public record AgentConfig(
     return !get(Setting.DISABLE_COMPRESSION);
   }
 
-  /** Parses a log level, in upper or lower case. */
+  /** Parses a log level, ignoring case. */
   public static Log.Level parseLogLevel(String text) {
     String level = text.toUpperCase(Locale.ROOT);
-    for (Log.Level known : Log.Level.values()) {
-      if (known.name().equals(level)) {
-        return known;
-      }
+    try {
+      return Log.Level.valueOf(level);
+    } catch (IllegalArgumentException e) {
+      throw new ConfigException(
+          "Invalid log level: %s. Valid log levels are: [TRACE DEBUG INFO WARN ERR]"
+              .formatted(level));
     }
-    throw new ConfigException(
-        "Invalid log level: %s. Valid log levels are: %s"
-            .formatted(level, Arrays.toString(Log.Level.values()).replace(",", "")));
   }
 
   /** The default log format: JSON in a pod, where a program reads the log; otherwise text. */

@@ -9,14 +9,12 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Which address to bind when the user names an interface. */
 final class BindAddress {
   private static final String ANY = "0.0.0.0";
   private static final Pattern ONLY_PORT = Pattern.compile("^:[0-9]+$");
-  private static final Pattern WITH_PORT = Pattern.compile("([^:]*|\\[.*]):[0-9]+");
 
   private BindAddress() {}
 
@@ -46,7 +44,8 @@ final class BindAddress {
       notes.add(new Note(Level.INFO, "Using interface '%s' address '%s'".formatted(name, first)));
       return withPortOf(bind, first);
     }
-    Address given = Address.of(resolve(hostOf(bind)).getAddress(), 0);
+    String host = Endpoint.withDefaultPort(Setting.BIND.toString(), bind, 0).host();
+    Address given = Address.of(resolve(host).getAddress(), 0);
     if (!addresses.contains(given)) {
       throw new ConfigException(
           "Interface '%s' has no '%s' address".formatted(name, given.ipText()));
@@ -91,12 +90,6 @@ final class BindAddress {
     int colon = bind.indexOf(':');
     String bracketed = host.indexOf(':') < 0 ? host : "[" + host + "]";
     return colon < 0 ? bracketed : bracketed + bind.substring(colon);
-  }
-
-  private static String hostOf(String bind) {
-    Matcher withPort = WITH_PORT.matcher(bind);
-    // Go takes brackets around IPv4, too; the JDK does not.
-    return (withPort.matches() ? withPort.group(1) : bind).replaceFirst("^\\[(.*)]$", "$1");
   }
 
   private static InetAddress resolve(String host) {

@@ -7,7 +7,6 @@ import java.util.List;
  * to a user as it is.
  */
 public final class ConfigException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
 
   private final transient List<Note> notes;
 

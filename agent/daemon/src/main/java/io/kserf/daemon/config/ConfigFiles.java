@@ -43,23 +43,15 @@ final class ConfigFiles {
   }
 
   private static Settings readFile(Path file) {
-    byte[] bytes;
     try {
-      bytes = Files.readAllBytes(file);
+      return SettingsDecoder.decode(JsonReader.parse(Files.readAllBytes(file)));
+    } catch (JsonProcessingException e) {
+      throw new ConfigException("Error decoding '%s': %s".formatted(file, JsonReader.explain(e)));
+    } catch (ConfigException e) {
+      throw new ConfigException("Error decoding '%s': %s".formatted(file, e.getMessage()));
     } catch (IOException e) {
       throw unreadable(file, e);
     }
-    try {
-      return SettingsDecoder.decode(JsonReader.parse(bytes));
-    } catch (JsonProcessingException e) {
-      throw undecodable(file, JsonReader.explain(e));
-    } catch (ConfigException e) {
-      throw undecodable(file, String.valueOf(e.getMessage()));
-    }
-  }
-
-  private static ConfigException undecodable(Path file, String why) {
-    return new ConfigException("Error decoding '%s': %s".formatted(file, why));
   }
 
   private static ConfigException unreadable(Path path, IOException e) {

@@ -5,6 +5,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Where to listen, as users write it: {@code host:port}, IPv6 in brackets, no host for all
@@ -14,28 +16,34 @@ import java.util.function.Predicate;
  */
 public record Endpoint(String host, int port) {
   private static final int MAX_PORT = 65_535;
+  private static final Pattern HOST_AND_PORT =
+      Pattern.compile("(?<host>[^:]*|\\[.*]):(?<port>[0-9]{1,9})");
 
   /**
-   * @param setting what the user calls it
-   * @throws ConfigException that names the setting
+   * @param setting the flag or key that contains {@code text}
+   * @throws ConfigException if {@code text} is invalid; the message names the setting
    */
   public static Endpoint parse(String setting, String text) {
-    int colon = text.lastIndexOf(':');
-    String host = colon < 0 ? "" : text.substring(0, colon);
-    boolean bracketed = host.startsWith("[") && host.endsWith("]");
-    if (colon >= 0 && (bracketed || host.indexOf(':') < 0)) {
-      try {
-        int port = Integer.parseInt(text.substring(colon + 1));
-        if (port >= 0 && port <= MAX_PORT) {
-          return new Endpoint(bracketed ? host.substring(1, host.length() - 1) : host, port);
-        }
-      } catch (NumberFormatException e) {
-        // Reported below, with the text that the user gave.
-      }
+    Matcher parts = HOST_AND_PORT.matcher(text);
+    if (!parts.matches() || Integer.parseInt(parts.group("port")) > MAX_PORT) {
+      throw new ConfigException(
+          "%s '%s' is not host:port (write IPv6 as [fd00::1]:7373; the port must be from 0 to %d)"
+              .formatted(setting, text, MAX_PORT));
     }
-    throw new ConfigException(
-        "%s '%s' is not host:port (IPv6 as [fd00::1]:7373, the port a number from 0 to %d)"
-            .formatted(setting, text, MAX_PORT));
+    return new Endpoint(
+        withoutBrackets(parts.group("host")), Integer.parseInt(parts.group("port")));
+  }
+
+  /** Parses an address whose port is optional, such as the value of {@code -bind}. */
+  public static Endpoint withDefaultPort(String setting, String text, int defaultPort) {
+    return HOST_AND_PORT.matcher(text).matches()
+        ? parse(setting, text)
+        : new Endpoint(withoutBrackets(text), defaultPort);
+  }
+
+  /** Go accepts brackets around any host, but the JDK accepts them only around IPv6 addresses. */
+  private static String withoutBrackets(String host) {
+    return host.replaceFirst("^\\[(.*)]$", "$1");
   }
 
   /** The address to bind; resolves a host name. */

@@ -10,13 +10,11 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes the configured event handlers: Serf's {@code event_handlers}, then the objects of {@code
@@ -59,28 +57,24 @@ final class HandlerDecoder {
     } catch (IllegalArgumentException e) {
       throw new ConfigException(String.valueOf(e.getMessage()));
     }
-    rejectScriptsInPods(handlers, settings, environment);
+    if (Kubernetes.isPod(environment) && !settings.get(Setting.ENABLE_SCRIPTS)) {
+      rejectScripts(handlers);
+    }
     return handlers;
   }
 
   /**
-   * Rejects scripts in pods unless they are enabled. They are rarely intended: a container has few
-   * programs to run, and a user who may write the configuration would get a shell.
+   * Scripts in a pod are rarely intended: the container has few programs to run, and anyone who can
+   * edit the configuration would get a shell.
    */
-  private static void rejectScriptsInPods(
-      List<EventHandler> handlers, Settings settings, Map<String, String> environment) {
-    if (!Kubernetes.isPod(environment) || settings.get(Setting.ENABLE_SCRIPTS)) {
-      return;
+  private static void rejectScripts(List<EventHandler> handlers) {
+    for (EventHandler handler : handlers) {
+      if (handler.action() instanceof Action.Script) {
+        throw new ConfigException(
+            handler
+                + ": scripts are disabled in Kubernetes: set -enable-scripts, or use an exec or http handler");
+      }
     }
-    handlers.stream()
-        .filter(handler -> handler.action() instanceof Action.Script)
-        .findFirst()
-        .ifPresent(
-            script -> {
-              throw new ConfigException(
-                  "%s: scripts are off inside Kubernetes: give -enable-scripts, or use a handler of kind exec or http"
-                      .formatted(script));
-            });
   }
 
   private List<EventHandler> decode(Duration defaultTimeout) {
@@ -122,13 +116,10 @@ final class HandlerDecoder {
   }
 
   private List<String> command() {
-    if (object.get("exec") instanceof List<?> words
-        && !words.isEmpty()
-        && words.stream().allMatch(String.class::isInstance)
-        && !words.getFirst().equals("")) {
-      return words.stream().map(String.class::cast).toList();
-    }
-    throw invalid("'exec' must be a list of texts, the program and its arguments");
+    return JsonReader.stringList(object.get("exec"))
+        .filter(words -> !words.isEmpty() && !words.getFirst().isEmpty())
+        .orElseThrow(
+            () -> invalid("'exec' must be a list of strings: the program and its arguments"));
   }
 
   private Action webhook() {
@@ -161,20 +152,13 @@ final class HandlerDecoder {
 
   private Map<String, String> headers() {
     Object given = object.containsKey("headers") ? object.get("headers") : Map.of();
-    if (!(given instanceof Map<?, ?> map)) {
-      throw invalid("'headers' must be an object of texts");
-    }
-    var headers = new LinkedHashMap<String, String>();
-    for (Map.Entry<?, ?> header : map.entrySet()) {
-      String name = String.valueOf(header.getKey());
-      if (!(header.getValue() instanceof String value)) {
-        throw invalid("'headers' must be an object of texts");
-      }
-      String problem = HookHeaders.problem(name, value);
-      if (!problem.isEmpty()) {
-        throw invalid(problem);
-      }
-      headers.put(name, value);
+    Map<String, String> headers =
+        JsonReader.stringMap(given)
+            .orElseThrow(() -> invalid("'headers' must be an object of strings"));
+    try {
+      headers.forEach(HookHeaders::validate);
+    } catch (IllegalArgumentException e) {
+      throw invalid(String.valueOf(e.getMessage()));
     }
     return headers;
   }
@@ -202,14 +186,11 @@ final class HandlerDecoder {
   }
 
   private Optional<String> optionalText(String key) {
-    @Nullable Object value = object.get(key);
-    if (value == null) {
-      return Optional.empty();
-    }
-    if (value instanceof String text) {
-      return Optional.of(text);
-    }
-    throw invalid("'" + key + "' must be a text");
+    return switch (object.get(key)) {
+      case null -> Optional.empty();
+      case String text -> Optional.of(text);
+      default -> throw invalid("'" + key + "' must be a string");
+    };
   }
 
   private ConfigException invalid(String why) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -42,20 +43,34 @@ public final class JsonReader {
     }
   }
 
+  /** Returns a parsed value as a list, or empty if it is not an array of strings. */
+  public static Optional<List<String>> stringList(@Nullable Object json) {
+    return json instanceof List<?> list && list.stream().allMatch(String.class::isInstance)
+        ? Optional.of(list.stream().map(String.class::cast).toList())
+        : Optional.empty();
+  }
+
+  /** Returns a parsed value as a map, or empty if it is not an object of strings. */
+  @SuppressWarnings("unchecked") // JSON keys are always strings.
+  public static Optional<Map<String, String>> stringMap(@Nullable Object json) {
+    return json instanceof Map<?, ?> map && map.values().stream().allMatch(String.class::isInstance)
+        ? Optional.of((Map<String, String>) map)
+        : Optional.empty();
+  }
+
   /**
-   * Parses an object that was given as a flag. It is in this class because commands that only list
-   * the flags have no JSON library on their class path.
+   * Parses the value of a flag.
    *
-   * @throws IllegalArgumentException if it is not a JSON object
+   * @throws IllegalArgumentException if the value is not a JSON object
    */
   static Map<?, ?> parseObject(String flag) {
     try {
       if (parse(flag.getBytes(StandardCharsets.UTF_8)) instanceof Map<?, ?> object) {
         return object;
       }
-      throw new IllegalArgumentException("expected an object in JSON");
+      throw new IllegalArgumentException("expected a JSON object");
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("no JSON: " + explain(e), e);
+      throw new IllegalArgumentException("invalid JSON: " + explain(e), e);
     }
   }
 
@@ -80,19 +95,15 @@ public final class JsonReader {
       case START_OBJECT -> object(parser);
       case START_ARRAY -> array(parser);
       case VALUE_STRING -> parser.getText();
-      case VALUE_NUMBER_INT -> integer(parser);
+      case VALUE_NUMBER_INT ->
+          parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
+              ? parser.getBigIntegerValue()
+              : (Object) parser.getLongValue();
       case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       default -> null;
     };
-  }
-
-  private static Object integer(JsonParser parser) throws IOException {
-    if (parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
-      return parser.getDoubleValue();
-    }
-    return parser.getLongValue();
   }
 
   private static Map<String, @Nullable Object> object(JsonParser parser) throws IOException {

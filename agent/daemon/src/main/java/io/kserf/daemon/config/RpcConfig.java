@@ -114,7 +114,8 @@ public record RpcConfig(
       return;
     }
     String open = address.get().toString();
-    String advice = advice(Setting.RPC_ADDR);
+    String advice =
+        "set rpc_auth in a configuration file, require client certificates with -rpc-tls-client-ca, or set -rpc-addr to a loopback address";
     if (Kubernetes.isPod(environment)) {
       throw new ConfigException(
           "RPC on %s needs a token or client certificates inside Kubernetes: %s"
@@ -124,11 +125,6 @@ public record RpcConfig(
         Note.warning(
             "Warning: RPC on %s takes commands from every client that reaches it: %s"
                 .formatted(open, advice)));
-  }
-
-  private static String advice(Setting<String> address) {
-    return "set rpc_auth in a configuration file, demand certificates with -rpc-tls-client-ca, or give %s a loopback address"
-        .formatted(address);
   }
 
   /** Without the tokens. */

@@ -3,6 +3,7 @@ package io.kserf.daemon.config;
 import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.swim.Pacing;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -16,19 +17,19 @@ import java.util.Map;
  * @param <T> the type of its values
  */
 public final class Setting<T> {
+  /** The constructor adds each constant while this class is initialized. */
+  private static final List<Setting<?>> DECLARED = new ArrayList<>();
+
   public static final Setting<String> NODE_NAME = text("node_name", "node", "");
   public static final Setting<String> ROLE = text("role", "role", "");
   public static final Setting<Boolean> DISABLE_COORDINATES = toggle("disable_coordinates", "");
   public static final Setting<Map<String, String>> TAGS =
       new Setting<>("tags", "tag", SettingType.TAGS, Map.of());
-  public static final Setting<String> TAGS_FILE =
-      text("tags_file", "tags-file", "", CompletionCandidates.FILES);
+  public static final Setting<String> TAGS_FILE = file("tags_file", "tags-file");
   public static final Setting<String> BIND = text("bind", "bind", "0.0.0.0");
   public static final Setting<String> ADVERTISE = text("advertise", "advertise", "");
-  public static final Setting<String> INTERFACE = text("interface", "iface", "");
   public static final Setting<String> ENCRYPT_KEY = text("encrypt_key", "encrypt", "");
-  public static final Setting<String> KEYRING_FILE =
-      text("keyring_file", "keyring-file", "", CompletionCandidates.FILES);
+  public static final Setting<String> KEYRING_FILE = file("keyring_file", "keyring-file");
   public static final Setting<String> LOG_LEVEL =
       text("log_level", "log-level", "INFO", CompletionCandidates.LOG_LEVELS);
   public static final Setting<String> RPC_ADDR = text("rpc_addr", "rpc-addr", "127.0.0.1:7373");
@@ -46,8 +47,7 @@ public final class Setting<T> {
       texts("event_handlers", "event-handler");
   public static final Setting<String> PROFILE =
       text("profile", "profile", "lan", CompletionCandidates.words("lan", "wan", "local", "fast"));
-  public static final Setting<String> SNAPSHOT_PATH =
-      text("snapshot_path", "snapshot", "", CompletionCandidates.FILES);
+  public static final Setting<String> SNAPSHOT_PATH = file("snapshot_path", "snapshot");
   public static final Setting<Boolean> LEAVE_ON_TERMINATE = toggle("leave_on_terminate", "");
   public static final Setting<Boolean> SKIP_LEAVE_ON_INTERRUPT =
       toggle("skip_leave_on_interrupt", "");
@@ -57,6 +57,7 @@ public final class Setting<T> {
       toggle("mdns.disable_ipv4", "mdns-disable-ipv4");
   public static final Setting<Boolean> MDNS_DISABLE_IPV6 =
       toggle("mdns.disable_ipv6", "mdns-disable-ipv6");
+  public static final Setting<String> INTERFACE = text("interface", "iface", "");
   public static final Setting<Duration> RECONNECT_INTERVAL =
       duration("reconnect_interval", "", Duration.ofSeconds(30));
   public static final Setting<Duration> RECONNECT_TIMEOUT =
@@ -89,29 +90,28 @@ public final class Setting<T> {
    */
   public static final Setting<Boolean> DISABLE_COMPRESSION = toggle("", "disable-compression");
 
+  // Serf does not have the following settings.
+
   /** Kserf's own: where health and metrics are served; empty opens no port. */
   public static final Setting<String> HTTP_ADDR = text("http_addr", "http-addr", "");
 
   /** Kserf's own: a Unix socket on which RPC is served, too; empty for none. */
-  public static final Setting<String> RPC_SOCKET =
-      text("rpc_socket", "rpc-socket", "", CompletionCandidates.FILES);
+  public static final Setting<String> RPC_SOCKET = file("rpc_socket", "rpc-socket");
 
   /** Kserf's own: the token of clients that may only read. */
   public static final Setting<String> RPC_AUTH_READ = text("rpc_auth_read", "", "");
 
   /** Kserf's own: the TLS certificate of the RPC port; empty for plain RPC. */
-  public static final Setting<String> RPC_TLS_CERT =
-      text("rpc_tls_cert", "rpc-tls-cert", "", CompletionCandidates.FILES);
+  public static final Setting<String> RPC_TLS_CERT = file("rpc_tls_cert", "rpc-tls-cert");
 
   /** Kserf's own: the certificate's key; empty if it is in the same file. */
-  public static final Setting<String> RPC_TLS_KEY =
-      text("rpc_tls_key", "rpc-tls-key", "", CompletionCandidates.FILES);
+  public static final Setting<String> RPC_TLS_KEY = file("rpc_tls_key", "rpc-tls-key");
 
   /**
    * Kserf's own: the authorities that may sign clients' certificates; empty if clients need none.
    */
   public static final Setting<String> RPC_TLS_CLIENT_CA =
-      text("rpc_tls_client_ca", "rpc-tls-client-ca", "", CompletionCandidates.FILES);
+      file("rpc_tls_client_ca", "rpc-tls-client-ca");
 
   /** Kserf's own: whether the endless search for lost seeds and members is off. */
   public static final Setting<Boolean> DISABLE_REJOIN_FOREVER =
@@ -173,76 +173,8 @@ public final class Setting<T> {
    */
   public static final Setting<List<String>> SPECTATE = texts("spectate", "spectate");
 
-  /** All of them, in the order in which Serf reads them. */
-  static final List<Setting<?>> ALL =
-      List.of(
-          NODE_NAME,
-          ROLE,
-          DISABLE_COORDINATES,
-          TAGS,
-          TAGS_FILE,
-          BIND,
-          ADVERTISE,
-          ENCRYPT_KEY,
-          KEYRING_FILE,
-          LOG_LEVEL,
-          RPC_ADDR,
-          RPC_AUTH,
-          PROTOCOL,
-          REPLAY_ON_JOIN,
-          QUERY_RESPONSE_SIZE_LIMIT,
-          QUERY_SIZE_LIMIT,
-          USER_EVENT_SIZE_LIMIT,
-          START_JOIN,
-          EVENT_HANDLERS,
-          PROFILE,
-          SNAPSHOT_PATH,
-          LEAVE_ON_TERMINATE,
-          SKIP_LEAVE_ON_INTERRUPT,
-          DISCOVER,
-          MDNS_INTERFACE,
-          MDNS_DISABLE_IPV4,
-          MDNS_DISABLE_IPV6,
-          INTERFACE,
-          RECONNECT_INTERVAL,
-          RECONNECT_TIMEOUT,
-          TOMBSTONE_TIMEOUT,
-          DISABLE_NAME_RESOLUTION,
-          ENABLE_SYSLOG,
-          SYSLOG_FACILITY,
-          RETRY_JOIN,
-          RETRY_MAX_ATTEMPTS,
-          RETRY_INTERVAL,
-          REJOIN_AFTER_LEAVE,
-          ENABLE_COMPRESSION,
-          STATSITE_ADDR,
-          STATSD_ADDR,
-          BROADCAST_TIMEOUT,
-          VALIDATE_NODE_NAMES,
-          MSGPACK_TIMES,
-          DISABLE_COMPRESSION,
-          HTTP_ADDR,
-          RPC_SOCKET,
-          RPC_AUTH_READ,
-          RPC_TLS_CERT,
-          RPC_TLS_KEY,
-          RPC_TLS_CLIENT_CA,
-          DISABLE_REJOIN_FOREVER,
-          FAILURE_TIMEOUT,
-          CIDRS_ALLOWED,
-          STRICT_SOURCES,
-          SERF_PACING,
-          GOSSIP_EXTRA_BYTES,
-          PACKET_SIZE,
-          HANDLERS,
-          HANDLER_TIMEOUT,
-          ENABLE_SCRIPTS,
-          LOG_FORMAT,
-          KEYRING_FILE_READ_ONLY,
-          ENCRYPT_ACCEPT_CLEAR,
-          ENCRYPT_SEND_CLEAR,
-          LABEL,
-          SPECTATE);
+  /** All settings, in the order in which Serf reports their errors. */
+  static final List<Setting<?>> ALL = List.copyOf(DECLARED);
 
   private final String key;
   private final String flag;
@@ -265,6 +197,7 @@ public final class Setting<T> {
     this.type = type;
     this.defaultValue = defaultValue;
     this.candidates = candidates;
+    DECLARED.add(this);
   }
 
   private static Setting<String> text(String key, String flag, String defaultValue) {
@@ -274,6 +207,10 @@ public final class Setting<T> {
   private static Setting<String> text(
       String key, String flag, String defaultValue, CompletionCandidates candidates) {
     return new Setting<>(key, flag, SettingType.TEXT, defaultValue, candidates);
+  }
+
+  private static Setting<String> file(String key, String flag) {
+    return text(key, flag, "", CompletionCandidates.FILES);
   }
 
   private static Setting<Boolean> toggle(String key, String flag) {

@@ -3,12 +3,12 @@ package io.kserf.daemon.config;
 import io.kserf.daemon.flags.GoDuration;
 import io.kserf.daemon.flags.GoFlags;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +65,10 @@ record SettingType<T>(
    */
   static final SettingType<List<Map<?, ?>>> OBJECTS =
       new SettingType<>(
-          "slice", SettingType::objectsOf, SettingType::objectOfFlag, SettingType::concatenate);
+          "slice",
+          SettingType::objectsOf,
+          flag -> List.of(JsonReader.parseObject(flag)),
+          SettingType::concatenate);
 
   /** An empty text counts as not given: a script's variable may not be set. */
   private static Duration durationOf(String text, String errorPrefix) {
@@ -103,14 +106,8 @@ record SettingType<T>(
     throw new ClassCastException();
   }
 
-  private static List<Map<?, ?>> objectOfFlag(String flag) {
-    return List.of(JsonReader.parseObject(flag));
-  }
-
   private static <E> List<E> concatenate(List<E> earlier, List<E> later) {
-    var all = new ArrayList<E>(earlier);
-    all.addAll(later);
-    return List.copyOf(all);
+    return Stream.concat(earlier.stream(), later.stream()).toList();
   }
 
   private static Map<String, String> tagsOf(Object json) {

@@ -1,11 +1,10 @@
 package io.kserf.daemon.config;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** The values that were given, of one source or of several merged. Immutable. */
+/** The values that one source sets, or several merged sources. Immutable. */
 public final class Settings {
   static final Settings NONE = new Settings(Map.of());
 
@@ -15,33 +14,31 @@ public final class Settings {
     this.values = values;
   }
 
-  /** The value that was given, or the default if none or an empty one was given. */
+  /** Returns the configured value, or the default if the value is missing or empty. */
   public <T> T get(Setting<T> setting) {
     return values.containsKey(setting)
         ? setting.type().merge().apply(setting.defaultValue(), given(setting))
         : setting.defaultValue();
   }
 
-  /** Whether a value was given that differs from the default. */
+  /** Whether the configured value differs from the default. */
   public boolean has(Setting<?> setting) {
     return !setting.defaultValue().equals(get(setting));
   }
 
-  @SuppressWarnings("unchecked") // Only `with` adds values, each of its setting's type.
+  @SuppressWarnings("unchecked") // Only `with` adds values, and it checks their types.
   private <T> T given(Setting<T> setting) {
     return (T) Objects.requireNonNull(values.get(setting));
   }
 
-  /** Merges a later value of one setting, by the rule of its type. */
+  /** Merges a later value of one setting, following the merge rule of its type. */
   <T> Settings with(Setting<T> setting, T later) {
-    var merged = new IdentityHashMap<>(values);
-    merged.put(
-        setting,
-        values.containsKey(setting) ? setting.type().merge().apply(given(setting), later) : later);
-    return new Settings(Collections.unmodifiableMap(merged));
+    var merged = new HashMap<>(values);
+    merged.merge(setting, later, (_, _) -> setting.type().merge().apply(given(setting), later));
+    return new Settings(merged);
   }
 
-  /** Merges all values of a later source, each by the rule of its type. */
+  /** Merges all values of a later source. */
   Settings with(Settings later) {
     Settings merged = this;
     for (Setting<?> setting : later.values.keySet()) {

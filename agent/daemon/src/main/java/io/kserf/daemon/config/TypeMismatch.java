@@ -23,9 +23,12 @@ final class TypeMismatch {
           : List.of(
               "'%s' source data must be an array or slice, got %s".formatted(path, goKind(value)));
     }
-    return value instanceof Map<?, ?> map && setting.type() == SettingType.TAGS
-        ? members(path, map)
-        : List.of(mismatch(path, wanted, value));
+    if (value instanceof Map<?, ?> map && setting.type() == SettingType.TAGS) {
+      var errors = new ArrayList<String>();
+      map.forEach((key, tag) -> addUnlessText(errors, path + "[" + key + "]", tag));
+      return errors;
+    }
+    return List.of(mismatch(path, wanted, value));
   }
 
   private static List<String> elements(Setting<?> setting, List<?> list) {
@@ -39,12 +42,6 @@ final class TypeMismatch {
         errors.add(notAMap(path, element));
       }
     }
-    return errors;
-  }
-
-  private static List<String> members(String path, Map<?, ?> map) {
-    var errors = new ArrayList<String>();
-    map.forEach((key, value) -> addUnlessText(errors, path + "[" + key + "]", value));
     return errors;
   }
 

@@ -67,36 +67,22 @@ public final class GoDuration {
     };
   }
 
-  /** As Go prints it: {@code 1m30s}, {@code 1.5s}, {@code 300ms}, {@code 0s}. */
+  /** Formats a duration as Go does: {@code 1m30s}, {@code 1.5s}, {@code 300ms}, {@code 0s}. */
   public static String format(Duration duration) {
     long nanos = duration.toNanos();
-    String sign = nanos < 0 ? "-" : "";
-    nanos = Math.abs(nanos);
-    if (nanos == 0) {
-      return "0s";
+    if (nanos <= 0) {
+      return nanos == 0 ? "0s" : "-" + format(duration.negated());
     }
-    if (nanos < 1_000L) {
-      return sign + nanos + "ns";
+    if (duration.toSeconds() == 0) {
+      return decimal(nanos, nanos < 1_000 ? "ns" : nanos < 1_000_000 ? "\u00b5s" : "ms");
     }
-    if (nanos < 1_000_000L) {
-      return sign + decimal(nanos, 1_000L) + "\u00b5s";
-    }
-    if (nanos < 1_000_000_000L) {
-      return sign + decimal(nanos, 1_000_000L) + "ms";
-    }
-    long minutes = nanos / 60_000_000_000L;
-    String seconds = decimal(nanos % 60_000_000_000L, 1_000_000_000L) + "s";
-    if (minutes == 0) {
-      return sign + seconds;
-    }
-    String hours = minutes < 60 ? "" : minutes / 60 + "h";
-    return sign + hours + minutes % 60 + "m" + seconds;
+    String hours = duration.toHours() == 0 ? "" : duration.toHours() + "h";
+    String minutes = duration.toMinutes() == 0 ? "" : duration.toMinutesPart() + "m";
+    return hours + minutes + decimal(nanos % unitNanos("m"), "s");
   }
 
-  private static String decimal(long nanos, long unit) {
-    return BigDecimal.valueOf(nanos)
-        .divide(BigDecimal.valueOf(unit))
-        .stripTrailingZeros()
-        .toPlainString();
+  private static String decimal(long nanos, String unit) {
+    BigDecimal value = BigDecimal.valueOf(nanos).divide(BigDecimal.valueOf(unitNanos(unit)));
+    return value.stripTrailingZeros().toPlainString() + unit;
   }
 }

@@ -24,7 +24,6 @@ public final class GoFlags {
 
   /** An argument is invalid; the message is Go's. */
   public static final class BadFlagException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     BadFlagException(String message) {
       super(message);

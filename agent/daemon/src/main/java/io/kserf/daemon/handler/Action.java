@@ -83,11 +83,8 @@ public sealed interface Action {
     /** The address without its query, which may contain a token. */
     @Override
     public String toString() {
-      return uri.getScheme()
-          + "://"
-          + uri.getRawAuthority()
-          + uri.getRawPath()
-          + (uri.getRawQuery() == null ? "" : "?...");
+      String query = uri.getRawQuery() == null ? "" : "?...";
+      return uri.getScheme() + "://" + uri.getRawAuthority() + uri.getRawPath() + query;
     }
   }
 }

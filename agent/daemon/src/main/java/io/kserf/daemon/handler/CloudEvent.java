@@ -57,31 +57,22 @@ final class CloudEvent {
     json.writeStringField("datacontenttype", "application/json");
     switch (event) {
       case ClusterEvent.Members members -> writeMembers(members);
-      case ClusterEvent.User user -> {
-        writeSubject(user.name());
-        json.writeObjectFieldStart("data");
-        writeData(user.name(), user.lamportTime(), received.namespace(), user.payload());
-      }
-      case ClusterEvent.Query query -> {
-        writeSubject(query.name());
-        json.writeObjectFieldStart("data");
-        writeData(query.name(), query.lamportTime(), received.namespace(), query.payload());
-      }
+      case ClusterEvent.User user ->
+          writeData(user.name(), user.lamportTime(), received.namespace(), user.payload());
+      case ClusterEvent.Query query ->
+          writeData(query.name(), query.lamportTime(), received.namespace(), query.payload());
     }
     json.writeEndObject();
     json.writeEndObject();
-  }
-
-  /** Leaves the attribute out if it would be empty. */
-  private void writeSubject(String name) throws IOException {
-    if (!name.isEmpty()) {
-      json.writeStringField("subject", replaceInvalidUtf8(name));
-    }
   }
 
   /** Only a gossiped event has a Lamport time, and only other events have a namespace. */
   private void writeData(String name, long lamportTime, String namespace, byte[] payload)
       throws IOException {
+    if (!name.isEmpty()) { // CloudEvents forbids an empty subject.
+      json.writeStringField("subject", replaceInvalidUtf8(name));
+    }
+    json.writeObjectFieldStart("data");
     json.writeStringField("name", replaceInvalidUtf8(name));
     if (namespace.isEmpty()) {
       json.writeFieldName("ltime");

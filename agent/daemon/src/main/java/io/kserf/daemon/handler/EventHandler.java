@@ -2,6 +2,7 @@ package io.kserf.daemon.handler;
 
 import io.kserf.serf.event.HandlerFilter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -24,18 +25,16 @@ public record EventHandler(HandlerFilter filter, Action action, Duration timeout
   }
 
   /**
-   * Each element of the filter's list makes a handler of its own, as in Serf.
+   * Creates one handler for each filter in the comma-separated list, as Serf does.
    *
-   * @throws IllegalArgumentException with Serf's text if an element names no event
+   * @throws IllegalArgumentException with Serf's message if a filter is invalid
    */
   public static List<EventHandler> ofFilters(String filters, Action action, Duration timeout) {
-    List<EventHandler> handlers =
-        HandlerFilter.parseList(filters).stream()
-            .map(filter -> new EventHandler(filter, action, timeout))
-            .toList();
-    for (EventHandler handler : handlers) {
-      if (!handler.filter.isValid()) {
-        throw new IllegalArgumentException("Invalid event script: " + handler);
+    var handlers = new ArrayList<EventHandler>();
+    for (HandlerFilter filter : HandlerFilter.parseList(filters)) {
+      handlers.add(new EventHandler(filter, action, timeout));
+      if (!filter.isValid()) {
+        throw new IllegalArgumentException("Invalid event script: " + handlers.getLast());
       }
     }
     return handlers;

@@ -1,19 +1,22 @@
 package io.kserf.daemon.handler;
 
-import io.kserf.daemon.flags.GoDuration;
+import io.kserf.daemon.handler.HandlerOutcome.Done;
+import io.kserf.daemon.handler.HandlerOutcome.Failed;
+import io.kserf.daemon.handler.HandlerOutcome.Failure;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.SerfMember;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.Telemetry;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,13 +36,11 @@ public final class EventHandlers {
   static final int BACKLOG = 1024;
 
   private static final double NANOS_PER_MILLI = 1e6;
-  private static final HandlerOutcome DONE = new HandlerOutcome.Done(new byte[0]);
+  private static final HandlerOutcome DONE = new Done(new byte[0]);
 
   private final Supplier<SerfMember> localMember;
   private final Log log;
   private final Telemetry telemetry;
-  private final Programs programs;
-  private final Clock clock = Clock.systemUTC();
 
   /** Makes event ids unique across restarts, because the counter starts again each time. */
   private final String idPrefix =
@@ -69,7 +70,6 @@ public final class EventHandlers {
     this.log = log;
     configured = configure(handlers);
     this.telemetry = telemetry;
-    programs = new Programs(log);
   }
 
   private Configured configure(List<EventHandler> handlers) {
@@ -112,9 +112,8 @@ public final class EventHandlers {
     if (!wants(event)) {
       return;
     }
-    var received =
-        new ReceivedEvent(
-            event, idPrefix + "-" + eventCount.incrementAndGet(), clock.instant(), "");
+    String id = idPrefix + "-" + eventCount.incrementAndGet();
+    var received = new ReceivedEvent(event, id, Instant.now(), "");
     var _ =
         event instanceof ClusterEvent.User
             ? deliveries.onGossip(ReceivedEvent.idOf(event), () -> enqueue(received))
@@ -128,7 +127,7 @@ public final class EventHandlers {
   CompletableFuture<HandlerOutcome> onOperator(ReceivedEvent received, String uid) {
     if (!wants(received.event())) {
       return CompletableFuture.completedFuture(
-          new HandlerOutcome.Failed(
+          new Failed(
               "the agent has no script for this event yet: wait until the SerfCluster has updated its agents"));
     }
     return deliveries.onOperator(received.id(), uid, () -> enqueue(received));
@@ -138,11 +137,11 @@ public final class EventHandlers {
     var outcome = new CompletableFuture<HandlerOutcome>();
     if (!waiting.offer(new Waiting(received, outcome))) {
       String why =
-          "dropped %s, %d events wait already"
+          "dropped %s, because %d events are already queued"
               .formatted(HandlerInput.kindOf(received.event()), BACKLOG);
       telemetry.count("agent.handler.dropped", 1);
       log.log(Level.WARN, () -> "agent: Event handlers are too slow: " + why);
-      outcome.complete(new HandlerOutcome.Failed(why));
+      outcome.complete(new Failed(why));
     }
     return outcome;
   }
@@ -169,27 +168,24 @@ public final class EventHandlers {
     try {
       self = localMember.get();
     } catch (SerfException e) {
-      return new HandlerOutcome.Failed("the agent is stopping");
+      return new Failed("the agent is stopping");
     }
-    HandlerOutcome firstFailure = null;
+    HandlerOutcome result = DONE;
     for (EventHandler handler : current.handlers) {
       if (!handler.filter().matches(received.event())) {
         continue;
       }
-      String action = handler.action().toString();
-      String error = invokeSafely(handler, received, self, current.webhooks).error();
-      if (error.isEmpty()) {
-        current.failures.remove(action);
+      Action action = handler.action();
+      if (invokeSafely(handler, received, self, current.webhooks) instanceof Failure failure) {
+        current.failures.put(action.toString(), failure.reason());
+        if (result instanceof Done) {
+          result = new Failed("%s '%s': %s".formatted(action.kind(), action, failure.reason()));
+        }
       } else {
-        current.failures.put(action, error);
-        firstFailure =
-            Objects.requireNonNullElse(
-                firstFailure,
-                new HandlerOutcome.Failed(
-                    "%s '%s': %s".formatted(handler.action().kind(), action, error)));
+        current.failures.remove(action.toString());
       }
     }
-    return Objects.requireNonNullElse(firstFailure, DONE);
+    return result;
   }
 
   private HandlerOutcome invokeSafely(
@@ -202,12 +198,11 @@ public final class EventHandlers {
       // does not fit into memory, or a class that is missing because the files of the running
       // agent were replaced. Handlers still run for later events.
       telemetry.count("agent.handler.failed", 1);
+      String kind = HandlerInput.kindOf(received.event());
       log.log(
           Level.ERR,
-          () ->
-              "agent: Dropped %s for its handler: %s"
-                  .formatted(HandlerInput.kindOf(received.event()), e.getMessage()));
-      return new HandlerOutcome.Failed(String.valueOf(e.getMessage()));
+          () -> "agent: Failed to run a handler for %s: %s".formatted(kind, e.getMessage()));
+      return new Failed(String.valueOf(e.getMessage()));
     }
   }
 
@@ -218,22 +213,16 @@ public final class EventHandlers {
     ClusterEvent event = received.event();
     HandlerOutcome outcome =
         switch (handler.action()) {
-          case Action.Program program ->
-              programs.run(
-                  program,
-                  HandlerInput.of(event, self),
-                  HandlerInput.kindOf(event),
-                  handler.timeout());
+          case Action.Program program -> runProgram(program, event, self, handler.timeout());
           case Action.Webhook hook ->
               webhooks.deliver(
                   hook, CloudEvent.of(received, self.name()), handler.timeout(), () -> true);
         };
     if (event instanceof ClusterEvent.Query
-        && outcome instanceof HandlerOutcome.Done(byte[] answer)
+        && outcome instanceof Done(byte[] answer)
         && answer.length > Webhooks.MAX_ANSWER_BYTES) {
       outcome =
-          new HandlerOutcome.Failed(
-              "the answer is longer than %d bytes".formatted(Webhooks.MAX_ANSWER_BYTES));
+          new Failed("the answer is longer than %d bytes".formatted(Webhooks.MAX_ANSWER_BYTES));
     }
     telemetry.sampleNamed(
         "agent.invoke", handler.action().toString(), (System.nanoTime() - start) / NANOS_PER_MILLI);
@@ -241,26 +230,25 @@ public final class EventHandlers {
     return outcome;
   }
 
-  private void handleOutcome(Action action, ClusterEvent event, HandlerOutcome outcome) {
-    switch (outcome) {
-      case HandlerOutcome.Done(byte[] answer) when event instanceof ClusterEvent.Query query ->
-          respond(query, answer);
-      case HandlerOutcome.Done _ -> {}
-      case HandlerOutcome.Failed failed -> {
-        telemetry.count("agent.handler.failed", 1);
-        logFailure(action, failed.why());
-      }
-      case HandlerOutcome.TimedOut(var timeout) -> {
-        telemetry.count("agent.handler.timeout", 1);
-        String end = action instanceof Action.Program ? "killed after " : "timed out after ";
-        logFailure(action, end + GoDuration.format(timeout) + ", its timeout");
-      }
+  private HandlerOutcome runProgram(
+      Action.Program program, ClusterEvent event, SerfMember self, Duration timeout)
+      throws InterruptedException {
+    try {
+      var run = new ProgramRun(program, HandlerInput.of(event, self), log);
+      return run.await(HandlerInput.kindOf(event), timeout);
+    } catch (IOException e) {
+      return new Failed(String.valueOf(e.getMessage()));
     }
   }
 
-  private void logFailure(Action action, String why) {
-    log.log(
-        Level.ERR, () -> "agent: Error invoking %s '%s': %s".formatted(action.kind(), action, why));
+  private void handleOutcome(Action action, ClusterEvent event, HandlerOutcome outcome) {
+    if (outcome instanceof Failure failure) {
+      telemetry.count(failure.metric(), 1);
+      String what = "%s '%s': %s".formatted(action.kind(), action, failure.reason());
+      log.log(Level.ERR, () -> "agent: Error invoking " + what);
+    } else if (outcome instanceof Done done && event instanceof ClusterEvent.Query query) {
+      respond(query, done.answer());
+    }
   }
 
   /** Sends this member's response to a query, unless it is empty. */

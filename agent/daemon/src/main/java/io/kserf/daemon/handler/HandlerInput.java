@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The input of a script that handles an event.
@@ -58,27 +58,17 @@ record HandlerInput(Map<String, String> environment, byte[] standardInput) {
     return "SERF_TAG_" + INVALID_IN_VARIABLES.matcher(tag.toUpperCase(Locale.ROOT)).replaceAll("_");
   }
 
-  /** One line per member: name, address without port, role and tags, separated by tabs. */
+  /** Writes one line per member: name, IP address, role and tags, separated by tabs. */
   private static byte[] linesOf(List<SerfMember> members) {
-    String lines =
-        members.stream()
-            .map(
-                member ->
-                    String.join(
-                        "\t",
-                        escape(member.name()),
-                        member.address().ipText(),
-                        escape(member.tag("role")),
-                        escape(tagsOf(member))))
-            .map(line -> line + "\n")
-            .collect(Collectors.joining());
-    return GoString.encode(lines);
-  }
-
-  private static String tagsOf(SerfMember member) {
-    return member.tags().entrySet().stream()
-        .map(tag -> tag.getKey() + "=" + tag.getValue())
-        .collect(Collectors.joining(","));
+    var lines = new StringBuilder();
+    for (SerfMember member : members) {
+      var tags = new StringJoiner(",");
+      member.tags().forEach((key, value) -> tags.add(escape(key + "=" + value)));
+      String ip = member.address().ipText();
+      String role = escape(member.tag("role"));
+      lines.append(String.join("\t", escape(member.name()), ip, role, tags + "\n"));
+    }
+    return GoString.encode(lines.toString());
   }
 
   /** A tab or newline in a value must not end its column or line. */

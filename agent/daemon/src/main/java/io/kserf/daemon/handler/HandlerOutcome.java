@@ -3,37 +3,40 @@ package io.kserf.daemon.handler;
 import io.kserf.daemon.flags.GoDuration;
 import java.time.Duration;
 
-/** The result of a handler's run. */
+/** The result of one run of a handler. */
 sealed interface HandlerOutcome {
-
   /**
    * The handler succeeded.
    *
-   * @param answer the response to a query; none is sent if it is empty
+   * @param answer the response to a query; an empty response is not sent
    */
   record Done(byte[] answer) implements HandlerOutcome {}
 
-  /**
-   * The handler failed.
-   *
-   * @param httpStatus of the last response; 0 if there was none
-   */
-  record Failed(String why, int httpStatus) implements HandlerOutcome {
-    Failed(String why) {
-      this(why, 0);
+  /** The handler failed or timed out. */
+  sealed interface Failure extends HandlerOutcome {
+    String reason();
+
+    /** The counter for this kind of failure. */
+    default String metric() {
+      return this instanceof TimedOut ? "agent.handler.timeout" : "agent.handler.failed";
+    }
+
+    /** The status of the last HTTP response, or 0 if there was none. */
+    default int httpStatus() {
+      return 0;
     }
   }
 
-  /** The handler was still running when its timeout was over. */
-  record TimedOut(Duration timeout) implements HandlerOutcome {}
+  record Failed(String reason, int httpStatus) implements Failure {
+    Failed(String reason) {
+      this(reason, 0);
+    }
+  }
 
-  /** What went wrong; empty if the handler succeeded. */
-  default String error() {
-    return switch (this) {
-      case Done _ -> "";
-      case Failed failed -> failed.why();
-      case TimedOut(var timeout) ->
-          "not finished within its timeout of " + GoDuration.format(timeout);
-    };
+  record TimedOut(Duration timeout) implements Failure {
+    @Override
+    public String reason() {
+      return "timed out after " + GoDuration.format(timeout);
+    }
   }
 }

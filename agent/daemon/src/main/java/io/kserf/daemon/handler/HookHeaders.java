@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -28,20 +29,20 @@ public final class HookHeaders {
   private HookHeaders() {}
 
   /**
-   * Returns what is wrong with a header, or an empty text.
-   *
-   * @param name may appear in the message
+   * @throws IllegalArgumentException if the header is invalid; the message can contain the name but
+   *     never the value
    */
-  public static String problem(String name, String value) {
+  public static void validate(String name, String value) {
     if (!NAME.matcher(name).matches()) {
-      return "'" + name + "' is no name of a header";
+      throw new IllegalArgumentException("'" + name + "' is not a valid header name");
     }
     if (RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
-      return "the header " + name + " is set by the agent";
+      throw new IllegalArgumentException("the header " + name + " is set by the agent");
     }
-    return VALUE.matcher(value).matches()
-        ? ""
-        : "the value of the header " + name + " is no single line of visible ASCII";
+    if (!VALUE.matcher(value).matches()) {
+      throw new IllegalArgumentException(
+          "the value of the header " + name + " must be one line of printable ASCII");
+    }
   }
 
   /**
@@ -63,28 +64,31 @@ public final class HookHeaders {
     try (var in = Files.newInputStream(file)) {
       bytes = in.readNBytes(MAX_FILE_BYTES + 1);
     } catch (NoSuchFileException e) {
-      throw new IOException("there is no headers_file " + file, e);
+      throw new IOException("headers_file " + file + " does not exist", e);
     }
     if (bytes.length > MAX_FILE_BYTES) {
       throw new IOException(
           "headers_file %s is longer than %d bytes".formatted(file, MAX_FILE_BYTES));
     }
-    int number = 0;
-    for (String line : new String(bytes, StandardCharsets.UTF_8).lines().toList()) {
-      number++;
-      if (line.isBlank()) {
-        continue;
+    List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      try {
+        add(lines.get(i), headers);
+      } catch (IllegalArgumentException e) {
+        throw new IOException(
+            "headers_file %s, line %d: %s".formatted(file, i + 1, e.getMessage()));
       }
-      int colon = line.indexOf(':');
-      // The line is not shown: it may be a token without a name.
-      String problem =
-          colon < 0
-              ? "it is not of the form 'Name: value'"
-              : problem(line.substring(0, colon), line.substring(colon + 1).strip());
-      if (!problem.isEmpty()) {
-        throw new IOException("headers_file %s, line %d: %s".formatted(file, number, problem));
-      }
-      headers.put(line.substring(0, colon), line.substring(colon + 1).strip());
+    }
+  }
+
+  private static void add(String line, Map<String, String> headers) {
+    String[] parts = line.split(":", 2);
+    if (parts.length == 2) {
+      validate(parts[0], parts[1].strip());
+      headers.put(parts[0], parts[1].strip());
+    } else if (!line.isBlank()) {
+      // Do not show the line, which may be a token without a header name.
+      throw new IllegalArgumentException("expected 'Name: value'");
     }
   }
 }

@@ -1,5 +1,9 @@
 package io.kserf.daemon.handler;
 
+import io.kserf.daemon.handler.HandlerOutcome.Done;
+import io.kserf.daemon.handler.HandlerOutcome.Failed;
+import io.kserf.daemon.handler.HandlerOutcome.Failure;
+import io.kserf.daemon.handler.HandlerOutcome.TimedOut;
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.serf.ClusterEvent;
 import io.kserf.serf.event.HandlerFilter;
@@ -18,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +43,7 @@ final class PodEndpoint implements AutoCloseable {
   private final URI uri;
   private final PodAddress address;
   private final Webhooks webhooks;
-  private final BiConsumer<String, HandlerOutcome> onFailure;
+  private final BiConsumer<String, Failure> onFailure;
   private final DeliveryLog deliveries = new DeliveryLog();
   private final Thread sender =
       Thread.ofVirtual().name("kserf-pod-delivery").unstarted(this::sendAll);
@@ -100,9 +105,7 @@ final class PodEndpoint implements AutoCloseable {
    * @throws IllegalArgumentException if the URL has no IP address or no port
    */
   PodEndpoint(
-      HandlerSync.Endpoint settings,
-      Webhooks webhooks,
-      BiConsumer<String, HandlerOutcome> onFailure) {
+      HandlerSync.Endpoint settings, Webhooks webhooks, BiConsumer<String, Failure> onFailure) {
     this.settings = settings;
     this.webhooks = webhooks;
     this.onFailure = onFailure;
@@ -178,8 +181,7 @@ final class PodEndpoint implements AutoCloseable {
     } else if (waitingBytes > MAX_WAITING_BYTES) {
       finish(
           outcome,
-          new HandlerOutcome.Failed(
-              "dropped, because %d events wait for this pod".formatted(queue.size())));
+          new Failed("dropped, because %d events are queued for this pod".formatted(queue.size())));
       return outcome;
     }
     queue.addLast(new Waiting(request, notBefore, outcome));
@@ -190,7 +192,7 @@ final class PodEndpoint implements AutoCloseable {
 
   private void checkPort() {
     try {
-      webhooks.prepare(new Action.Webhook(uri, Map.of(), Optional.empty(), Optional.empty()));
+      webhooks.prepare(webhook(Map.of()));
       while (true) {
         address.check();
         Thread.sleep(PodAddress.CHECK_INTERVAL);
@@ -200,6 +202,10 @@ final class PodEndpoint implements AutoCloseable {
     }
   }
 
+  private Action.Webhook webhook(Map<String, String> headers) {
+    return new Action.Webhook(uri, headers, Optional.empty(), Optional.empty());
+  }
+
   private void sendAll() {
     try {
       while (true) {
@@ -207,7 +213,7 @@ final class PodEndpoint implements AutoCloseable {
         try {
           finish(next.outcome, send(next));
         } catch (RuntimeException e) {
-          finish(next.outcome, new HandlerOutcome.Failed("internal error (" + e + ")"));
+          finish(next.outcome, new Failed("internal error (" + e + ")"));
         }
       }
     } catch (InterruptedException _) {
@@ -236,28 +242,21 @@ final class PodEndpoint implements AutoCloseable {
               ? Map.of()
               : WebhookSignature.headers(
                   current.signingKey(), request.received.id(), Instant.now(), request.body);
-      var hook = new Action.Webhook(uri, headers, Optional.empty(), Optional.empty());
-      HandlerOutcome outcome =
-          webhooks.deliver(
-              hook,
-              request.body,
-              current.timeout(),
-              () -> address.isConfirmed() && waiting.nanosLeft() > 0);
-      if (outcome instanceof HandlerOutcome.Done(byte[] body)) {
+      BooleanSupplier mayConnect = () -> address.isConfirmed() && waiting.nanosLeft() > 0;
+      var outcome = webhooks.deliver(webhook(headers), request.body, current.timeout(), mayConnect);
+      if (outcome instanceof Done(byte[] body)) {
         // One byte more than the limit shows that the answer was longer.
         int kept =
             request.received.event() instanceof ClusterEvent.Query
                 ? Math.min(body.length, HandlerSync.MAX_ANSWER_BYTES + 1)
                 : 0;
-        return new HandlerOutcome.Done(Arrays.copyOf(body, kept));
+        return new Done(Arrays.copyOf(body, kept));
       }
-      if (outcome instanceof HandlerOutcome.TimedOut
-          || (address.isConfirmed() && address.epoch() == epoch)) {
+      if (outcome instanceof TimedOut || (address.isConfirmed() && address.epoch() == epoch)) {
         return outcome;
       }
     }
-    return new HandlerOutcome.Failed(
-        "the pod was busy, not ready or not reachable until the deadline");
+    return new Failed("the pod was busy, not ready or not reachable until the deadline");
   }
 
   /** Waits until the pod can get a request. Returns false at the deadline. */
@@ -273,24 +272,23 @@ final class PodEndpoint implements AutoCloseable {
 
   private synchronized void finish(
       CompletableFuture<HandlerOutcome> future, HandlerOutcome outcome) {
-    if (outcome instanceof HandlerOutcome.Done) {
+    if (outcome instanceof Failure failure) {
+      onFailure.accept(settings.pod(), failure);
+      lastFailure = failure.reason() + ": " + advice(failure);
+      future.complete(new Failed(lastFailure, failure.httpStatus()));
+    } else {
       lastFailure = "";
       future.complete(outcome);
-      return;
     }
-    onFailure.accept(settings.pod(), outcome);
-    int status = outcome instanceof HandlerOutcome.Failed failed ? failed.httpStatus() : 0;
-    lastFailure = outcome.error() + ": " + advice(outcome, status);
-    future.complete(new HandlerOutcome.Failed(lastFailure, status));
   }
 
-  private static String advice(HandlerOutcome outcome, int status) {
-    if (outcome instanceof HandlerOutcome.TimedOut) {
+  private static String advice(Failure failure) {
+    if (failure instanceof TimedOut) {
       return "make the pod respond sooner, or raise the SerfHandler's spec.http.timeout";
     }
-    return switch (status) {
+    return switch (failure.httpStatus()) {
       case 404, 405, 501 -> "check that the SerfHandler's spec.http.path accepts POST requests";
-      default -> "see the log of the pod";
+      default -> "see the pod's log";
     };
   }
 

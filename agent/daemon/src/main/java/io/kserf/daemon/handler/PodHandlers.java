@@ -1,6 +1,8 @@
 package io.kserf.daemon.handler;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.kserf.daemon.handler.HandlerOutcome.Done;
+import io.kserf.daemon.handler.HandlerOutcome.Failure;
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.rpc.protocol.RpcRequest;
 import io.kserf.serf.ClusterEvent;
@@ -116,15 +118,19 @@ public final class PodHandlers implements AutoCloseable {
   }
 
   private static HandlerSync.Result result(String uid, String endpoint, HandlerOutcome outcome) {
-    byte[] body = outcome instanceof HandlerOutcome.Done done ? done.answer() : new byte[0];
+    if (outcome instanceof Failure failed) {
+      return new HandlerSync.Result(
+          uid, endpoint, failed.reason(), failed.httpStatus(), new byte[0], false);
+    }
+    byte[] body = ((Done) outcome).answer();
     int length = Math.min(body.length, HandlerSync.MAX_ANSWER_BYTES);
     // A text is not cut inside a character: continuation bytes of UTF-8 start with the bits 10.
     for (int i = 0; i < 3 && length < body.length && (body[length] & 0xc0) == 0x80; i++) {
       length--;
     }
-    int status = outcome instanceof HandlerOutcome.Failed failed ? failed.httpStatus() : 0;
+
     return new HandlerSync.Result(
-        uid, endpoint, outcome.error(), status, Arrays.copyOf(body, length), length < body.length);
+        uid, endpoint, "", 0, Arrays.copyOf(body, length), length < body.length);
   }
 
   /** Delivers a gossiped event. */
@@ -176,7 +182,7 @@ public final class PodHandlers implements AutoCloseable {
     int failed = 0;
     int omitted = 0;
     for (var pod : outcomes.entrySet()) {
-      if (!(pod.getValue().getNow(null) instanceof HandlerOutcome.Done(byte[] answer))) {
+      if (!(pod.getValue().getNow(null) instanceof Done(byte[] answer))) {
         failed++;
         continue;
       }
@@ -198,15 +204,11 @@ public final class PodHandlers implements AutoCloseable {
     return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
   }
 
-  private void onFailure(String pod, HandlerOutcome outcome) {
-    telemetry.count(
-        outcome instanceof HandlerOutcome.TimedOut
-            ? "agent.handler.timeout"
-            : "agent.handler.failed",
-        1);
+  private void onFailure(String pod, Failure failure) {
+    telemetry.count(failure.metric(), 1);
     log.log(
         Level.WARN,
-        () -> "agent: Error delivering an event to pod %s: %s".formatted(pod, outcome.error()));
+        () -> "agent: Error delivering an event to pod %s: %s".formatted(pod, failure.reason()));
   }
 
   @Override

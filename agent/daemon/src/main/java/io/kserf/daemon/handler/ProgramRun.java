@@ -1,104 +1,134 @@
 package io.kserf.daemon.handler;
 
+import io.kserf.daemon.handler.HandlerOutcome.Done;
+import io.kserf.daemon.handler.HandlerOutcome.Failed;
+import io.kserf.daemon.handler.HandlerOutcome.TimedOut;
+import io.kserf.swim.Log;
+import io.kserf.swim.Log.Level;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * One run of a program. A thread of its own writes its input, and the last {@value
- * #KEPT_OUTPUT_BYTES} bytes of its output are kept.
- */
+/** One run of a script or program. Keeps the last {@value #KEPT_OUTPUT_BYTES} bytes of output. */
 final class ProgramRun {
   static final int KEPT_OUTPUT_BYTES = 8192;
+  private static final Duration SLOW_RUN = Duration.ofSeconds(1);
 
-  /** How long to wait for output of processes that the program left behind. */
+  /** How long to wait for the output of child processes that outlive the program. */
   private static final Duration LEFTOVER_OUTPUT_TIMEOUT = Duration.ofSeconds(1);
 
+  private final Action.Program program;
+  private final Log log;
   private final Process process;
   private final TailBuffer output = new TailBuffer(KEPT_OUTPUT_BYTES);
   private final Thread reader;
 
-  private ProgramRun(Process process) {
-    this.process = process;
-    reader = Thread.ofVirtual().name("kserf-handler-output").start(this::readOutput);
-  }
-
   /**
+   * Starts the program.
+   *
    * @throws IOException if the program cannot be started
    */
-  static ProgramRun start(List<String> command, HandlerInput input) throws IOException {
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
-    restoreLocale(builder.environment());
+  ProgramRun(Action.Program program, HandlerInput input, Log log) throws IOException {
+    this.program = program;
+    this.log = log;
+    var builder = new ProcessBuilder(program.command()).redirectErrorStream(true);
+    undoJvmChanges(builder);
     builder.environment().putAll(input.environment());
-    var run = new ProgramRun(builder.start());
-    Thread.ofVirtual()
-        .name("kserf-handler-input")
-        .start(() -> run.writeInput(input.standardInput()));
-    return run;
+    process = builder.start();
+    reader = Thread.ofVirtual().name("kserf-handler-output").start(this::readOutput);
+    Thread.ofVirtual().name("kserf-handler-input").start(() -> writeInput(input.standardInput()));
   }
 
   /**
-   * Restores the user's locale: {@code bin/kserf} sets another one for the JVM, and keeps the
-   * user's in {@code KSERF_LC_ALL}.
+   * Restores what the agent was started with: {@code bin/kserf} changes the locale, and the JVM
+   * raises the soft limit of open files. The launcher saves both values in the environment.
    */
-  static void restoreLocale(Map<String, String> environment) {
-    String userLocale = environment.remove("KSERF_LC_ALL");
-    if (userLocale == null) {
-      return;
+  private void undoJvmChanges(ProcessBuilder builder) {
+    Map<String, String> environment = builder.environment();
+    if (environment.remove("KSERF_LC_ALL") instanceof String locale) {
+      environment.compute("LC_ALL", (_, _) -> locale.isEmpty() ? null : locale);
     }
-    if (userLocale.isEmpty()) {
-      environment.remove("LC_ALL");
-    } else {
-      environment.put("LC_ALL", userLocale);
+    if (environment.remove("KSERF_OPEN_FILES") instanceof String limit
+        && limit.matches("[0-9]+")
+        && program instanceof Action.Script(String text)) {
+      builder.command(new Action.Script("ulimit -S -n " + limit + "; " + text).command());
     }
   }
 
   private void readOutput() {
     try (var in = process.getInputStream()) {
       in.transferTo(output);
-    } catch (IOException e) {
-      // The program has ended; its output up to then is kept.
+    } catch (IOException _) {
+      // The program has exited. Its output so far is kept.
     }
   }
 
   private void writeInput(byte[] input) {
     try (OutputStream out = process.getOutputStream()) {
       out.write(input);
-    } catch (IOException e) {
-      // A program that does not read its input is fine.
+    } catch (IOException _) {
+      // A program does not have to read its input.
     }
   }
 
-  /** Waits; false if it still runs after {@code limit}. */
-  boolean endsWithin(Duration limit) throws InterruptedException {
-    return process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
-  }
-
-  /** Waits however long it takes, and returns the exit code. */
-  int await() throws InterruptedException {
-    int exit = process.waitFor();
+  /**
+   * Blocks until the program exits, and logs its output.
+   *
+   * @param event the name of the event in the log
+   * @param timeout the time after which the program is killed; zero for no limit
+   */
+  HandlerOutcome await(String event, Duration timeout) throws InterruptedException {
+    boolean exited = exitsWithin(timeout.isZero() ? ChronoUnit.FOREVER.getDuration() : timeout);
+    if (!exited) {
+      kill();
+    }
     reader.join(LEFTOVER_OUTPUT_TIMEOUT);
-    return exit;
+    logOutput(event);
+    if (!exited) {
+      return new TimedOut(timeout);
+    }
+    return process.exitValue() == 0
+        ? new Done(output.bytes())
+        : new Failed("exit status " + process.exitValue());
   }
 
-  /** Ends the program and all that it has started, as far as they are still its descendants. */
-  void kill() throws InterruptedException {
-    // Listed before the program itself is killed: after that its descendants have no parent.
-    List<ProcessHandle> processes =
-        Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
-    processes.forEach(
-        killed -> {
-          killed.destroyForcibly();
-          killed.descendants().forEach(ProcessHandle::destroyForcibly);
-        });
-    reader.join(LEFTOVER_OUTPUT_TIMEOUT);
+  private boolean exitsWithin(Duration timeout) throws InterruptedException {
+    if (timeout.compareTo(SLOW_RUN) <= 0) {
+      return process.waitFor(timeout);
+    }
+    if (process.waitFor(SLOW_RUN)) {
+      return true;
+    }
+    warn("slow, execution exceeding 1s");
+    return process.waitFor(timeout.minus(SLOW_RUN));
   }
 
-  TailBuffer output() {
-    return output;
+  /** Kills the program and all of its descendants. */
+  void kill() {
+    // List the descendants first, because they get a new parent when the program exits.
+    for (var next : Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList()) {
+      next.destroyForcibly();
+      next.descendants().forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  private void logOutput(String event) {
+    long written = output.written();
+    if (written > KEPT_OUTPUT_BYTES) {
+      warn("generated %d bytes of output, truncated to %d".formatted(written, KEPT_OUTPUT_BYTES));
+    }
+    String text = new String(output.bytes(), StandardCharsets.UTF_8);
+    log.log(
+        Level.DEBUG,
+        () -> "agent: Event '%s' %s output: %s".formatted(event, program.kind(), text));
+  }
+
+  private void warn(String problem) {
+    String kind = program instanceof Action.Script ? "Script" : "Program";
+    log.log(Level.WARN, () -> "agent: %s '%s' %s".formatted(kind, program, problem));
   }
 }

@@ -1,16 +1,21 @@
 package io.kserf.daemon.handler;
 
+import io.kserf.daemon.handler.HandlerOutcome.Done;
+import io.kserf.daemon.handler.HandlerOutcome.Failed;
+import io.kserf.daemon.handler.HandlerOutcome.TimedOut;
 import io.kserf.rpc.tls.ClientTls;
 import io.kserf.rpc.tls.TlsClient;
 import io.kserf.rpc.tls.TlsException;
 import io.kserf.webhook.HttpTarget;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -41,9 +47,8 @@ final class Webhooks implements AutoCloseable {
   static final int MAX_ANSWER_BYTES = ProgramRun.KEPT_OUTPUT_BYTES;
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-  private static final long FIRST_PAUSE_MILLIS = 250;
+  private static final long FIRST_BACKOFF_MILLIS = 250;
   private static final int TOO_MANY_REQUESTS = 429;
-  private static final int NANOS_PER_MILLI = 1_000_000;
 
   private final Consumer<String> warnings;
   private final Map<ClientTls, HttpClient> clients = new HashMap<>();
@@ -55,17 +60,19 @@ final class Webhooks implements AutoCloseable {
     this.warnings = warnings;
   }
 
-  /** The result of one attempt. */
-  private sealed interface Try {
-    record Over(HandlerOutcome outcome) implements Try {}
+  /** An attempt failed for a reason that may be temporary. */
+  private static final class RetryableException extends Exception {
+    final int httpStatus;
+    final Duration retryAfter;
 
-    /**
-     * @param pause the pause that the server asked for
-     */
-    record Again(String why, int httpStatus, Duration pause) implements Try {
-      Again(String why) {
-        this(why, 0, Duration.ZERO);
-      }
+    RetryableException(String reason) {
+      this(reason, 0, Duration.ZERO);
+    }
+
+    RetryableException(String reason, int httpStatus, Duration retryAfter) {
+      super(reason);
+      this.httpStatus = httpStatus;
+      this.retryAfter = retryAfter;
     }
   }
 
@@ -85,32 +92,23 @@ final class Webhooks implements AutoCloseable {
       Action.Webhook hook, byte[] event, Duration timeout, BooleanSupplier mayConnect)
       throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
-    HttpClient client;
-    try {
-      client = client(hook);
-    } catch (TlsException e) {
-      return new HandlerOutcome.Failed(String.valueOf(e.getMessage()));
-    }
-    var failure = new HandlerOutcome.Failed("the event may no longer be sent");
+    var failure = new Failed("the pod was replaced or the event expired before it was sent");
     for (int attempt = 1; mayConnect.getAsBoolean(); attempt++) {
-      long remainingNanos = deadline - System.nanoTime();
-      switch (attempt(client, hook, event, remainingNanos)) {
-        case Try.Over(HandlerOutcome.TimedOut _) -> {
-          return new HandlerOutcome.TimedOut(timeout);
+      try {
+        return attempt(hook, event, deadline);
+      } catch (TimeoutException e) {
+        return new TimedOut(timeout);
+      } catch (TlsException | IOException e) {
+        return new Failed(String.valueOf(e.getMessage()));
+      } catch (RetryableException e) {
+        failure =
+            new Failed(
+                "%s (gave up after attempt %d)".formatted(e.getMessage(), attempt), e.httpStatus);
+        var delay = Duration.ofMillis(Math.max(e.retryAfter.toMillis(), backoffMillis(attempt)));
+        if (attempt == MAX_ATTEMPTS || delay.toNanos() >= deadline - System.nanoTime()) {
+          break;
         }
-        case Try.Over(HandlerOutcome outcome) -> {
-          return outcome;
-        }
-        case Try.Again(String why, int httpStatus, Duration requestedPause) -> {
-          failure =
-              new HandlerOutcome.Failed(
-                  "%s (timed out after try %d)".formatted(why, attempt), httpStatus);
-          long pause = Math.max(requestedPause.toMillis(), pauseMillis(attempt));
-          if (attempt == MAX_ATTEMPTS || pause * NANOS_PER_MILLI >= deadline - System.nanoTime()) {
-            return failure;
-          }
-          Thread.sleep(pause);
-        }
+        Thread.sleep(delay);
       }
     }
     return failure;
@@ -120,9 +118,9 @@ final class Webhooks implements AutoCloseable {
    * Doubles with each attempt, plus a random part of up to half, so that agents do not retry at the
    * same time.
    */
-  private static long pauseMillis(int attempt) {
-    long pause = FIRST_PAUSE_MILLIS << attempt - 1;
-    return pause + ThreadLocalRandom.current().nextLong(pause / 2);
+  private static long backoffMillis(int attempt) {
+    long backoff = FIRST_BACKOFF_MILLIS << attempt - 1;
+    return backoff + ThreadLocalRandom.current().nextLong(backoff / 2);
   }
 
   private synchronized HttpClient client(Action.Webhook hook) {
@@ -162,42 +160,41 @@ final class Webhooks implements AutoCloseable {
     return request.header("Content-Type", CloudEvent.CONTENT_TYPE).build();
   }
 
-  private static Try attempt(
-      HttpClient client, Action.Webhook hook, byte[] event, long remainingNanos)
-      throws InterruptedException {
-    HttpRequest request;
+  /**
+   * @throws IOException if the headers file is invalid
+   */
+  private HandlerOutcome attempt(Action.Webhook hook, byte[] event, long deadline)
+      throws IOException, InterruptedException, TimeoutException, RetryableException {
+    CompletableFuture<HttpResponse<InputStream>> head;
     try {
-      request = request(hook, event);
+      head = client(hook).sendAsync(request(hook, event), BodyHandlers.ofInputStream());
     } catch (UnknownHostException e) {
-      return new Try.Again("no such host");
-    } catch (IOException e) {
-      return new Try.Over(new HandlerOutcome.Failed(String.valueOf(e.getMessage())));
+      throw new RetryableException("no such host");
     }
-    CompletableFuture<HttpResponse<byte[]>> response =
-        client.sendAsync(request, head -> new BoundedBody(MAX_ANSWER_BYTES + 1));
-    try {
-      return resultOf(response.get(remainingNanos, TimeUnit.NANOSECONDS));
-    } catch (TimeoutException e) {
-      return new Try.Over(new HandlerOutcome.TimedOut(Duration.ofNanos(remainingNanos)));
+    try (InputStream body = head.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS).body()) {
+      // The stream has no read timeout. Closing it releases the thread that reads.
+      var answer = new FutureTask<>(() -> body.readNBytes(MAX_ANSWER_BYTES + 1));
+      Thread.startVirtualThread(answer);
+      return outcomeOf(
+          head.resultNow(), answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
     } catch (ExecutionException e) {
-      return resultOf(e.getCause());
+      return outcomeOf(e.getCause());
     } finally {
-      response.cancel(true);
+      head.cancel(true);
     }
   }
 
-  private static Try resultOf(HttpResponse<byte[]> response) {
+  private static HandlerOutcome outcomeOf(HttpResponse<?> response, byte[] body)
+      throws RetryableException {
     int status = response.statusCode();
-    String why = "status " + status;
-    if (status / 100 == 2) {
-      return new Try.Over(new HandlerOutcome.Done(response.body()));
-    }
     if (status == TOO_MANY_REQUESTS || status / 100 == 5) {
-      return new Try.Again(why, status, retryAfter(response));
+      throw new RetryableException("status " + status, status, retryAfter(response));
     }
-    return new Try.Over(
-        new HandlerOutcome.Failed(
-            status / 100 == 3 ? why + ": redirects are not followed" : why, status));
+    return switch (status / 100) {
+      case 2 -> new Done(body);
+      case 3 -> new Failed("status " + status + ": redirects are not followed", status);
+      default -> new Failed("status " + status, status);
+    };
   }
 
   private static Duration retryAfter(HttpResponse<?> response) {
@@ -208,18 +205,22 @@ final class Webhooks implements AutoCloseable {
         : Duration.ZERO;
   }
 
-  private static Try resultOf(@Nullable Throwable failure) {
+  private static HandlerOutcome outcomeOf(@Nullable Throwable failure) throws RetryableException {
     return switch (failure) {
-      case SSLException tls -> new Try.Over(new HandlerOutcome.Failed("TLS: " + tls.getMessage()));
+      case SSLException tls -> new Failed("TLS: " + tls.getMessage());
+      case IOException io -> throw new RetryableException(reasonOf(io));
+      case null, default -> new Failed(String.valueOf(failure));
+    };
+  }
+
+  private static String reasonOf(IOException e) {
+    return switch (e) {
       case HttpConnectTimeoutException _ ->
-          new Try.Again("no connection within " + CONNECT_TIMEOUT.toSeconds() + "s");
-      case ConnectException refused when refused.getCause() instanceof UnresolvedAddressException ->
-          new Try.Again("no such host");
-      case ConnectException refused ->
-          new Try.Again(
-              refused.getMessage() == null ? "the connection was refused" : refused.getMessage());
-      case IOException io -> new Try.Again(String.valueOf(io.getMessage()));
-      case null, default -> new Try.Over(new HandlerOutcome.Failed(String.valueOf(failure)));
+          "no connection within " + CONNECT_TIMEOUT.toSeconds() + "s";
+      case ConnectException _ when e.getCause() instanceof UnresolvedAddressException ->
+          "no such host";
+      case ConnectException _ when e.getMessage() == null -> "the connection was refused";
+      default -> String.valueOf(e.getMessage());
     };
   }
 

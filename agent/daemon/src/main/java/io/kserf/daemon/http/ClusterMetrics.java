@@ -1,15 +1,18 @@
 package io.kserf.daemon.http;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import io.kserf.node.Serf;
 import io.kserf.serf.MemberStatus;
 import io.kserf.serf.QueueDepths;
+import io.kserf.serf.SerfMember;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 
 /** Gauges of the agent and its cluster, read at each scrape. */
 @Singleton
@@ -28,16 +31,11 @@ public class ClusterMetrics implements MeterBinder {
           "query", QueueDepths::queries);
 
   private final CurrentAgent currentAgent;
-  private CachedValues cachedValues =
-      new CachedValues(
-          Map.of(), new QueueDepths(0, 0, 0, 0), Double.NaN, 0, System.nanoTime() - MAX_AGE_NANOS);
+  private Reading cached = new Reading(Map.of(), new QueueDepths(0, 0, 0, 0), Double.NaN, 0);
+  private long cachedAtNanos = System.nanoTime() - MAX_AGE_NANOS;
 
-  private record CachedValues(
-      Map<MemberStatus, Long> members,
-      QueueDepths queues,
-      double health,
-      int rpcClients,
-      long takenNanos) {}
+  private record Reading(
+      Map<MemberStatus, Long> members, QueueDepths queues, double health, int rpcClients) {}
 
   ClusterMetrics(CurrentAgent currentAgent) {
     this.currentAgent = currentAgent;
@@ -48,7 +46,7 @@ public class ClusterMetrics implements MeterBinder {
     for (MemberStatus status : MemberStatus.values()) {
       if (status != MemberStatus.NONE) {
         Gauge.builder("serf.agent.members", () -> current().members.getOrDefault(status, 0L))
-            .description("Members that this agent knows, by status")
+            .description("Known members, by status")
             .tag("status", status.text())
             .register(registry);
       }
@@ -56,34 +54,26 @@ public class ClusterMetrics implements MeterBinder {
     QUEUES.forEach(
         (queue, depth) ->
             Gauge.builder("serf.agent.queue.depth", () -> depth.applyAsInt(current().queues))
-                .description("Messages that wait to be gossiped, by queue")
+                .description("Messages waiting to be gossiped, by queue")
                 .tag("queue", queue)
                 .register(registry));
     Gauge.builder("serf.agent.memberlist.health.score", () -> current().health)
         .description("Lifeguard's local health: 0 is healthy")
         .register(registry);
     Gauge.builder("serf.agent.ipc.connections", () -> current().rpcClients)
-        .description("RPC clients that are connected")
+        .description("Connected RPC clients")
         .register(registry);
   }
 
-  private synchronized CachedValues current() {
-    if (System.nanoTime() - cachedValues.takenNanos >= MAX_AGE_NANOS) {
-      cachedValues = currentAgent.running().map(ClusterMetrics::read).orElse(cachedValues);
+  private synchronized Reading current() {
+    if (System.nanoTime() - cachedAtNanos >= MAX_AGE_NANOS && currentAgent.running().isPresent()) {
+      CurrentAgent.Running running = currentAgent.running().get();
+      Serf serf = running.agent().serf();
+      var members = serf.members().stream().collect(groupingBy(SerfMember::status, counting()));
+      double health = Double.parseDouble(serf.stats().getOrDefault("health_score", "NaN"));
+      cached = new Reading(members, serf.queueDepths(), health, running.rpc().connectionCount());
+      cachedAtNanos = System.nanoTime();
     }
-    return cachedValues;
-  }
-
-  private static CachedValues read(CurrentAgent.Running running) {
-    Serf serf = running.agent().serf();
-    var members =
-        serf.members().stream()
-            .collect(Collectors.groupingBy(member -> member.status(), Collectors.counting()));
-    return new CachedValues(
-        members,
-        serf.queueDepths(),
-        Double.parseDouble(serf.stats().getOrDefault("health_score", "NaN")),
-        running.rpc().connectionCount(),
-        System.nanoTime());
+    return cached;
   }
 }

@@ -3,7 +3,6 @@ package io.kserf.daemon.http;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
-import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -19,14 +18,13 @@ final class DateHeader {
   void register(@Observes Filters filters) {
     filters.register(
         exchange -> {
-          exchange.response().putHeader("Date", now(Clock.systemUTC()));
+          exchange.response().putHeader("Date", now());
           exchange.next();
         },
         PRIORITY);
   }
 
-  static String now(Clock clock) {
-    return DateTimeFormatter.RFC_1123_DATE_TIME.format(
-        ZonedDateTime.now(clock).withZoneSameInstant(ZoneOffset.UTC));
+  private static String now() {
+    return DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC));
   }
 }

@@ -7,8 +7,8 @@ import io.kserf.daemon.config.Setting;
 import io.kserf.daemon.rpc.RpcServer;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.Quarkus;
+import io.quarkus.runtime.util.ExceptionUtil;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.slf4j.LoggerFactory;
@@ -19,11 +19,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class HttpPort {
   private final Endpoint endpoint;
-  private final FutureTask<Void> start;
+  private final FutureTask<Boolean> start = new FutureTask<>(HttpPort::startQuarkus, true);
 
-  private HttpPort(Endpoint endpoint, FutureTask<Void> start) {
+  private HttpPort(Endpoint endpoint) {
     this.endpoint = endpoint;
-    this.start = start;
   }
 
   /** Begins to open the port. */
@@ -31,17 +30,16 @@ public final class HttpPort {
     System.setProperty(
         "quarkus.http.host", endpoint.host().isEmpty() ? "0.0.0.0" : endpoint.host());
     System.setProperty("quarkus.http.port", String.valueOf(endpoint.port()));
-    Callable<Void> quarkus =
-        () -> {
-          Quarkus.manualInitialize();
-          Quarkus.manualStart();
-          return null;
-        };
-    var start = new FutureTask<>(quarkus);
     // If two threads are the first to use SLF4J, it writes warnings to standard error.
     LoggerFactory.getILoggerFactory();
-    Thread.ofPlatform().name("kserf-http-start").start(start);
-    return new HttpPort(endpoint, start);
+    var port = new HttpPort(endpoint);
+    Thread.ofPlatform().name("kserf-http-start").start(port.start);
+    return port;
+  }
+
+  private static void startQuarkus() {
+    Quarkus.manualInitialize();
+    Quarkus.manualStart();
   }
 
   /**
@@ -53,21 +51,10 @@ public final class HttpPort {
     try {
       start.get();
     } catch (ExecutionException e) {
-      Throwable root = rootOf(e);
-      throw AgentException.listener(
-          "HTTP",
-          Setting.HTTP_ADDR,
-          endpoint,
-          root instanceof IOException io ? io : new IOException(root));
+      Throwable root = ExceptionUtil.getRootCause(e);
+      IOException cause = root instanceof IOException io ? io : new IOException(root);
+      throw AgentException.listener("HTTP", Setting.HTTP_ADDR, endpoint, cause);
     }
     Arc.container().instance(CurrentAgent.class).get().set(agent, rpc);
-  }
-
-  private static Throwable rootOf(Throwable e) {
-    Throwable root = e;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
-    return root;
   }
 }

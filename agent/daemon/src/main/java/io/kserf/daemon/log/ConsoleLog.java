@@ -90,7 +90,7 @@ public final class ConsoleLog implements AutoCloseable {
   }
 
   private String droppedLine(long dropped) {
-    String text = dropped + " lines were dropped: they were not read in time";
+    String text = dropped + " lines were dropped: the reader was too slow";
     return format == LogFormat.JSON
         ? JsonLine.of(clock.instant(), Level.WARN, text)
         : INDENT + "(" + text + ")";

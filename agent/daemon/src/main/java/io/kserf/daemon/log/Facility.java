@@ -1,9 +1,5 @@
 package io.kserf.daemon.log;
 
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.Optional;
-
 /** What kind of program a line comes from, as syslog has it. Names and codes are RFC 3164's. */
 public enum Facility {
   KERN(0),
@@ -33,12 +29,6 @@ public enum Facility {
 
   Facility(int code) {
     this.code = code;
-  }
-
-  /** The facility of that name, in upper or lower case. */
-  public static Optional<Facility> named(String name) {
-    String upper = name.toUpperCase(Locale.ROOT);
-    return Arrays.stream(values()).filter(facility -> facility.name().equals(upper)).findFirst();
   }
 
   /** As libc adds it to a severity. */

@@ -28,11 +28,10 @@ final class LibcSyslog implements Syslog {
   private static final int FIXED_PARAMETERS = 2;
 
   private final MethodHandle syslog;
-  private final MemorySegment format;
+  private final MemorySegment format = Arena.global().allocateFrom("%s");
 
-  private LibcSyslog(MethodHandle syslog, MemorySegment format) {
+  private LibcSyslog(MethodHandle syslog) {
     this.syslog = syslog;
-    this.format = format;
   }
 
   /**
@@ -42,8 +41,7 @@ final class LibcSyslog implements Syslog {
   static LibcSyslog open(String tag, Facility facility) throws IOException {
     if (SOCKETS.stream().noneMatch(LibcSyslog::isSocket)) {
       throw new IOException(
-          "Unix syslog delivery error (no syslog daemon is at /dev/log: start one, or leave out"
-              + " -syslog)");
+          "Unix syslog delivery error (no syslog daemon listens at /dev/log: start one, or omit -syslog)");
     }
     MethodHandle openlog =
         Libc.function(
@@ -58,11 +56,12 @@ final class LibcSyslog implements Syslog {
             Linker.Option.firstVariadicArg(FIXED_PARAMETERS));
     // libc keeps the pointer to the tag as long as the process lives.
     MemorySegment lastingTag = Arena.global().allocateFrom(tag);
-    call(
-        () -> {
-          openlog.invokeExact(lastingTag, LOG_PID | LOG_NDELAY, facility.bits());
-        });
-    return new LibcSyslog(syslog, Arena.global().allocateFrom("%s"));
+    try {
+      openlog.invokeExact(lastingTag, LOG_PID | LOG_NDELAY, facility.bits());
+    } catch (Throwable e) {
+      throw new IOException("openlog failed: " + e, e);
+    }
+    return new LibcSyslog(syslog);
   }
 
   private static boolean isSocket(Path path) {
@@ -74,26 +73,9 @@ final class LibcSyslog implements Syslog {
     try (Arena arena = Arena.ofConfined()) {
       // A zero would end the line: the log has none.
       MemorySegment line = arena.allocateFrom(text.replace('\0', '?'));
-      call(
-          () -> {
-            syslog.invokeExact(severity, format, line);
-          });
-    }
-  }
-
-  /**
-   * Implement it by a lambda with braces: otherwise the compiler gives the method handle a return
-   * type.
-   */
-  private interface Call {
-    void run() throws Throwable;
-  }
-
-  private static void call(Call libc) {
-    try {
-      libc.run();
+      syslog.invokeExact(severity, format, line);
     } catch (Throwable e) {
-      throw new IllegalStateException("libc cannot be called", e);
+      throw new IllegalStateException("syslog failed", e);
     }
   }
 }

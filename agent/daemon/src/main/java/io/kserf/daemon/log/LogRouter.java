@@ -28,6 +28,10 @@ public final class LogRouter extends Handler {
       root.removeHandler(handler);
     }
     root.addHandler(new LogRouter(log));
+    // By default the JVM would print a stack trace, for example when it cannot create a thread.
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, e) ->
+            log.log(Log.Level.ERR, () -> "agent: Error in " + thread.getName() + ": " + e));
   }
 
   @Override

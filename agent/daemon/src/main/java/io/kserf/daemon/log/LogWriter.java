@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.logging.Level;
 
 /**
  * The agent's log: lines {@code YYYY/MM/DD HH:MM:SS [LEVEL] component: text}, as Serf's. Keeps the
@@ -102,34 +103,10 @@ public final class LogWriter implements Log {
     lowest = trace ? Level.TRACE : Level.DEBUG;
   }
 
-  /**
-   * Names and payloads come from the network: without this, one with a newline in it could forge a
-   * line of the log.
-   */
+  /** Names and payloads come from the network, and a newline in one could forge a log line. */
   static String singleLine(String text) {
-    if (!hasControls(text)) {
-      return text;
-    }
-    var line = new StringBuilder(text.length());
-    boolean afterBlank = true;
-    for (char c : text.strip().toCharArray()) {
-      boolean blank = c == ' ' || c == '\n' || c == '\r' || c == '\t';
-      if (!blank) {
-        line.append(Character.isISOControl(c) ? '?' : c);
-      } else if (!afterBlank) {
-        line.append(' ');
-      }
-      afterBlank = blank;
-    }
-    return line.toString();
-  }
-
-  private static boolean hasControls(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (Character.isISOControl(text.charAt(i))) {
-        return true;
-      }
-    }
-    return false;
+    return text.chars().anyMatch(Character::isISOControl)
+        ? text.strip().replaceAll("[ \t\r\n]+", " ").replaceAll("\\p{Cc}", "?")
+        : text;
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +26,9 @@ final class DiscoveredPeers {
 
   private static final Duration QUIET_PERIOD = Duration.ofMillis(100);
 
-  /** Blocks; returns how many were contacted. */
-  interface Join {
-    int join(List<String> addresses);
-  }
-
   private final EventLoop loop;
   private final Executor joiner;
-  private final Join join;
+  private final ToIntFunction<List<String>> join;
   private final Log log;
   private final Set<String> seen = new HashSet<>();
   private List<String> waiting = new ArrayList<>();
@@ -40,9 +36,11 @@ final class DiscoveredPeers {
 
   /**
    * @param self this agent's own address, which its poll finds as well
-   * @param joiner runs one join after the other
+   * @param joiner runs the joins one at a time
+   * @param join joins the addresses and returns how many answered; blocks
    */
-  DiscoveredPeers(String self, EventLoop loop, Executor joiner, Join join, Log log) {
+  DiscoveredPeers(
+      String self, EventLoop loop, Executor joiner, ToIntFunction<List<String>> join, Log log) {
     seen.add(self);
     this.loop = loop;
     this.joiner = joiner;
@@ -71,7 +69,7 @@ final class DiscoveredPeers {
 
   private void joinAll(List<String> addresses) {
     try {
-      int joined = join.join(addresses);
+      int joined = join.applyAsInt(addresses);
       log.log(Level.INFO, () -> "agent.mdns: Joined %d hosts".formatted(joined));
     } catch (SwimException | SerfException e) {
       log.log(Level.ERR, () -> "agent.mdns: Failed to join: " + e.getMessage());

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Discovery implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(60);
+  private static final String NO_LISTENERS = "No multicast listeners could be started";
 
   private final EventLoopGroup group =
       new NioEventLoopGroup(1, new DefaultThreadFactory("kserf-mdns", true));
@@ -78,13 +79,9 @@ public final class Discovery implements AutoCloseable {
   private static MulticastInterface interfaceOf(AgentConfig config) throws IOException {
     String name = config.get(Setting.MDNS_INTERFACE);
     return MulticastInterface.named(name.isEmpty() ? config.get(Setting.INTERFACE) : name)
-        .orElseThrow(Discovery::noListeners);
-  }
-
-  private static IOException noListeners() {
-    return new IOException(
-        "No multicast listeners could be started (no interface is up that can do multicast: name"
-            + " one with -mdns-iface)");
+        .orElseThrow(
+            () ->
+                new IOException(NO_LISTENERS + " (no multicast interface is up: set -mdns-iface)"));
   }
 
   private static ServiceNames namesOf(String cluster, Agent agent) throws IOException {
@@ -93,42 +90,32 @@ public final class Discovery implements AutoCloseable {
           cluster, agent.serf().localMember().name(), HostName.local().orElse("localhost"));
     } catch (IllegalArgumentException e) {
       throw new IOException(
-          "the names of cluster, node and host must have 1 to 63 bytes between dots", e);
+          "each label in the cluster, node and host names must have 1 to 63 bytes", e);
     }
   }
 
   private static void listen(EventLoop loop, MulticastInterface multicast, ServiceRecords records)
       throws IOException {
+    var subnets = LocalSubnets.of(multicast.network());
     var failures = new ArrayList<String>();
-    for (StandardProtocolFamily family :
-        List.of(StandardProtocolFamily.INET, StandardProtocolFamily.INET6)) {
+    for (var family : List.of(StandardProtocolFamily.INET, StandardProtocolFamily.INET6)) {
       try {
-        listen(loop, multicast, family, records);
+        MulticastInterface.serve(
+            loop,
+            multicast.groupSocket(family),
+            PacketFilter.forQuestions(subnets, family == StandardProtocolFamily.INET6),
+            new DatagramDnsResponseEncoder(),
+            new DatagramDnsQueryDecoder(),
+            new Responder(records));
       } catch (IOException e) {
         failures.add(e.getMessage());
       }
     }
     if (failures.size() == 2) {
+      String name = multicast.network().getName();
       throw new IOException(
-          "No multicast listeners could be started (on %s: %s)"
-              .formatted(multicast.network().getName(), String.join("; ", failures)));
+          NO_LISTENERS + " (on " + name + ": " + String.join("; ", failures) + ")");
     }
-  }
-
-  private static void listen(
-      EventLoop loop,
-      MulticastInterface multicast,
-      StandardProtocolFamily family,
-      ServiceRecords records)
-      throws IOException {
-    boolean ipv6 = family == StandardProtocolFamily.INET6;
-    MulticastInterface.serve(
-        loop,
-        multicast.groupSocket(family),
-        PacketFilter.forQuestions(LocalSubnets.of(multicast.network()), ipv6),
-        new DatagramDnsResponseEncoder(),
-        new DatagramDnsQueryDecoder(),
-        new Responder(records));
   }
 
   private static List<StandardProtocolFamily> families(AgentConfig config) {

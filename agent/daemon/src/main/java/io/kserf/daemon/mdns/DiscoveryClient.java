@@ -18,67 +18,46 @@ import java.net.InetSocketAddress;
 import java.net.ProtocolFamily;
 import java.net.StandardProtocolFamily;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Looks for agents: sends a query to all hosts on the link, from a port of its own, and receives
- * answers for {@link #TIMEOUT}. Call it on its event loop only.
+ * Looks for agents: sends a query to all hosts on the link from an ephemeral port, and receives
+ * answers for {@link #TIMEOUT}. Use it only on its event loop.
+ *
+ * @param families the IP versions over which queries are sent
+ * @param onFound receives the {@code IP:PORT} of each agent that is found
  */
-final class DiscoveryClient {
+record DiscoveryClient(
+    EventLoop loop,
+    MulticastInterface multicast,
+    List<StandardProtocolFamily> families,
+    ServiceNames names,
+    Consumer<String> onFound,
+    Log log) {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private final EventLoop loop;
-  private final MulticastInterface multicast;
-  private final List<StandardProtocolFamily> families;
-  private final ServiceNames names;
-  private final Consumer<String> onFound;
-  private final Log log;
-
-  /**
-   * @param families the IP versions by which to send queries
-   * @param onFound receives the address of each agent that is found, {@code IP:PORT}
-   */
-  DiscoveryClient(
-      EventLoop loop,
-      MulticastInterface multicast,
-      List<StandardProtocolFamily> families,
-      ServiceNames names,
-      Consumer<String> onFound,
-      Log log) {
-    this.loop = loop;
-    this.multicast = multicast;
-    this.families = families;
-    this.names = names;
-    this.onFound = onFound;
-    this.log = log;
-  }
-
   void poll() {
-    if (families.isEmpty()) {
-      logFailure("Must enable at least one of IPv4 and IPv6 querying");
-      return;
-    }
-    IOException failure = null;
-    int sent = 0;
     var collector = new ServiceRecordCollector(names);
     var subnets = LocalSubnets.of(multicast.network());
+    var failures = new ArrayList<IOException>();
     for (StandardProtocolFamily family : families) {
       try {
         sendQuery(family, collector, subnets);
-        sent++;
       } catch (IOException e) {
-        failure = e;
+        failures.add(e);
       }
     }
-    if (sent == 0 && failure != null) {
-      logFailure(String.valueOf(failure.getMessage()));
+    if (failures.size() == families.size()) {
+      String reason =
+          families.isEmpty()
+              ? "Must enable at least one of IPv4 and IPv6 querying"
+              : failures.getLast().getMessage();
+      log.log(Level.ERR, () -> "agent.mdns: Failed to poll for new hosts: " + reason);
     }
-  }
-
-  private void logFailure(String why) {
-    log.log(Level.ERR, () -> "agent.mdns: Failed to poll for new hosts: " + why);
   }
 
   private void sendQuery(
@@ -122,19 +101,12 @@ final class DiscoveryClient {
 
     private void follow(
         ChannelHandlerContext context, ServiceRecordCollector.DiscoveredService service) {
-      service
-          .address()
-          .ifPresentOrElse(
-              address -> {
-                if (service.markReported()) {
-                  onFound.accept(address);
-                }
-              },
-              () -> {
-                if (service.markQueried()) {
-                  context.writeAndFlush(question(group, service.name()));
-                }
-              });
+      Optional<String> address = service.address();
+      if (address.isPresent() && service.markReported()) {
+        onFound.accept(address.get());
+      } else if (address.isEmpty() && service.markQueried()) {
+        context.writeAndFlush(question(group, service.name()));
+      }
     }
 
     @Override

@@ -19,11 +19,8 @@ record LocalSubnets(List<Cidr> subnets) {
   }
 
   private static Cidr subnetOf(InterfaceAddress address) {
-    return Cidr.parse(textOf(address.getAddress()) + "/" + address.getNetworkPrefixLength());
-  }
-
-  private static String textOf(InetAddress address) {
-    return Address.of(address.getAddress(), 0).ipText();
+    String ip = Address.of(address.getAddress().getAddress(), 0).ipText();
+    return Cidr.parse(ip + "/" + address.getNetworkPrefixLength());
   }
 
   boolean contains(InetAddress source) {

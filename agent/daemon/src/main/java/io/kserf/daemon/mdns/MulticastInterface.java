@@ -26,10 +26,8 @@ record MulticastInterface(NetworkInterface network) {
   /** Longer packets do not concern agents. */
   private static final int MAX_BYTES = 1500;
 
-  private static final byte[] IPV4_GROUP = {(byte) 224, 0, 0, (byte) 251};
-  private static final byte[] IPV6_GROUP = {
-    (byte) 0xff, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, (byte) 0xfb
-  };
+  private static final String IPV4_GROUP = "224.0.0.251";
+  private static final String IPV6_GROUP = "ff02::fb";
 
   /**
    * The interface of that name; if the name is empty, the one that the kernel uses for multicast.
@@ -42,7 +40,7 @@ record MulticastInterface(NetworkInterface network) {
 
   private static Optional<NetworkInterface> byRoute() throws SocketException {
     try (DatagramChannel channel = DatagramChannel.open(StandardProtocolFamily.INET)) {
-      channel.connect(new InetSocketAddress(InetAddress.getByAddress(IPV4_GROUP), PORT));
+      channel.connect(new InetSocketAddress(IPV4_GROUP, PORT));
       var local = (InetSocketAddress) channel.getLocalAddress();
       return Optional.ofNullable(NetworkInterface.getByInetAddress(local.getAddress()));
     } catch (IOException e) {
@@ -71,8 +69,9 @@ record MulticastInterface(NetworkInterface network) {
   InetSocketAddress group(ProtocolFamily family) throws UnknownHostException {
     InetAddress group =
         family == StandardProtocolFamily.INET
-            ? InetAddress.getByAddress(IPV4_GROUP)
-            : Inet6Address.getByAddress(null, IPV6_GROUP, network);
+            ? InetAddress.ofLiteral(IPV4_GROUP)
+            : Inet6Address.getByAddress(
+                null, InetAddress.ofLiteral(IPV6_GROUP).getAddress(), network);
     return new InetSocketAddress(group, PORT);
   }
 

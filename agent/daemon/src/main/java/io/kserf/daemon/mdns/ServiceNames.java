@@ -17,12 +17,8 @@ record ServiceNames(String service, String instance, String host) {
    * @throws IllegalArgumentException if a label is longer than DNS allows
    */
   static ServiceNames of(String cluster, String node, String host) {
-    String service = serviceOf(cluster);
+    String service = ascii("_serf_" + cluster + "._tcp.local.");
     return new ServiceNames(service, ascii(node + "." + service), ascii(host + "."));
-  }
-
-  static String serviceOf(String cluster) {
-    return ascii("_serf_" + cluster + "._tcp.local.");
   }
 
   /** The form that Netty's records have, so that names compare equal. */

@@ -10,7 +10,6 @@ import io.netty.handler.codec.dns.DefaultDnsRawRecord;
 import io.netty.handler.codec.dns.DnsQuestion;
 import io.netty.handler.codec.dns.DnsRecord;
 import io.netty.handler.codec.dns.DnsRecordType;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The DNS records of this agent: the zone of hashicorp/mdns with one instance. */
@@ -38,27 +37,18 @@ final class ServiceRecords {
   /** The records that answer a question; empty if it is not about this agent. */
   List<DnsRecord> answersTo(DnsQuestion question) {
     DnsRecordType type = question.type();
-    boolean any = type.equals(DnsRecordType.ANY);
+    boolean wantsPointer = type.equals(DnsRecordType.ANY) || type.equals(DnsRecordType.PTR);
     String name = question.name();
-    if (name.equals(ServiceNames.ENUMERATION)) {
-      return any || type.equals(DnsRecordType.PTR)
-          ? List.of(pointer(name, names.service()))
-          : List.of();
+    if (wantsPointer && name.equals(ServiceNames.ENUMERATION)) {
+      return List.of(pointer(name, names.service()));
     }
-    if (name.equals(names.service())) {
-      return any || type.equals(DnsRecordType.PTR) ? allRecords() : List.of();
+    if (wantsPointer && name.equals(names.service())) {
+      return List.of(pointer(name, names.instance()), location(), address(), description());
     }
     if (name.equals(names.instance())) {
       return instanceRecords(type);
     }
     return name.equals(names.host()) && type.equals(addressType()) ? List.of(address()) : List.of();
-  }
-
-  private List<DnsRecord> allRecords() {
-    var all = new ArrayList<DnsRecord>();
-    all.add(pointer(names.service(), names.instance()));
-    all.addAll(instanceRecords(DnsRecordType.ANY));
-    return all;
   }
 
   private List<DnsRecord> instanceRecords(DnsRecordType type) {

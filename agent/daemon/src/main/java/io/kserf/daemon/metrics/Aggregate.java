@@ -1,60 +1,34 @@
 package io.kserf.daemon.metrics;
 
+import java.util.DoubleSummaryStatistics;
+
 /** The values of one metric in one interval. */
-final class Aggregate {
-  private long count;
-  private double sum;
+final class Aggregate extends DoubleSummaryStatistics {
   private double sumOfSquares;
-  private double min = Double.POSITIVE_INFINITY;
-  private double max = Double.NEGATIVE_INFINITY;
   private double last;
   private long lastMillis;
 
   void add(double value, long nowMillis) {
-    count++;
-    sum += value;
+    accept(value);
     sumOfSquares += value * value;
-    min = Math.min(min, value);
-    max = Math.max(max, value);
     last = value;
     lastMillis = nowMillis;
   }
 
-  long count() {
-    return count;
-  }
-
-  double sum() {
-    return sum;
-  }
-
-  double min() {
-    return min;
-  }
-
-  double max() {
-    return max;
-  }
-
-  /** The newest value, which is the value of a gauge. */
+  /** The newest value, which is what a gauge reports. */
   double last() {
     return last;
   }
 
-  /** The time of the newest value, in milliseconds since 1970. */
+  /** The time of the newest value, in milliseconds since the epoch. */
   long lastMillis() {
     return lastMillis;
   }
 
-  double mean() {
-    return sum / count;
-  }
-
-  /** Of a sample: 0 for a single value. */
+  /** The sample standard deviation, which is 0 for a single value. */
   double standardDeviation() {
-    if (count < 2) {
-      return 0;
-    }
-    return Math.sqrt(Math.max(0, (count * sumOfSquares - sum * sum) / (count * (count - 1.0))));
+    double count = getCount();
+    double spread = Math.max(0, count * sumOfSquares - getSum() * getSum());
+    return count < 2 ? 0 : Math.sqrt(spread / (count * (count - 1)));
   }
 }

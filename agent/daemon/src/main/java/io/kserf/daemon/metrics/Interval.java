@@ -2,80 +2,26 @@ package io.kserf.daemon.metrics;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
- * The metrics of one interval, by name. Accepts at most {@value #MAX_EXTERNAL_NAMES} names that
- * come from outside of the agent.
+ * The metrics of one interval, by name. At most {@value #MAX_EXTERNAL_NAMES} names can come from
+ * outside the agent, such as the names of user events.
  */
 final class Interval {
   static final int MAX_EXTERNAL_NAMES = 64;
 
-  private final long startMillis;
-  private final Map<String, Aggregate> gauges = new HashMap<>();
-  private final Map<String, Aggregate> counters = new HashMap<>();
-  private final Map<String, Aggregate> samples = new HashMap<>();
+  final long startMillis;
+  final Map<String, Aggregate> gauges = new HashMap<>();
+  final Map<String, Aggregate> counters = new HashMap<>();
+  final Map<String, Aggregate> samples = new HashMap<>();
   private int externalNames;
 
   Interval(long startMillis) {
     this.startMillis = startMillis;
   }
 
-  long startMillis() {
-    return startMillis;
-  }
-
-  void count(String name, long by, long nowMillis) {
-    add(counters, name, by, nowMillis);
-  }
-
-  void sample(String name, double value, long nowMillis) {
-    add(samples, name, value, nowMillis);
-  }
-
-  void gauge(String name, double value, long nowMillis) {
-    add(gauges, name, value, nowMillis);
-  }
-
-  void countExternal(String name, long nowMillis) {
-    if (hasRoomFor(counters, name)) {
-      add(counters, name, 1, nowMillis);
-    }
-  }
-
-  void sampleExternal(String name, double value, long nowMillis) {
-    if (hasRoomFor(samples, name)) {
-      add(samples, name, value, nowMillis);
-    }
-  }
-
-  private boolean hasRoomFor(Map<String, Aggregate> kind, String name) {
-    if (kind.containsKey(name)) {
-      return true;
-    }
-    externalNames++;
-    return externalNames <= MAX_EXTERNAL_NAMES;
-  }
-
-  private static void add(Map<String, Aggregate> kind, String name, double value, long nowMillis) {
-    Aggregate aggregate = kind.get(name);
-    if (aggregate == null) {
-      aggregate = new Aggregate();
-      kind.put(name, aggregate);
-    }
-    aggregate.add(value, nowMillis);
-  }
-
-  SortedMap<String, Aggregate> gauges() {
-    return new TreeMap<>(gauges);
-  }
-
-  SortedMap<String, Aggregate> counters() {
-    return new TreeMap<>(counters);
-  }
-
-  SortedMap<String, Aggregate> samples() {
-    return new TreeMap<>(samples);
+  /** Whether an external name can be added to these metrics. A new name counts toward the limit. */
+  boolean admits(Map<String, Aggregate> metrics, String name) {
+    return metrics.containsKey(name) || ++externalNames <= MAX_EXTERNAL_NAMES;
   }
 }

@@ -8,8 +8,7 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.function.Function;
+import java.util.TreeMap;
 
 /** Intervals as go-metrics writes them when it is sent SIGUSR1: a line a metric. */
 final class IntervalText {
@@ -36,51 +35,38 @@ final class IntervalText {
   String of(List<Interval> intervals) {
     var text = new StringBuilder();
     for (Interval interval : intervals) {
-      String time = goTime.format(Instant.ofEpochMilli(interval.startMillis()));
-      write(
-          text,
-          "[" + time + "][G] '",
-          names::gauge,
-          interval.gauges(),
-          gauge -> decimal(gauge.last()));
-      write(text, "[" + time + "][C] '", names::plain, interval.counters(), this::textOf);
-      write(text, "[" + time + "][S] '", names::plain, interval.samples(), this::textOf);
+      var time = "[" + goTime.format(Instant.ofEpochMilli(interval.startMillis)) + "]";
+      new TreeMap<>(interval.gauges)
+          .forEach(
+              (name, gauge) ->
+                  text.append(line(time, 'G', names.gauge(name), decimal(gauge.last()))));
+      new TreeMap<>(interval.counters)
+          .forEach(
+              (name, values) -> text.append(line(time, 'C', names.plain(name), textOf(values))));
+      new TreeMap<>(interval.samples)
+          .forEach(
+              (name, values) -> text.append(line(time, 'S', names.plain(name), textOf(values))));
     }
     return text.toString();
   }
 
-  private static void write(
-      StringBuilder text,
-      String start,
-      Function<String, String> name,
-      Map<String, Aggregate> metrics,
-      Function<Aggregate, String> value) {
-    metrics.forEach(
-        (metric, aggregate) ->
-            text.append(start)
-                .append(MetricNames.onOneLine(name.apply(metric)))
-                .append("': ")
-                .append(value.apply(aggregate))
-                .append('\n'));
+  private static String line(String time, char kind, String name, String value) {
+    return "%s[%c] '%s': %s\n".formatted(time, kind, MetricNames.onOneLine(name), value);
   }
 
-  private String textOf(Aggregate aggregate) {
-    var text = new StringBuilder("Count: ").append(aggregate.count());
-    double deviation = aggregate.standardDeviation();
-    if (deviation > 0) {
-      text.append(" Min: ").append(decimal(aggregate.min()));
-      text.append(" Mean: ").append(decimal(aggregate.mean()));
-      text.append(" Max: ").append(decimal(aggregate.max()));
-      text.append(" Stddev: ").append(decimal(deviation));
+  private String textOf(Aggregate values) {
+    var text = new StringBuilder("Count: ").append(values.getCount());
+    if (values.standardDeviation() > 0) {
+      text.append(" Min: ").append(decimal(values.getMin()));
+      text.append(" Mean: ").append(decimal(values.getAverage()));
+      text.append(" Max: ").append(decimal(values.getMax()));
+      text.append(" Stddev: ").append(decimal(values.standardDeviation()));
     }
-    Instant last = Instant.ofEpochMilli(aggregate.lastMillis());
+    Instant last = Instant.ofEpochMilli(values.lastMillis());
+    text.append(" Sum: ").append(decimal(values.getSum()));
+    text.append(" LastUpdated: ").append(goTime.format(last));
     double sinceStart = Duration.between(start, last).toMillis() / 1e3;
-    return text.append(" Sum: ")
-        .append(decimal(aggregate.sum()))
-        .append(" LastUpdated: ")
-        .append(goTime.format(last))
-        .append(String.format(Locale.ROOT, " m=%+.9f", sinceStart))
-        .toString();
+    return text + String.format(Locale.ROOT, " m=%+.9f", sinceStart);
   }
 
   private static String decimal(double value) {

@@ -6,6 +6,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,40 +31,48 @@ final class RecentIntervals implements Telemetry {
   }
 
   @Override
-  public synchronized void count(String name, long by) {
-    long now = clock.millis();
-    intervalAt(now).count(name, by, now);
+  public void count(String name, long by) {
+    add(interval -> interval.counters, name, by, false);
   }
 
   @Override
-  public synchronized void sample(String name, double value) {
-    long now = clock.millis();
-    intervalAt(now).sample(name, value, now);
+  public void sample(String name, double value) {
+    add(interval -> interval.samples, name, value, false);
   }
 
   @Override
-  public synchronized void gauge(String name, double value) {
-    long now = clock.millis();
-    intervalAt(now).gauge(name, value, now);
+  public void gauge(String name, double value) {
+    add(interval -> interval.gauges, name, value, false);
   }
 
   @Override
-  public synchronized void countNamed(String name, String part) {
-    long now = clock.millis();
-    intervalAt(now).count(name, 1, now);
-    intervalAt(now).countExternal(name + "." + part, now);
+  public void countNamed(String name, String part) {
+    count(name, 1);
+    add(interval -> interval.counters, name + "." + part, 1, true);
   }
 
   @Override
-  public synchronized void sampleNamed(String name, String part, double value) {
+  public void sampleNamed(String name, String part, double value) {
+    add(interval -> interval.samples, name + "." + part, value, true);
+  }
+
+  private synchronized void add(
+      Function<Interval, Map<String, Aggregate>> kind,
+      String name,
+      double value,
+      boolean external) {
     long now = clock.millis();
-    intervalAt(now).sampleExternal(name + "." + part, value, now);
+    Interval interval = intervalAt(now);
+    Map<String, Aggregate> metrics = kind.apply(interval);
+    if (!external || interval.admits(metrics, name)) {
+      metrics.computeIfAbsent(name, _ -> new Aggregate()).add(value, now);
+    }
   }
 
   private Interval intervalAt(long now) {
     Interval newest = intervals.peekLast();
     // Also when the clock was set back: better a number in the wrong interval than one lost.
-    if (newest != null && newest != handedOut && now < newest.startMillis() + LENGTH_MILLIS) {
+    if (newest != null && newest != handedOut && now < newest.startMillis + LENGTH_MILLIS) {
       return newest;
     }
     removeOld(now);
@@ -72,7 +82,7 @@ final class RecentIntervals implements Telemetry {
   }
 
   private void removeOld(long now) {
-    while (!intervals.isEmpty() && intervals.peekFirst().startMillis() <= now - KEPT_MILLIS) {
+    while (!intervals.isEmpty() && intervals.peekFirst().startMillis <= now - KEPT_MILLIS) {
       intervals.removeFirst();
     }
   }
@@ -82,7 +92,7 @@ final class RecentIntervals implements Telemetry {
     long now = clock.millis();
     removeOld(now);
     List<Interval> completed = new ArrayList<>(intervals);
-    completed.removeIf(interval -> now < interval.startMillis() + LENGTH_MILLIS);
+    completed.removeIf(interval -> now < interval.startMillis + LENGTH_MILLIS);
     handedOut = completed.isEmpty() ? null : completed.getLast();
     return completed;
   }

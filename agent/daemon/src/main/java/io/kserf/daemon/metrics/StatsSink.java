@@ -2,11 +2,13 @@ package io.kserf.daemon.metrics;
 
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
-import io.kserf.swim.SocketError;
 import io.kserf.swim.Telemetry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SocketChannel;
@@ -18,7 +20,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends each value to a server: to statsd in packets, to statsite in a stream. Collects lines for
@@ -45,7 +46,7 @@ final class StatsSink implements Telemetry, AutoCloseable {
 
   private final String server;
   private final Dial dial;
-  private final StatsLine format;
+  private final MetricNames names;
   private final Log log;
   private final Duration retryInterval;
   private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(BACKLOG);
@@ -58,47 +59,39 @@ final class StatsSink implements Telemetry, AutoCloseable {
    */
   private int flushes;
 
-  private StatsSink(String server, Dial dial, MetricNames names, Log log, Duration retryInterval) {
+  /** Starts the thread that sends. */
+  StatsSink(String server, Dial dial, MetricNames names, Log log, Duration retryInterval) {
     this.server = server;
     this.dial = dial;
-    this.format = new StatsLine(names);
+    this.names = names;
     this.log = log;
     this.retryInterval = retryInterval;
-    sender = Thread.ofVirtual().name("kserf-" + server).unstarted(this::run);
+    sender = Thread.ofVirtual().name("kserf-" + server).start(this::run);
   }
 
   static StatsSink statsd(Address address, MetricNames names, Log log) {
-    return start("statsd", () -> DatagramChannel.open().connect(address.resolve()), names, log);
+    Dial dial = () -> DatagramChannel.open().connect(address.resolve());
+    return new StatsSink("statsd", dial, names, log, RETRY_INTERVAL);
   }
 
   static StatsSink statsite(Address address, MetricNames names, Log log) {
-    return start("statsite", () -> SocketChannel.open(address.resolve()), names, log);
-  }
-
-  private static StatsSink start(String server, Dial dial, MetricNames names, Log log) {
-    return start(server, dial, names, log, RETRY_INTERVAL);
-  }
-
-  static StatsSink start(
-      String server, Dial dial, MetricNames names, Log log, Duration retryInterval) {
-    var sink = new StatsSink(server, dial, names, log, retryInterval);
-    sink.sender.start();
-    return sink;
+    Dial dial = () -> SocketChannel.open(address.resolve());
+    return new StatsSink("statsite", dial, names, log, RETRY_INTERVAL);
   }
 
   @Override
   public void count(String name, long by) {
-    offer(format.counter(name, by));
+    offer(names.plain(name), by, "c");
   }
 
   @Override
   public void sample(String name, double value) {
-    offer(format.sample(name, value));
+    offer(names.plain(name), value, "ms");
   }
 
   @Override
   public void gauge(String name, double value) {
-    offer(format.gauge(name, value));
+    offer(names.gauge(name), value, "g");
   }
 
   @Override
@@ -112,10 +105,21 @@ final class StatsSink implements Telemetry, AutoCloseable {
     sample(name + "." + part, value);
   }
 
-  private void offer(String line) {
-    if (!lines.offer(line)) {
+  /**
+   * Queues {@code NAME:VALUE|KIND}. Separators in the name are replaced, so it cannot add fields.
+   */
+  private void offer(String name, double value, String kind) {
+    String safeName = MetricNames.onOneLine(name).replace(':', '_').replace('|', '_');
+    if (!lines.offer(safeName + ":" + decimal((float) value) + "|" + kind + "\n")) {
       dropped.incrementAndGet();
     }
+  }
+
+  /** go-metrics sends 32-bit floats with six decimal places. */
+  private static String decimal(float value) {
+    return Float.isFinite(value)
+        ? new BigDecimal(value).setScale(6, RoundingMode.HALF_EVEN).toPlainString()
+        : "0";
   }
 
   /** Values that were dropped and are not logged yet. */
@@ -129,9 +133,11 @@ final class StatsSink implements Telemetry, AutoCloseable {
         try (WritableByteChannel channel = dial.open()) {
           send(channel);
         } catch (UnsupportedAddressTypeException e) {
-          logFailure(new IOException("cannot assign requested address", e)); // Without IPv6.
+          logFailure("cannot assign requested address"); // IPv6 is disabled.
+        } catch (PortUnreachableException e) {
+          logFailure("connection refused");
         } catch (IOException e) {
-          logFailure(e);
+          logFailure(String.valueOf(e.getMessage()));
         }
         dropFor(retryInterval);
       }
@@ -179,30 +185,25 @@ final class StatsSink implements Telemetry, AutoCloseable {
       failureLogged = false;
       log.log(
           Level.WARN,
-          () -> "agent: Metrics go to %s again; %d numbers were dropped".formatted(server, lost));
+          () ->
+              "agent: Sending metrics to %s again; %d values were dropped".formatted(server, lost));
     }
   }
 
-  private void logFailure(IOException e) {
+  private void logFailure(String reason) {
     if (!failureLogged) {
       failureLogged = true;
-      log.log(
-          Level.ERR,
-          () ->
-              "agent: Error sending metrics to %s, which are dropped until it can be reached: %s"
-                  .formatted(server, SocketError.text(e)));
+      String message =
+          "agent: Error sending metrics to %s, dropping them until it is reachable: %s";
+      log.log(Level.ERR, () -> message.formatted(server, reason));
     }
   }
 
   private void dropFor(Duration time) throws InterruptedException {
     long deadline = System.nanoTime() + time.toNanos();
-    @Nullable String line;
-    do {
-      line = lines.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-      if (line != null) {
-        dropped.incrementAndGet();
-      }
-    } while (line != null);
+    while (lines.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS) != null) {
+      dropped.incrementAndGet();
+    }
   }
 
   /** Stops sending. */

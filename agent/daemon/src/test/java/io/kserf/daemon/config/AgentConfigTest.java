@@ -192,7 +192,7 @@ class AgentConfigTest {
         "Invalid log level: LOUD. Valid log levels are: [TRACE DEBUG INFO WARN ERR]",
         "-log-level=loud");
     assertRefused("Unknown profile: mars", "-profile=mars");
-    assertRefused("gossip_extra_bytes -1 must be 0 or more", "-gossip-extra-bytes=-1");
+    assertRefused("gossip_extra_bytes must not be negative", "-gossip-extra-bytes=-1");
     assertRefused(
         "Invalid event script: Event 'nosuch' invoking 'script.sh'",
         "-event-handler=nosuch=script.sh");
@@ -206,7 +206,7 @@ class AgentConfigTest {
   @Test
   void invalidAddressesAreRefusedWithTheirFlag() throws IOException {
     assertRefused(
-        "-rpc-addr '127.0.0.1' is not host:port (IPv6 as [fd00::1]:7373, the port a number from 0 to 65535)",
+        "-rpc-addr '127.0.0.1' is not host:port (write IPv6 as [fd00::1]:7373; the port must be from 0 to 65535)",
         "-rpc-addr=127.0.0.1");
     assertThatThrownBy(() -> read("-http-addr=fd00::1:80"))
         .hasMessageStartingWith("-http-addr 'fd");
@@ -215,7 +215,7 @@ class AgentConfigTest {
         .contains(new Endpoint("10.0.0.1", 1));
     String statsd = file("s.json", "{\"statsd_addr\": \"metrics\"}");
     assertRefused(
-        "statsd_addr 'metrics' is not host:port (IPv6 as [fd00::1]:7373, the port a number from 0 to 65535)",
+        "statsd_addr 'metrics' is not host:port (write IPv6 as [fd00::1]:7373; the port must be from 0 to 65535)",
         "-config-file=" + statsd);
   }
 

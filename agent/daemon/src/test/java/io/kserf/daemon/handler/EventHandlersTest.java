@@ -200,9 +200,10 @@ class EventHandlersTest {
         "sleep 300 & echo $! > '%1$s'; sh -c 'sleep 301 & echo $! >> \"%1$s\"; wait' & wait"
             .formatted(pids);
     var run =
-        ProgramRun.start(
-            List.of("sh", "-c", script),
-            HandlerInput.of(HandlerFixture.user("x", ""), HandlerFixture.SELF));
+        new ProgramRun(
+            new Action.Script(script),
+            HandlerInput.of(HandlerFixture.user("x", ""), HandlerFixture.SELF),
+            (_, _) -> {});
     await().untilAsserted(() -> assertThat(pids).content().hasLineCount(2));
 
     run.kill();

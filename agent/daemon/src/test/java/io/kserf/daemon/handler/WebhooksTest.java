@@ -1,6 +1,7 @@
 package io.kserf.daemon.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -272,13 +273,15 @@ class WebhooksTest {
 
   @Test
   void headersThatTheHttpClientSetsAreRefused() {
-    assertThat(HookHeaders.problem("Authorization", "Bearer x y")).isEmpty();
-    assertThat(HookHeaders.problem("X-Empty", "")).isEmpty();
-    assertThat(HookHeaders.problem("Host", "x")).isEqualTo("the header Host is set by the agent");
-    assertThat(HookHeaders.problem("a b", "x")).isEqualTo("'a b' is no name of a header");
-    assertThat(HookHeaders.problem("X-Token", "s3cret\nX-Other: 1"))
-        .contains("X-Token")
-        .doesNotContain("s3cret");
+    HookHeaders.validate("Authorization", "Bearer x y");
+    HookHeaders.validate("X-Empty", "");
+    assertThatThrownBy(() -> HookHeaders.validate("Host", "x"))
+        .hasMessage("the header Host is set by the agent");
+    assertThatThrownBy(() -> HookHeaders.validate("a b", "x"))
+        .hasMessage("'a b' is not a valid header name");
+    assertThatThrownBy(() -> HookHeaders.validate("X-Token", "s3cret\nX-Other: 1"))
+        .hasMessageContaining("X-Token")
+        .hasMessageNotContaining("s3cret");
   }
 
   @Test

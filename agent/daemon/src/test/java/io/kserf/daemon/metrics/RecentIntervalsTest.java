@@ -118,6 +118,6 @@ class RecentIntervalsTest {
     List<Interval> reported = recent.completed();
     pass(Duration.ofSeconds(-1));
     recent.count("serf.events", 1);
-    assertThat(reported.getFirst().counters().get("serf.events").count()).isEqualTo(1);
+    assertThat(reported.getFirst().counters.get("serf.events").getCount()).isEqualTo(1);
   }
 }

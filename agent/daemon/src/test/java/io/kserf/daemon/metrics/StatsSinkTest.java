@@ -91,7 +91,7 @@ class StatsSinkTest {
   void aBrokenStreamIsOpenedAgainAndLostMetricsAreReported() throws IOException {
     try (var server = new ServerSocket(0, 50, LOOPBACK);
         var sink =
-            StatsSink.start(
+            new StatsSink(
                 "statsite",
                 () -> SocketChannel.open(server.getLocalSocketAddress()),
                 NAMES,
@@ -109,7 +109,7 @@ class StatsSinkTest {
                 return !logged.isEmpty();
               });
       assertThat(logged.getFirst())
-          .startsWith("ERR agent: Error sending metrics to statsite, which are dropped until");
+          .startsWith("ERR agent: Error sending metrics to statsite, dropping them until");
       try (Socket second = server.accept()) {
         await()
             .until(
@@ -118,7 +118,7 @@ class StatsSinkTest {
                   return logged.size() > 1;
                 });
         assertThat(reader(second).readLine()).startsWith("serf-agent.serf.events:");
-        assertThat(logged.get(1)).startsWith("WARN agent: Metrics go to statsite again; ");
+        assertThat(logged.get(1)).startsWith("WARN agent: Sending metrics to statsite again; ");
       }
     }
   }
@@ -140,7 +140,7 @@ class StatsSinkTest {
           }
           throw new IOException("interrupted");
         };
-    try (var sink = StatsSink.start("statsd", hanging, NAMES, log, Duration.ofMillis(50))) {
+    try (var sink = new StatsSink("statsd", hanging, NAMES, log, Duration.ofMillis(50))) {
       for (int i = 0; i < 2 * StatsSink.BACKLOG; i++) {
         sink.count("serf.events", 1);
       }
@@ -171,7 +171,7 @@ class StatsSinkTest {
           attempts.incrementAndGet();
           return new UnreachablePort();
         };
-    try (var sink = StatsSink.start("statsd", dial, NAMES, log, Duration.ofMillis(10))) {
+    try (var sink = new StatsSink("statsd", dial, NAMES, log, Duration.ofMillis(10))) {
       await()
           .pollInterval(Duration.ofMillis(10))
           .until(
