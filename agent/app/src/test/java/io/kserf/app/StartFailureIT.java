@@ -118,7 +118,7 @@ class StartFailureIT {
           "-bind=" + FIRST,
           "-rpc-addr=" + SECOND + ":7373");
       assertLastLine(
-          "==> Error starting RPC listener: listen tcp %s:7373: bind: address already in use (another process has it: stop that one, or give -rpc-addr another port)"
+          "==> Error starting RPC listener: listen tcp %s:7373: bind: address already in use (stop the process that uses the port, or change -rpc-addr)"
               .formatted(FIRST),
           "-bind=" + SECOND,
           "-rpc-addr=" + FIRST + ":7373");
@@ -128,7 +128,7 @@ class StartFailureIT {
         assertThat(second.exit()).isEqualTo(1);
         assertThat(second.lines().getLast())
             .startsWith(
-                "==> Error starting HTTP listener: listen tcp %s:9746: bind: address already in use (another process has it: stop that one, or give -http-addr another port)"
+                "==> Error starting HTTP listener: listen tcp %s:9746: bind: address already in use (stop the process that uses the port, or change -http-addr)"
                     .formatted(FIRST));
         assertThat(second.text()).doesNotContain("Exception");
       }

@@ -70,7 +70,7 @@ final class AotTrainingRun {
     Thread.ofPlatform().daemon().name("kserf-aot-training").start(agent);
     if (!output.agentRuns.await(DEADLINE.toSeconds(), TimeUnit.SECONDS)) {
       throw new IllegalStateException(
-          "the agent does not run after " + DEADLINE.toSeconds() + " s");
+          "the agent has not started after " + DEADLINE.toSeconds() + " s");
     }
     useAgent(http);
     return agent.get(DEADLINE.toSeconds(), TimeUnit.SECONDS);

@@ -136,7 +136,7 @@ final class Daemon {
 
   /** Runs event handlers for a cluster that it does not join, until a signal. */
   private int spectate() throws InterruptedException {
-    consoleLog.heading("Looking into the cluster...");
+    consoleLog.heading("Connecting to the cluster as a spectator...");
     try (AgentMetrics metrics = AgentMetrics.start(config, log);
         var agent = SpectatingAgent.start(config, log, metrics.telemetry(List.of()))) {
       consoleLog.heading("Serf agent running, without being a member!");
@@ -304,7 +304,7 @@ final class Daemon {
     try {
       newConfig = readConfig.get();
     } catch (ConfigException e) {
-      consoleLog.heading(Level.ERR, e.getMessage() + " (the configuration stays as it was)");
+      consoleLog.heading(Level.ERR, e.getMessage() + " (keeping the previous configuration)");
       return;
     }
     config = newConfig;

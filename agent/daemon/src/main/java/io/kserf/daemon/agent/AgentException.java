@@ -28,7 +28,7 @@ public final class AgentException extends RuntimeException {
 
   /** No member of the cluster answers that should be followed. */
   static AgentException spectator(String why) {
-    return new AgentException("Failed to look into the cluster: " + why);
+    return new AgentException("Failed to observe the cluster: " + why);
   }
 
   /** The agent cannot answer multicast DNS queries. */

@@ -25,7 +25,7 @@ public final class AgentArguments {
     List<String> rest = arguments.defineFlags().parse(words);
     if (!rest.isEmpty()) {
       throw new ConfigException(
-          "The agent takes flags only, but got '%s' (a boolean flag's value needs '=', as in -replay=false)"
+          "The agent accepts only flags, but got '%s' (a boolean flag's value needs '=', as in -replay=false)"
               .formatted(rest.getFirst()));
     }
     return arguments;

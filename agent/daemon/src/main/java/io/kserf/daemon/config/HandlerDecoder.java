@@ -106,7 +106,7 @@ final class HandlerDecoder {
   private Action action() {
     List<String> given = ACTION_KEYS.stream().filter(object::containsKey).toList();
     if (given.size() != 1) {
-      throw invalid("give one of 'script', 'exec' and 'http'");
+      throw invalid("set exactly one of 'script', 'exec' and 'http'");
     }
     return switch (given.getFirst()) {
       case "script" -> new Action.Script(requiredText("script"));
@@ -135,14 +135,15 @@ final class HandlerDecoder {
     try {
       uri = new URI(text);
     } catch (URISyntaxException e) {
-      throw invalid("'http' is no URL");
+      throw invalid("'http' is not a valid URL");
     }
     boolean isHttp = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
     if (!isHttp || HttpTarget.host(uri).isEmpty()) {
       throw invalid("'http' must be a URL, such as https://host/hook");
     }
     if (uri.getRawUserInfo() != null) {
-      throw invalid("'http' must not have a user in it: put Authorization into headers_file");
+      throw invalid(
+          "'http' must not contain credentials: put an Authorization header in headers_file");
     }
     if (object.containsKey("ca") && !"https".equals(uri.getScheme())) {
       throw invalid("'ca' is for https only");
@@ -176,7 +177,7 @@ final class HandlerDecoder {
     } catch (IllegalArgumentException e) {
       throw invalid("'timeout': " + e.getMessage());
     }
-    throw invalid("'timeout' must be more than 0");
+    throw invalid("'timeout' must be greater than 0");
   }
 
   private String requiredText(String key) {

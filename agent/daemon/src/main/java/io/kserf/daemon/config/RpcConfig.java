@@ -51,7 +51,7 @@ public record RpcConfig(
                 .flatMap(RpcConfig::portForwardAddress));
     if (config.address.isEmpty() && config.socket.isEmpty()) {
       throw new ConfigException(
-          "-rpc-addr=none leaves no way to ask the agent anything: give -rpc-socket a path");
+          "-rpc-addr=none requires -rpc-socket, or no client could reach the agent");
     }
     if (config.address.isEmpty() && config.tls.isPresent()) {
       notes.add(Note.warning("Warning: '-rpc-tls-cert' has no effect with '-rpc-addr=none'"));
@@ -74,7 +74,7 @@ public record RpcConfig(
     Optional<Path> clientCa = pathOf(settings, Setting.RPC_TLS_CLIENT_CA);
     if (certificate.isEmpty() && (key.isPresent() || clientCa.isPresent())) {
       throw new ConfigException(
-          "%s needs -rpc-tls-cert: without the agent's own certificate there is no TLS"
+          "%s requires -rpc-tls-cert, because TLS needs a server certificate"
               .formatted(key.isPresent() ? Setting.RPC_TLS_KEY : Setting.RPC_TLS_CLIENT_CA));
     }
     return certificate.map(file -> new ServerTls(file, key.orElse(file), clientCa));
@@ -85,8 +85,7 @@ public record RpcConfig(
     try {
       return text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text));
     } catch (InvalidPathException e) {
-      throw new ConfigException(
-          "%s is no path of this system: %s".formatted(setting, e.getReason()));
+      throw new ConfigException("%s is not a valid path: %s".formatted(setting, e.getReason()));
     }
   }
 
@@ -123,7 +122,7 @@ public record RpcConfig(
     }
     notes.add(
         Note.warning(
-            "Warning: RPC on %s takes commands from every client that reaches it: %s"
+            "Warning: RPC on %s accepts commands from any client that can reach it: %s"
                 .formatted(open, advice)));
   }
 

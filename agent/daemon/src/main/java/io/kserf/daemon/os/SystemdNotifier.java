@@ -35,7 +35,7 @@ public final class SystemdNotifier {
         throw new IllegalStateException("error " + -result);
       }
     } catch (Throwable e) {
-      log.log(Level.WARN, () -> "agent: Failed to tell systemd that the agent is ready: " + e);
+      log.log(Level.WARN, () -> "agent: Failed to notify systemd that the agent is ready: " + e);
     }
   }
 }

@@ -22,7 +22,7 @@ final class LogMonitor implements Consumer<LogLine> {
   /** Never blocks. */
   @Override
   public void accept(LogLine line) {
-    if (dropped > 0 && offer("(" + dropped + " lines were dropped: they were not read in time)")) {
+    if (dropped > 0 && offer("(" + dropped + " lines were dropped: the reader was too slow)")) {
       dropped = 0;
     }
     if (!offer(line.text())) {

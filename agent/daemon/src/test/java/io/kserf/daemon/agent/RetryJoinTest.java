@@ -141,6 +141,6 @@ class RetryJoinTest {
         .untilAsserted(
             () -> assertThat(logged).anyMatch(line -> line.contains("agent: Join completed.")));
     assertThat(logged)
-        .anyMatch(line -> line.startsWith("WARN agent: Join failed: internal error: "));
+        .anyMatch(line -> line.startsWith("WARN agent: Join failed: Internal error, please report it: "));
   }
 }

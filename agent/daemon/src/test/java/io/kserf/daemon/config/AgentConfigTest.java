@@ -341,7 +341,7 @@ class AgentConfigTest {
     assertThat(read("-rpc-addr=0.0.0.0:7373").notes())
         .extracting(Note::text)
         .containsExactly(
-            "Warning: RPC on 0.0.0.0:7373 takes commands from every client that reaches it: set rpc_auth in a configuration file, demand certificates with -rpc-tls-client-ca, or give -rpc-addr a loopback address");
+            "Warning: RPC on 0.0.0.0:7373 accepts commands from any client that can reach it: set rpc_auth in a configuration file, require client certificates with -rpc-tls-client-ca, or set -rpc-addr to a loopback address");
     var pod = Map.of("KUBERNETES_SERVICE_HOST", "10.0.0.1");
     assertThatThrownBy(() -> AgentConfig.read(List.of("-rpc-addr=0.0.0.0:7373"), pod))
         .isInstanceOf(ConfigException.class)
@@ -388,10 +388,10 @@ class AgentConfigTest {
   @Test
   void aTlsKeyOrAClientCaNeedsACertificate() {
     assertRefused(
-        "-rpc-tls-key needs -rpc-tls-cert: without the agent's own certificate there is no TLS",
+        "-rpc-tls-key requires -rpc-tls-cert, because TLS needs a server certificate",
         "-rpc-tls-key=k.pem");
     assertRefused(
-        "-rpc-tls-client-ca needs -rpc-tls-cert: without the agent's own certificate there is no TLS",
+        "-rpc-tls-client-ca requires -rpc-tls-cert, because TLS needs a server certificate",
         "-rpc-tls-client-ca=ca.pem");
     assertThat(read("-rpc-tls-cert=c.pem", "-rpc-addr=none", "-rpc-socket=s").notes())
         .extracting(Note::text)
@@ -406,7 +406,7 @@ class AgentConfigTest {
     AgentConfig socketOnly = read("-rpc-addr=none", "-rpc-socket=/run/kserf.sock");
     assertThat(socketOnly.rpc().address()).isEmpty();
     assertRefused(
-        "-rpc-addr=none leaves no way to ask the agent anything: give -rpc-socket a path",
+        "-rpc-addr=none requires -rpc-socket, or no client could reach the agent",
         "-rpc-addr=none");
     // As in Serf, an empty address is the default one.
     assertThat(read("-rpc-addr=").rpc().address()).contains(new Endpoint("127.0.0.1", 7373));
@@ -436,7 +436,7 @@ class AgentConfigTest {
     assertThatThrownBy(() -> read("-protocol=x"))
         .hasMessage("invalid value \"x\" for flag -protocol: parse error");
     assertRefused(
-        "The agent takes flags only, but got 'false' (a boolean flag's value needs '=', as in -replay=false)",
+        "The agent accepts only flags, but got 'false' (a boolean flag's value needs '=', as in -replay=false)",
         "-replay",
         "false");
   }

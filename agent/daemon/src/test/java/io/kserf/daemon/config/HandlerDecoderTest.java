@@ -90,22 +90,22 @@ class HandlerDecoderTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{'exec': ['a'], 'script': 'b'} | give one of 'script', 'exec' and 'http'",
-        "{'on': 'user'} | give one of 'script', 'exec' and 'http'",
-        "{'exec': []} | 'exec' must be a list of texts, the program and its arguments",
-        "{'exec': 'a b'} | 'exec' must be a list of texts, the program and its arguments",
-        "{'exec': ['a', 1]} | 'exec' must be a list of texts, the program and its arguments",
+        "{'exec': ['a'], 'script': 'b'} | set exactly one of 'script', 'exec' and 'http'",
+        "{'on': 'user'} | set exactly one of 'script', 'exec' and 'http'",
+        "{'exec': []} | 'exec' must be a list of strings: the program and its arguments",
+        "{'exec': 'a b'} | 'exec' must be a list of strings: the program and its arguments",
+        "{'exec': ['a', 1]} | 'exec' must be a list of strings: the program and its arguments",
         "{'script': ''} | 'script' must not be empty",
         "{'exec': ['a'], 'ca': '/x'} | 'ca' is for 'http' only",
         "{'exec': ['a'], 'retry': 3, 'foo': 1} | invalid keys: foo, retry",
-        "{'exec': ['a'], 'on': 1} | 'on' must be a text",
+        "{'exec': ['a'], 'on': 1} | 'on' must be a string",
         "{'exec': ['a'], 'timeout': 'x'} | 'timeout': time: invalid duration \"x\"",
-        "{'exec': ['a'], 'timeout': '0s'} | 'timeout' must be more than 0",
+        "{'exec': ['a'], 'timeout': '0s'} | 'timeout' must be greater than 0",
         "{'http': 'ftp://h/'} | 'http' must be a URL, such as https://host/hook",
         "{'http': 'host/hook'} | 'http' must be a URL, such as https://host/hook",
-        "{'http': 'http://a b'} | 'http' is no URL",
+        "{'http': 'http://a b'} | 'http' is not a valid URL",
         "{'http': 'http://h', 'ca': '/x'} | 'ca' is for https only",
-        "{'http': 'http://h', 'headers': ['x']} | 'headers' must be an object of texts",
+        "{'http': 'http://h', 'headers': ['x']} | 'headers' must be an object of strings",
         "{'http': 'http://h', 'headers': {'Host': 'x'}} | the header Host is set by the agent",
       })
   void invalidHandlersAreReportedWithTheirPosition(String handler, String problem) {
@@ -137,9 +137,9 @@ class HandlerDecoderTest {
   @Test
   void aFlagThatIsNoObjectIsRefused() {
     assertThatThrownBy(() -> read("-handler=user=one"))
-        .hasMessageStartingWith("invalid value \"user=one\" for flag -handler: no JSON: line 1");
+        .hasMessageStartingWith("invalid value \"user=one\" for flag -handler: invalid JSON: line 1");
     assertThatThrownBy(() -> read("-handler=[]"))
-        .hasMessage("invalid value \"[]\" for flag -handler: expected an object in JSON");
+        .hasMessage("invalid value \"[]\" for flag -handler: expected a JSON object");
   }
 
   @Test
@@ -147,10 +147,10 @@ class HandlerDecoderTest {
     assertThatThrownBy(() -> AgentConfig.read(List.of("-event-handler=user=one"), POD))
         .isInstanceOf(ConfigException.class)
         .hasMessage(
-            "Event 'user' invoking 'one': scripts are off inside Kubernetes: give -enable-scripts, or use a handler of kind exec or http");
+            "Event 'user' invoking 'one': scripts are disabled in Kubernetes: set -enable-scripts, or use an exec or http handler");
     assertThatThrownBy(
             () -> AgentConfig.read(List.of("-handler=" + json("{'script': 'one'}")), POD))
-        .hasMessageContaining("scripts are off inside Kubernetes");
+        .hasMessageContaining("scripts are disabled in Kubernetes");
     assertThat(AgentConfig.read(List.of("-event-handler=one", "-enable-scripts"), POD).handlers())
         .hasSize(1);
     assertThat(

@@ -188,7 +188,7 @@ class EventHandlersTest {
         .untilAsserted(
             () ->
                 assertThat(handlerFixture.logged)
-                    .anyMatch(line -> line.endsWith("killed after 500ms, its timeout")));
+                    .anyMatch(line -> line.endsWith("timed out after 500ms")));
     assertThat(handlerFixture.answers).isEmpty();
     assertThat(handlerFixture.counted).containsEntry("agent.handler.timeout", 1L);
   }
@@ -232,7 +232,7 @@ class EventHandlersTest {
     assertThat(handlerFixture.logged)
         .containsSubsequence(
             "WARN agent: Script 'sleep 300' slow, execution exceeding 1s",
-            "ERR agent: Error invoking script 'sleep 300': killed after 2s, its timeout");
+            "ERR agent: Error invoking script 'sleep 300': timed out after 2s");
   }
 
   @Test

@@ -201,7 +201,7 @@ class PodHandlersTest {
     assertThat(missing.httpStatus()).isEqualTo(404);
     assertThat(missing.error())
         .isEqualTo("status 404: check that the SerfHandler's spec.http.path accepts POST requests");
-    assertThat(slow.error()).contains("timeout of 200ms", "spec.http.timeout");
+    assertThat(slow.error()).contains("timed out after 200ms", "spec.http.timeout");
     assertThat(fixture.logged).anyMatch(line -> line.contains("pod shop/missing: status 404"));
   }
 

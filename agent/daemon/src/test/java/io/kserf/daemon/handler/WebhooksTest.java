@@ -176,7 +176,7 @@ class WebhooksTest {
     var handlers = handlers(hook("/hook"), TIMEOUT);
     handlers.onEvent(HandlerFixture.user("x", ""));
     handlers.onEvent(HandlerFixture.user("y", ""));
-    awaitFailure("status 500 (timed out after try 4)");
+    awaitFailure("status 500 (gave up after attempt 4)");
     await().until(() -> bodies.size() == Webhooks.MAX_ATTEMPTS + 1);
     assertThat(handlerFixture.counted).containsEntry("agent.handler.failed", 1L);
   }
@@ -205,7 +205,7 @@ class WebhooksTest {
         });
     long start = System.nanoTime();
     handlers(hook("/hook"), TIMEOUT).onEvent(HandlerFixture.user("x", ""));
-    awaitFailure("status 503 (timed out after try 2)");
+    awaitFailure("status 503 (gave up after attempt 2)");
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
   }
 
@@ -225,7 +225,7 @@ class WebhooksTest {
                 HandlerFixture.handler("user:y", hook("/hook"), TIMEOUT)));
     handlers.onEvent(HandlerFixture.user("x", ""));
     handlers.onEvent(HandlerFixture.user("y", ""));
-    awaitFailure("timed out after 2s, its timeout");
+    awaitFailure("timed out after 2s");
     await().until(() -> bodies.stream().anyMatch(body -> body.contains("\"name\":\"y\"")));
     assertThat(handlerFixture.counted).containsEntry("agent.handler.timeout", 1L);
   }
@@ -236,7 +236,7 @@ class WebhooksTest {
         new Action.Webhook(
             URI.create("http://localhost:1/hook"), Map.of(), Optional.empty(), Optional.empty());
     handlers(unreachable, TIMEOUT).onEvent(HandlerFixture.user("x", ""));
-    awaitFailure("the connection was refused (timed out after try 4)");
+    awaitFailure("the connection was refused (gave up after attempt 4)");
   }
 
   @Test
@@ -265,7 +265,7 @@ class WebhooksTest {
     awaitFailure("/hook?...': status 401");
     Files.writeString(file, "s3cret");
     handlers.onEvent(HandlerFixture.user("x", ""));
-    awaitFailure("line 1: it is not of the form 'Name: value'");
+    awaitFailure("line 1: expected 'Name: value'");
     assertThat(handlerFixture.logged)
         .noneMatch(line -> line.contains("s3cret") || line.contains("n3w"));
     assertThat(handlers.all().getFirst().toString()).doesNotContain("s3cret");
@@ -291,7 +291,7 @@ class WebhooksTest {
             new Action.Webhook(uri("/hook"), Map.of(), Optional.of(missing), Optional.empty()),
             TIMEOUT)
         .onEvent(HandlerFixture.user("x", ""));
-    awaitFailure("there is no headers_file " + missing);
+    awaitFailure("headers_file " + missing + " does not exist");
     handlers(
             new Action.Webhook(uri("/hook"), Map.of(), Optional.empty(), Optional.of(missing)),
             TIMEOUT)

@@ -179,7 +179,7 @@ class SerfHandlerIT {
                 node,
                 "reload",
                 500,
-                "status 500 (timed out after try 4): see the log of the pod"));
+                "status 500 (gave up after attempt 4): see the pod's log"));
     assertThat(message(shop.awaitHandler("HandlerFailed")))
         .startsWith("1 of 3 pods are affected, such as broken: status 500");
     await().atMost(SOON).until(() -> !shop.namespace.eventNotes("HandlerFailed").isEmpty());
