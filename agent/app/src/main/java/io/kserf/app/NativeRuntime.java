@@ -2,18 +2,17 @@ package io.kserf.app;
 
 import org.graalvm.nativeimage.VMRuntime;
 
-/** What a native executable must do before all else. A JVM cannot load this class. */
+/** Initializes a native executable at startup. A JVM cannot load this class. */
 final class NativeRuntime {
   private NativeRuntime() {}
 
   static void initialize() {
-    // GraalVM leaves this to an executable that takes no options of its own. Without it SIGPIPE
-    // ends the process, SIGQUIT prints no threads, and SIGTERM runs no shutdown hooks.
+    // GraalVM skips this call if the executable does not parse runtime options. Without it, SIGPIPE
+    // kills the process, SIGQUIT prints no thread dump, and SIGTERM runs no shutdown hooks.
     VMRuntime.initialize();
 
-    // By default virtual threads wait for sockets through pollers that are virtual threads, too. In
-    // a native executable these can miss an event that comes while they start, and never wake up:
-    // the agent would not answer RPC.
+    // By default, the socket pollers are virtual threads. In a native executable they can miss an
+    // event while starting and never wake up, so the agent would not respond to RPC.
     System.setProperty("jdk.pollerMode", "SYSTEM_THREADS");
     System.setProperty("jdk.readPollers", "1");
   }

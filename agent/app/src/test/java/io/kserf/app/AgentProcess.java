@@ -18,8 +18,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code bin/kserf}, or the program that the property {@code kserf.binary} names, as a process of
- * its own, and what it writes.
+ * Runs {@code bin/kserf}, or the program in the property {@code kserf.binary}, as a separate
+ * process and captures its output.
  */
 final class AgentProcess implements AutoCloseable {
   private static final Path LAUNCHER =
@@ -41,7 +41,7 @@ final class AgentProcess implements AutoCloseable {
     return kserf(directory, Map.of(), words);
   }
 
-  /** The same, with additional environment variables. */
+  /** Runs {@code kserf} with additional environment variables. */
   static AgentProcess kserf(Path directory, Map<String, String> environment, List<String> words)
       throws IOException {
     var command = new ArrayList<String>();

@@ -61,7 +61,7 @@ class ClusterIT {
             .atMost(Duration.ofMinutes(2))
             .untilAsserted(() -> assertThat(output).hasContent("build 42\n"));
       }
-      // Asks again if a handler has not answered before the end of the query.
+      // Repeats the query if a handler did not respond before its timeout.
       await()
           .pollDelay(Duration.ZERO)
           .atMost(Duration.ofMinutes(2))

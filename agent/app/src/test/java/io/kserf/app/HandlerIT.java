@@ -64,7 +64,7 @@ class HandlerIT {
     return CliRunner.outputOf(all);
   }
 
-  /** Asks again if the handler has not answered before the end of the query. */
+  /** Repeats the query if the handler did not respond before its timeout. */
   private static void awaitAnswer(String answer) {
     await()
         .pollDelay(Duration.ZERO)

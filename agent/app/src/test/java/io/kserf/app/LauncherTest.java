@@ -158,26 +158,26 @@ class LauncherTest {
   }
 
   @Test
-  void eachKindOfStartUsesItsOwnRecording() throws Exception {
-    for (String recording : List.of("agent", "agent-http", "command")) {
-      record(recording);
+  void eachKindOfStartUsesItsOwnAotCache() throws Exception {
+    for (String aotCache : List.of("agent", "agent-http", "command")) {
+      record(aotCache);
     }
-    assertThat(recording("members")).isEqualTo("command");
-    assertThat(recording("agent", "-h")).isEqualTo("command");
-    assertThat(recording("agent", "-node=x")).isEqualTo("agent");
-    assertThat(recording("agent", "-http-addr=127.0.0.1:0")).isEqualTo("agent-http");
-    assertThat(recording("agent", "-http-addr", "127.0.0.1:0")).isEqualTo("agent-http");
+    assertThat(aotCache("members")).isEqualTo("command");
+    assertThat(aotCache("agent", "-h")).isEqualTo("command");
+    assertThat(aotCache("agent", "-node=x")).isEqualTo("agent");
+    assertThat(aotCache("agent", "-http-addr=127.0.0.1:0")).isEqualTo("agent-http");
+    assertThat(aotCache("agent", "-http-addr", "127.0.0.1:0")).isEqualTo("agent-http");
     Path config = folder.resolve("agent.json");
     Files.writeString(config, "{\"http_addr\": \"127.0.0.1:0\"}");
-    assertThat(recording("agent", "-config-file=" + config)).isEqualTo("agent-http");
-    assertThat(recording("agent", "-config-dir", folder.toString())).isEqualTo("agent-http");
+    assertThat(aotCache("agent", "-config-file=" + config)).isEqualTo("agent-http");
+    assertThat(aotCache("agent", "-config-dir", folder.toString())).isEqualTo("agent-http");
     Files.writeString(config, "{}");
-    assertThat(recording("agent", "-config-file=" + config)).isEqualTo("agent");
+    assertThat(aotCache("agent", "-config-file=" + config)).isEqualTo("agent");
   }
 
-  /** Creates a recording as kserf-aot does. */
-  private void record(String recording) throws Exception {
-    Path file = Path.of(environment.get("KSERF_APP")).resolve(recording + ".aot");
+  /** Creates an AOT cache as kserf-aot does. */
+  private void record(String aotCache) throws Exception {
+    Path file = Path.of(environment.get("KSERF_APP")).resolve(aotCache + ".aot");
     environment.put("KSERF_AOT_TRAINING", file.toString());
     run(LAUNCHER, "members");
     environment.remove("KSERF_AOT_TRAINING");
@@ -190,42 +190,42 @@ class LauncherTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"app/kserf-app-1.jar", "lib/main/io.kserf.kserf-swim-1.jar"})
-  void aRecordingIsNotUsedOnceAnyLibraryWasReplaced(String replaced) throws Exception {
+  void anAotCacheIsNotUsedOnceAnyLibraryWasReplaced(String replaced) throws Exception {
     record("command");
     Path jar = Path.of(environment.get("KSERF_APP")).resolve(replaced);
     FileTime before = Files.getLastModifiedTime(jar);
 
     Files.writeString(jar, "of another size");
     Files.setLastModifiedTime(jar, before);
-    assertThat(recording("members")).isEmpty();
+    assertThat(aotCache("members")).isEmpty();
 
     Files.writeString(jar, "");
     Files.setLastModifiedTime(jar, before);
-    assertThat(recording("members")).isEqualTo("command");
+    assertThat(aotCache("members")).isEqualTo("command");
 
     Files.setLastModifiedTime(jar, FileTime.from(before.toInstant().minusSeconds(2)));
-    assertThat(recording("members")).isEmpty();
+    assertThat(aotCache("members")).isEmpty();
   }
 
   @Test
-  void aRecordingIsNotUsedWithAnotherJava() throws Exception {
+  void anAotCacheIsNotUsedWithAnotherJava() throws Exception {
     record("command");
     Path release = Path.of(environment.get("JAVA_HOME")).resolve("release");
     Files.writeString(release, "JAVA_VERSION=\"25.0.4\"\n");
-    assertThat(recording("members")).isEmpty();
+    assertThat(aotCache("members")).isEmpty();
   }
 
   @Test
-  void aRecordingIsNotUsedWithOptionsThatItWasNotMadeFor() throws Exception {
+  void anAotCacheIsNotUsedWithOptionsThatItWasNotMadeFor() throws Exception {
     record("command");
     environment.put("JAVA_TOOL_OPTIONS", "-XX:+UseZGC");
-    assertThat(recording("members")).isEmpty();
+    assertThat(aotCache("members")).isEmpty();
     environment.put("JAVA_TOOL_OPTIONS", "-Xmx1g -XX:+UseG1GC");
-    assertThat(recording("members")).isEqualTo("command");
+    assertThat(aotCache("members")).isEqualTo("command");
   }
 
-  /** The recording that the launcher passes to the JVM, or an empty string. */
-  private String recording(String... words) throws Exception {
+  /** The name of the AOT cache that the launcher passes to the JVM, or an empty string. */
+  private String aotCache(String... words) throws Exception {
     String option = "-XX:AOTCache=" + folder + "/my app/";
     return run(LAUNCHER, words).out.stream()
         .filter(word -> word.startsWith(option))
@@ -248,7 +248,7 @@ class LauncherTest {
   @ValueSource(
       strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "KSERF_JAVA_OPTS", "_JAVA_OPTIONS"})
   void optionsOfTheUserReplaceOurs(String variable) throws Exception {
-    // With line ends, as from a block of YAML.
+    // The options contain newlines, as in a YAML block.
     environment.put(variable, "-Xms1g -XX:-UseCompactObjectHeaders\n-Xss1m\n-XX:+UseG1GC\n");
     for (String command : List.of("agent", "members")) {
       assertThat(run(LAUNCHER, command).out)
@@ -329,7 +329,7 @@ class LauncherTest {
   }
 
   private static List<String> lines(String out) {
-    String[] lines = out.split("\n", -1); // the text after the last line end is no line
+    String[] lines = out.split("\n", -1); // The last element is the text after the final newline.
     return List.of(lines).subList(0, lines.length - 1);
   }
 

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The built application starts from what {@code agent/bin/kserf-aot} has recorded. The JVM silently
- * ignores a recording that does not fit, so this test configures it to fail instead.
+ * The built application starts from the AOT caches of {@code agent/bin/kserf-aot}. The JVM silently
+ * ignores an incompatible cache, so this test configures it to fail instead.
  */
 @DisabledOnOs(OS.WINDOWS)
 @DisabledIfSystemProperty(named = "kserf.aot.skip", matches = "true")
@@ -45,7 +45,7 @@ class RecordedStartIT {
     return line.contains(" " + type + " ") && line.endsWith("source: shared objects file");
   }
 
-  private void assertAnAgentLoadsFromItsRecording(String type, String... words) throws Exception {
+  private void assertAnAgentLoadsFromItsAotCache(String type, String... words) throws Exception {
     Path classes = folder.resolve("classes");
     Process agent = start(classes, words);
     try {
@@ -63,8 +63,8 @@ class RecordedStartIT {
   }
 
   @Test
-  void anAgentStartsFromItsRecording() throws Exception {
-    assertAnAgentLoadsFromItsRecording(
+  void anAgentStartsFromItsAotCache() throws Exception {
+    assertAnAgentLoadsFromItsAotCache(
         "io.kserf.daemon.rpc.RpcServer",
         "agent",
         "-bind=127.0.0.1:0",
@@ -73,8 +73,8 @@ class RecordedStartIT {
   }
 
   @Test
-  void anAgentWithHealthAndMetricsStartsFromItsOwnRecording() throws Exception {
-    assertAnAgentLoadsFromItsRecording(
+  void anAgentWithHealthAndMetricsStartsFromItsOwnAotCache() throws Exception {
+    assertAnAgentLoadsFromItsAotCache(
         "io.kserf.daemon.http.ClusterMetrics",
         "agent",
         "-bind=127.0.0.1:0",
@@ -84,7 +84,7 @@ class RecordedStartIT {
   }
 
   @Test
-  void aCommandStartsFromItsRecording() throws Exception {
+  void aCommandStartsFromItsAotCache() throws Exception {
     Path classes = folder.resolve("classes");
     Process command = start(classes, "version");
     assertThat(command.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS)).isTrue();

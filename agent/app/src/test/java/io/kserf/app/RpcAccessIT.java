@@ -87,8 +87,7 @@ class RpcAccessIT {
       agent.awaitLine("Accepted client: 127.0.0.1:").awaitLine("(CN=test)");
       assertThat(members(1, address, trust)).contains("requires a client certificate");
       agent.awaitLine("it presents no certificate, but rpc_tls_client_ca requires one");
-      // At most one refusal a second is logged: the first of these may follow the one above too
-      // soon.
+      // At most one rejection per second is logged, so the first of these may be suppressed.
       await()
           .untilAsserted(
               () -> {

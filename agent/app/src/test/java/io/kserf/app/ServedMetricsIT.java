@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a running agent serves at /metrics. */
+/** Checks the metrics that a running agent serves at /metrics. */
 class ServedMetricsIT {
   private static final String IP = Loopback.address(71);
   private static final String OTHER = Loopback.address(72);

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * On signals an agent prints and returns the same as HashiCorp's recorded agent, except for times.
+ * On a signal, the agent's output and exit code match those recorded from HashiCorp's agent, except
+ * for timestamps.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class SignalIT {

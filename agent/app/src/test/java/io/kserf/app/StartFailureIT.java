@@ -56,7 +56,7 @@ class StartFailureIT {
     }
   }
 
-  /** Replaces the addresses and the folder of the recording by those of this test. */
+  /** Replaces the recorded addresses and directory with those of this test. */
   private String here(String text) {
     return text.replace("127.0.51.1", Loopback.address(41))
         .replace("127.0.51.77", UNUSED_ADDRESS)
@@ -65,7 +65,7 @@ class StartFailureIT {
 
   private record Ended(int exit, String text, String errors) {}
 
-  /** Runs an agent that ends by itself. It takes over the signals of this JVM. */
+  /** Runs an agent that exits by itself. The agent takes over this JVM's signal handlers. */
   private static Ended run(List<String> words) {
     var out = new ByteArrayOutputStream();
     var err = new ByteArrayOutputStream();

@@ -23,8 +23,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs an agent for a few seconds while the JVM records an AOT cache, which makes later starts
- * faster. {@code agent/bin/kserf-aot} runs it. All sockets are on loopback, at free ports.
+ * Runs an agent briefly while the JVM builds an AOT cache for {@code agent/bin/kserf-aot}. All
+ * sockets use free loopback ports.
  */
 final class AotTrainingRun {
   private static final String HOST = "127.0.0.1:";
@@ -61,7 +61,7 @@ final class AotTrainingRun {
   }
 
   private int runAgent(boolean http) throws Exception {
-    // Records the search for an address, too: the agents here have configured ones.
+    // Loads the classes for address detection, which this agent would otherwise skip.
     if (HostInterface.all().isEmpty()) {
       throw new IllegalStateException("this host has no network interface");
     }
@@ -76,7 +76,7 @@ final class AotTrainingRun {
     return agent.get(DEADLINE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Prints to standard output, and detects the line that the agent runs. */
+  /** Prints to standard output, and detects the line that reports a running agent. */
   private static final class Output extends PrintStream {
     private final CountDownLatch agentRuns = new CountDownLatch(1);
 
@@ -126,7 +126,7 @@ final class AotTrainingRun {
     }
   }
 
-  /** Does not use the RPC client, whose classes an agent does not need in its cache. */
+  /** Avoids the RPC client, so that its classes stay out of the agent's AOT cache. */
   private void sendRpc(RpcRequest... requests) throws IOException {
     try (var socket = new Socket(InetAddress.getLoopbackAddress(), rpcPort)) {
       for (int i = 0; i < requests.length; i++) {

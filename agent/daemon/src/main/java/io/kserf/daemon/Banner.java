@@ -12,7 +12,9 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The summary that the agent prints when it runs, in Serf's layout, because scripts read it. */
+/**
+ * The summary that the agent prints at startup. It keeps Serf's layout, because scripts parse it.
+ */
 final class Banner {
 
   private Banner() {}

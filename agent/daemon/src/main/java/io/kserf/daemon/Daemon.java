@@ -10,7 +10,6 @@ import io.kserf.daemon.config.Setting;
 import io.kserf.daemon.http.HttpPort;
 import io.kserf.daemon.http.MeterTelemetry;
 import io.kserf.daemon.log.ConsoleLog;
-import io.kserf.daemon.log.Facility;
 import io.kserf.daemon.log.LogLine;
 import io.kserf.daemon.log.LogWriter;
 import io.kserf.daemon.log.SyslogWriter;
@@ -33,8 +32,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one agent process, with Serf's order of steps and its exit codes: start, join, then wait for
- * a signal or until the member stops.
+ * The life cycle of an agent, with Serf's sequence and exit codes: start, join, and then run until
+ * a signal arrives or the member stops.
  */
 final class Daemon {
   private static final int SUCCESS = 0;
@@ -43,10 +42,7 @@ final class Daemon {
   /** How long a leave may take after a signal. */
   private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
 
-  /**
-   * The timeout is counted in steps: if the host stands still for seconds, the leave loses only one
-   * step.
-   */
+  /** The timeout is counted in steps, so that a paused host loses only one step of it. */
   private static final Duration LEAVE_TIMEOUT_STEP = Duration.ofMillis(100);
 
   private final Supplier<AgentConfig> readConfig;
@@ -56,7 +52,7 @@ final class Daemon {
   private AgentConfig config;
   private LogWriter.Registration logRegistration;
 
-  /** Set when the agent stops without waiting for its leave, whose later errors are not logged. */
+  /** Set when the agent stops waiting for its leave. Later errors from the leave are not logged. */
   private volatile boolean stoppedWaitingForLeave;
 
   /** The syslog output, if it is enabled and open. */
@@ -64,7 +60,7 @@ final class Daemon {
 
   /**
    * @param readConfig reads the configuration again for a reload
-   * @param signals the queue of signals, which may hold some from before the start
+   * @param signals the signal queue, which may already contain signals received during startup
    */
   Daemon(
       AgentConfig config,
@@ -119,7 +115,7 @@ final class Daemon {
     consoleLog.heading("Starting Serf agent...");
     try (Agent agent = Agent.start(config, log, telemetry);
         Discovery _ = startDiscovery(agent)) {
-      agent.serf().stopped().thenRun(() -> signals.add(new LifecycleSignal.Stopped()));
+      agent.serf().stopped().whenComplete((_, _) -> signals.add(new LifecycleSignal.Stopped()));
       consoleLog.heading("Starting Serf agent RPC...");
       try (RpcServer rpc =
           RpcServer.start(
@@ -134,7 +130,7 @@ final class Daemon {
     }
   }
 
-  /** Runs event handlers for a cluster that it does not join, until a signal. */
+  /** Runs event handlers for a cluster without joining it, until a signal stops the agent. */
   private int spectate() throws InterruptedException {
     consoleLog.heading("Connecting to the cluster as a spectator...");
     try (AgentMetrics metrics = AgentMetrics.start(config, log);
@@ -162,8 +158,8 @@ final class Daemon {
   }
 
   /**
-   * Joins the initial members. If this fails, the agent exits. Runs in the background, so that
-   * signals are handled meanwhile.
+   * Joins the seeds in the background, so that signals are still handled. If the join fails, the
+   * agent exits.
    */
   private void join(Agent agent) {
     List<String> seeds = config.get(Setting.START_JOIN);
@@ -175,15 +171,12 @@ final class Daemon {
   private static LifecycleSignal join(Agent agent, List<String> seeds, boolean replay) {
     try {
       return new LifecycleSignal.Joined(agent.joinSeeds(seeds, replay));
-    } catch (RuntimeException | Error e) { // The agent waits for an outcome.
+    } catch (RuntimeException | Error e) { // The main loop must always get a result.
       return new LifecycleSignal.NotJoined(Agent.reasonOf(e));
     }
   }
 
-  /**
-   * Shows the log and starts the retries of further joins, after the initial join, if one is
-   * configured.
-   */
+  /** Starts streaming the log, starts {@code -retry-join}, and reports readiness to systemd. */
   private void afterInitialJoin(Agent agent) {
     consoleLog.emptyLine();
     consoleLog.heading("Log data will now stream in as it occurs:");
@@ -234,7 +227,7 @@ final class Daemon {
     }
   }
 
-  /** Writes the metrics to standard error, on a thread of its own because that may block. */
+  /** Writes the metrics to standard error from a separate thread, because the write can block. */
   private static void printMetrics(AgentMetrics metrics) {
     Thread.ofPlatform()
         .daemon()
@@ -258,7 +251,7 @@ final class Daemon {
     return left ? SUCCESS : FAILED;
   }
 
-  /** Waits until the member has left, or another signal arrives, or it takes too long. */
+  /** Waits until the member has left. Returns false after another signal or the timeout. */
   private boolean hasLeftInTime() throws InterruptedException {
     long stepsLeft = LEAVE_TIMEOUT.dividedBy(LEAVE_TIMEOUT_STEP);
     while (stepsLeft > 0) {
@@ -280,7 +273,7 @@ final class Daemon {
     return false;
   }
 
-  /** Fails if a client has already ordered the leave: the RPC server then adds {@code Left}. */
+  /** Fails if a client has already requested the leave. The RPC server then queues {@code Left}. */
   private void leave(Agent agent) {
     try {
       agent.leave();
@@ -293,9 +286,8 @@ final class Daemon {
   }
 
   /**
-   * Applies what SIGHUP changes: the log level, event handlers, and whether SIGINT and SIGTERM
-   * leave the cluster; also the tags, unless there is a tags file. An invalid configuration changes
-   * nothing. The caller also reloads the RPC server's TLS certificates.
+   * Reloads the log level, the event handlers, whether SIGINT and SIGTERM leave the cluster, and
+   * the tags unless there is a tags file. An invalid configuration changes nothing.
    */
   private void reload(Consumer<AgentConfig> agent) {
     consoleLog.heading("Caught signal: " + UnixSignal.SIGHUP);

@@ -1,26 +1,27 @@
 package io.kserf.daemon;
 
-
 /** A signal or event that {@link Daemon} handles. */
 sealed interface LifecycleSignal {
   record Caught(UnixSignal signal) implements LifecycleSignal {}
 
   /**
-   * A seed of {@code -join} has answered.
+   * At least one {@code -join} seed has responded.
    *
-   * @param contacted how many seeds have answered
+   * @param contacted the number of seeds that responded
    */
   record Joined(int contacted) implements LifecycleSignal {}
 
-  /** No seed of {@code -join} has answered. */
+  /** None of the {@code -join} seeds responded. */
   record NotJoined(String why) implements LifecycleSignal {}
 
-  /** The agent has left the cluster, and the client that ordered it, if any, has its answer. */
+  /**
+   * The agent has left the cluster. If a client requested the leave, it has received its response.
+   */
   record Left() implements LifecycleSignal {}
 
   /** The member has stopped by itself. */
   record Stopped() implements LifecycleSignal {}
 
-  /** No seed has answered, and no retry is left. */
+  /** {@code -retry-join} has used all of its retries. */
   record RetriesExhausted() implements LifecycleSignal {}
 }

@@ -4,8 +4,8 @@ import io.kserf.daemon.os.Signals;
 import java.util.function.Consumer;
 
 /**
- * The signals that an agent handles. By default the JVM would exit at once with a code above 128:
- * the agent could not leave the cluster, and the exit code would be wrong.
+ * The signals that the agent handles. By default, the JVM would exit immediately with a code above
+ * 128 and without leaving the cluster.
  */
 enum UnixSignal {
   SIGINT("INT", "interrupt"),
@@ -22,7 +22,7 @@ enum UnixSignal {
   }
 
   /**
-   * @param caught receives each signal, on a thread of the JVM; must not block
+   * @param caught receives each signal on a new thread
    */
   static void forwardTo(Consumer<UnixSignal> caught) {
     for (UnixSignal signal : values()) {
@@ -34,7 +34,7 @@ enum UnixSignal {
     return this == SIGINT || this == SIGTERM;
   }
 
-  /** Go's text for it, which Serf prints. */
+  /** Go's description of the signal, which Serf prints. */
   @Override
   public String toString() {
     return text;

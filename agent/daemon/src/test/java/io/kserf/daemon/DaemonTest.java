@@ -74,7 +74,7 @@ class DaemonTest {
     }
   }
 
-  /** Both signals are queued before the leave can end. */
+  /** Both signals are queued before the leave can finish. */
   @Test
   void aSecondSignalEndsALeaveAndReturnsOne() throws InterruptedException {
     signals.add(new LifecycleSignal.Caught(UnixSignal.SIGINT));

@@ -11,9 +11,9 @@ public final class ProgramFile {
   private ProgramFile() {}
 
   /**
-   * Writes a script that can be run at once. A process of its own writes it: if this one did, a
-   * process that another test starts meanwhile would hold the file open for a moment, and the
-   * kernel refuses to run a file that is open for writing.
+   * Writes a script that can be run immediately. A separate process writes it: otherwise a process
+   * forked by another test could briefly hold the file open, and the kernel refuses to execute a
+   * file that is open for writing.
    */
   public static Path write(Path file, String text) throws IOException {
     Process writer =

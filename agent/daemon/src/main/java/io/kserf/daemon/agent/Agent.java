@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A member with the additions of Serf's agent: event handlers, a tags file, and a log of all
- * requests. May be called from any thread; the methods that block say so.
+ * A cluster member with the additions of Serf's agent: event handlers, a tags file, and request
+ * logging. Thread-safe; methods that block say so.
  */
 public final class Agent implements AutoCloseable {
   private final Serf serf;
@@ -46,9 +46,9 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * Binds, and starts a member that is alone until it joins.
+   * Binds the gossip port and starts a member that has not joined a cluster yet.
    *
-   * @throws AgentException with a line for the user
+   * @throws AgentException if the member cannot start
    */
   public static Agent start(AgentConfig config, Log log, Telemetry telemetry) {
     var setup = new MemberSetup(config, log);
@@ -100,17 +100,17 @@ public final class Agent implements AutoCloseable {
     return podHandlers;
   }
 
-  /** Events as handlers see them, coalesced. */
+  /** The coalesced events, which handlers also receive. */
   public EventFanout events() {
     return events;
   }
 
-  /** Events as they happen. */
+  /** The events without coalescing. */
   public EventFanout rawEvents() {
     return rawEvents;
   }
 
-  /** Blocks. Returns how many of the addresses were contacted; throws if none was. */
+  /** Joins the addresses and returns how many responded. Blocks, and throws if none responded. */
   public int join(Collection<String> addresses, boolean replay) {
     log.log(
         Level.INFO,
@@ -141,7 +141,7 @@ public final class Agent implements AutoCloseable {
         : "Internal error, please report it: " + e;
   }
 
-  /** Blocks until the leave was broadcast and had time to spread. */
+  /** Blocks until the leave has been broadcast and has had time to propagate. */
   public void leave() {
     log.log(Level.INFO, () -> "agent: requesting graceful leave from Serf");
     serf.leave();
@@ -154,7 +154,7 @@ public final class Agent implements AutoCloseable {
     serf.forceLeave(name, prune);
   }
 
-  /** Does not wait, see {@link Serf#userEventAsync}. */
+  /** Sends a user event without blocking; see {@link Serf#userEventAsync}. */
   public CompletableFuture<Long> userEvent(String name, byte[] payload, boolean coalesce) {
     log.log(
         Level.DEBUG,
@@ -173,9 +173,9 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * Sends an event to some members only, see {@link Serf#userEvent(String, byte[], QueryParams)}.
+   * Sends a user event to selected members.
    *
-   * @throws SerfException if it is too large, or its name is one of Serf's own
+   * @throws SerfException if the event is too large or its name is reserved by Serf
    */
   public Query userEvent(String name, byte[] payload, QueryParams target) {
     log.log(
@@ -192,7 +192,7 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * @throws SerfException if the name is one of Serf's own, except for a ping without payload
+   * @throws SerfException if the name is reserved by Serf, except for a ping without a payload
    */
   public Query query(String name, byte[] payload, QueryParams params) {
     log.log(
@@ -219,23 +219,20 @@ public final class Agent implements AutoCloseable {
     replaceTags(tags);
   }
 
-  /** Blocks. Replaces all tags, and the tags file if there is one. */
+  /** Replaces all tags, and rewrites the tags file if there is one. Blocks. */
   private synchronized void replaceTags(Map<String, String> tags) {
     tagsFile.ifPresent(file -> file.write(tags));
     try {
       serf.setTags(tags);
     } catch (SwimException | SerfException e) {
-      // The member keeps its old tags if the new ones are too long, and has the new ones if they
-      // only spread too slowly. The file must have the same ones for the next start.
+      // The member keeps its old tags if the new ones are too long, but has the new tags if only
+      // the broadcast timed out. In both cases the file must match the member.
       tagsFile.ifPresent(file -> file.write(serf.localMember().tags()));
       throw e;
     }
   }
 
-  /**
-   * Blocks. Applies what can change while the agent runs: handlers and tags. With a tags file, the
-   * tags stay as they are.
-   */
+  /** Replaces the handlers and, unless there is a tags file, the tags. Blocks. */
   public void reload(AgentConfig config) {
     handlers.replace(config.handlers());
     if (tagsFile.isEmpty() && !serf.localMember().tags().equals(config.tags())) {
@@ -247,7 +244,7 @@ public final class Agent implements AutoCloseable {
     return joinState;
   }
 
-  /** Whether it has found its cluster at least once; see {@link JoinState}. */
+  /** Whether the agent has found its cluster at least once; see {@link JoinState}. */
   public boolean hasJoined() {
     return joinState.hasJoined(serf);
   }
@@ -256,7 +253,7 @@ public final class Agent implements AutoCloseable {
     return serf.state() == SerfState.ALIVE;
   }
 
-  /** Stops at once; after {@link #leave()} that is a graceful end. */
+  /** Stops the agent immediately. Call {@link #leave()} first for a graceful shutdown. */
   @Override
   public void close() {
     log.log(Level.INFO, () -> "agent: requesting serf shutdown");

@@ -7,7 +7,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The agent cannot start. The message says at which step and why, in Serf's words. */
+/** The agent cannot start. The message names the step and the cause, using Serf's wording. */
 public final class AgentException extends RuntimeException {
 
   private AgentException(String message) {
@@ -26,7 +26,7 @@ public final class AgentException extends RuntimeException {
     return new AgentException("Failed to start the Serf agent: Error creating Serf: " + why);
   }
 
-  /** No member of the cluster answers that should be followed. */
+  /** No member of the cluster to observe responded. */
   static AgentException spectator(String why) {
     return new AgentException("Failed to observe the cluster: " + why);
   }
@@ -37,9 +37,9 @@ public final class AgentException extends RuntimeException {
   }
 
   /**
-   * The agent cannot open a port. The message gives the cause in Go's words.
+   * The agent cannot open a port. The message uses Go's wording for the cause.
    *
-   * @param what what the port serves
+   * @param what the service on the port, such as {@code RPC}
    * @param setting the setting that contains the address
    */
   public static AgentException listener(
@@ -55,7 +55,7 @@ public final class AgentException extends RuntimeException {
         "Error starting %s listener: listen unix %s: %s".formatted(what, socket, why));
   }
 
-  /** A file for TLS on one of the agent's ports cannot be used. */
+  /** A TLS certificate or key file cannot be used. */
   public static AgentException tls(String what, String why) {
     return new AgentException("Error starting %s listener: TLS: %s".formatted(what, why));
   }

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What {@code info} shows, by section and key. */
+/** The output of {@code kserf info}, by section and key. */
 public final class AgentStats {
   private AgentStats() {}
 
@@ -50,7 +50,7 @@ public final class AgentStats {
     runtime.put("arch", System.getProperty("os.arch"));
     runtime.put("version", "java" + Runtime.version());
     runtime.put("max_procs", processors);
-    // The nearest thing to a goroutine that can be counted.
+    // Platform threads are the closest equivalent to goroutines that Java can count.
     runtime.put("goroutines", String.valueOf(ManagementFactory.getThreadMXBean().getThreadCount()));
     runtime.put("cpu_count", processors);
     return runtime;

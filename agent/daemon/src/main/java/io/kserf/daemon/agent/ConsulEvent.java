@@ -6,9 +6,9 @@ import io.kserf.swim.msgpack.StructSchema;
 import java.util.Optional;
 
 /**
- * An event of {@code consul event}, which Consul sends inside a user event of Serf.
+ * An event from {@code consul event}, which Consul wraps in a Serf user event.
  *
- * @param nodeFilter which of Consul's agents handle it, as the other filters; empty for all
+ * @param nodeFilter selects the Consul agents that handle the event; an empty filter matches all
  */
 public record ConsulEvent(
     String id,
@@ -20,12 +20,7 @@ public record ConsulEvent(
   private static final String PREFIX = "consul:event:";
   private static final StructSchema FIELDS = StructSchema.of("ID", "n", "p", "nf", "sf", "tf");
 
-  /**
-   * Empty if the user event is not Consul's.
-   *
-   * @param name of the user event
-   * @param payload of the user event
-   */
+  /** Decodes a user event, or returns empty if it is not a Consul event. */
   public static Optional<ConsulEvent> of(String name, byte[] payload) {
     if (!name.startsWith(PREFIX)) {
       return Optional.empty();

@@ -18,20 +18,20 @@ public final class EventFanout {
   private final List<Consumer<ClusterEvent>> receivers = new CopyOnWriteArrayList<>();
 
   /**
-   * @param kind names the kind of events in the log
+   * @param kind the name of this event stream in the log
    */
   EventFanout(String kind, Log log) {
     this.kind = kind;
     this.log = log;
   }
 
-  /** Ends the delivery. */
+  /** Removes a receiver. */
   public interface Registration {
     void cancel();
   }
 
   public Registration add(Consumer<ClusterEvent> receiver) {
-    // A receiver that was added twice gets every event twice, so each has an identity of its own.
+    // The wrapper gives each registration its own identity, even if a receiver is added twice.
     Consumer<ClusterEvent> entry = receiver::accept;
 
     receivers.add(entry);

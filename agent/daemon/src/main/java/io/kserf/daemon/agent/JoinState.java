@@ -6,18 +6,16 @@ import io.kserf.node.Serf;
 import io.kserf.serf.MemberStatus;
 
 /**
- * Whether an agent has found its cluster. Thread-safe.
+ * Tracks whether an agent has found its cluster. Thread-safe.
  *
- * <p>An agent without seeds is a cluster of its own. An agent with seeds has joined as soon as one
- * of them has answered, even if that is the agent itself: the first agents of a new cluster are
- * each other's seeds, and none of them may wait until the others are ready. An agent that only has
- * members in its snapshot has joined as soon as any other member is alive. The agent does not wait
- * for members found by {@code -discover}: the first agent of a network finds none.
+ * <p>An agent without seeds forms its own cluster. An agent with seeds has joined once any seed
+ * responds, even the agent itself: the first agents of a new cluster are each other's seeds and
+ * must not wait for each other to be ready. An agent that only knows members from its snapshot has
+ * joined once another member is alive. The agent does not wait for {@code -discover}, because the
+ * first agent on a network finds nothing.
  *
- * <p>An agent that has joined once counts as joined for ever. After a partition it may be alone,
- * but its side of the partition has no better one. If it became unready, this would add a second
- * outage to the first one, on every host of that side at once, and would stop a rollout that might
- * repair it.
+ * <p>An agent never goes back to not having joined. Otherwise a partition would make all isolated
+ * agents unready at once, adding a second outage and blocking a rollout that might fix the first.
  */
 public final class JoinState {
   private final boolean hasSeeds;
@@ -29,24 +27,23 @@ public final class JoinState {
         !config.get(Setting.START_JOIN).isEmpty() || !config.get(Setting.RETRY_JOIN).isEmpty();
   }
 
-  /** A seed has answered. */
   void onJoined() {
     firstAttemptDone = true;
     joined = true;
   }
 
-  /** No seed has answered in this attempt. */
   void onJoinFailed() {
     firstAttemptDone = true;
   }
 
-  /** Whether the first attempt to join is over, however it ended. */
+  /** Whether the first join attempt has succeeded or failed. */
   public boolean isFirstAttemptDone() {
     return firstAttemptDone || !hasSeeds;
   }
 
   /**
-   * Whether the agent has found its cluster. Asks the member's event loop until this is true once.
+   * Whether the agent has found its cluster. Queries the member's event loop until the result is
+   * true.
    */
   boolean hasJoined(Serf serf) {
     if (!joined) {

@@ -5,8 +5,8 @@ import io.kserf.daemon.config.Setting;
 import io.kserf.node.SerfConfig;
 import io.kserf.serf.SerfException;
 import io.kserf.serf.keys.KeyText;
-import io.kserf.swim.Log.Level;
 import io.kserf.swim.Log;
+import io.kserf.swim.Log.Level;
 import io.kserf.swim.Pacing;
 import io.kserf.swim.SwimConfig.Profile;
 import io.kserf.swim.Telemetry;
@@ -35,7 +35,7 @@ final class MemberSetup {
   }
 
   /**
-   * @throws AgentException if a file is missing or malformed, or values do not fit together
+   * @throws AgentException if a file is missing or malformed, or settings conflict
    */
   SerfConfig memberConfig(Telemetry telemetry) {
     Map<String, String> tags = tags();
@@ -113,8 +113,8 @@ final class MemberSetup {
   }
 
   /**
-   * The keys of the keyring file; empty if none is configured. It is read here to report errors in
-   * Serf's words. Unless it is read-only, the library reads it again.
+   * Returns the keys in the keyring file, if there is one. The library reads a writable file again;
+   * reading it here produces Serf's error messages.
    */
   private List<byte[]> keyring() {
     String file = config.get(Setting.KEYRING_FILE);
@@ -127,7 +127,7 @@ final class MemberSetup {
     try {
       List<byte[]> keys = JsonFile.readList(Path.of(file)).stream().map(this::decodeKey).toList();
       if (keys.isEmpty() && config.get(Setting.KEYRING_FILE_READ_ONLY)) {
-        // Its owner may leave it empty; a file that the agent itself writes is never empty.
+        // The owner of a read-only file may leave it empty. The agent never writes an empty file.
         logInfo("No keys in %s, gossip is not encrypted", file);
         return keys;
       }

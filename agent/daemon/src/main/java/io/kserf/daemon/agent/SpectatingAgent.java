@@ -17,7 +17,7 @@ import io.kserf.swim.SwimException;
 import io.kserf.swim.Telemetry;
 import io.kserf.swim.msgpack.GoString;
 
-/** Runs event handlers for what happens in a cluster that it does not join. */
+/** Runs event handlers for a cluster without joining it. */
 public final class SpectatingAgent implements AutoCloseable {
   private static final int MAX_LOGGED_NAMES = 10;
 
@@ -32,7 +32,7 @@ public final class SpectatingAgent implements AutoCloseable {
   }
 
   /**
-   * @throws AgentException with a line for the user, if no member answers for instance
+   * @throws AgentException if the agent cannot start, for example because no member responds
    */
   public static SpectatingAgent start(AgentConfig config, Log log, Telemetry telemetry) {
     SerfMember self = self(config);
@@ -57,7 +57,7 @@ public final class SpectatingAgent implements AutoCloseable {
     }
   }
 
-  /** Handlers are told who runs them. */
+  /** The member that handlers see in the {@code SERF_SELF_*} variables. */
   private static SerfMember self(AgentConfig config) {
     String name = config.get(Setting.NODE_NAME);
     return new SerfMember(
@@ -74,7 +74,7 @@ public final class SpectatingAgent implements AutoCloseable {
     handlers.onEvent(event instanceof ClusterEvent.User user ? withoutWrapping(user) : event);
   }
 
-  /** With names, as no other line of the log has them. */
+  /** Includes the member names, because no other log line of a spectator shows them. */
   private static String text(ClusterEvent event) {
     if (event instanceof ClusterEvent.Members(var kind, var members)) {
       return members.size() > MAX_LOGGED_NAMES
@@ -84,7 +84,7 @@ public final class SpectatingAgent implements AutoCloseable {
     return Agent.textOf(event);
   }
 
-  /** Handlers of Consul's events get the payload that the user of Consul has given. */
+  /** Unwraps a Consul event, so that handlers receive the payload that the Consul user sent. */
   private static ClusterEvent withoutWrapping(ClusterEvent.User event) {
     return ConsulEvent.of(event.name(), event.payload())
         .map(
@@ -97,7 +97,7 @@ public final class SpectatingAgent implements AutoCloseable {
         .orElse(event);
   }
 
-  /** Applies what can change while it runs: the handlers. */
+  /** Replaces the handlers, which are the only setting that can be reloaded. */
   public void reload(AgentConfig config) {
     handlers.replace(config.handlers());
   }

@@ -12,10 +12,9 @@ public final class SpectatorSetup {
   private SpectatorSetup() {}
 
   /**
-   * @param encryptKey base64; empty for none
-   * @param keyringFile empty for none
-   * @param label empty for none
-   * @throws SerfException with a line for the user if there is no valid key
+   * Empty strings mean that the key, the keyring file or the label is not set.
+   *
+   * @throws SerfException if a key or the keyring file is invalid
    */
   public static SpectatorConfig config(
       List<String> seeds, String encryptKey, String keyringFile, String label, Log log) {

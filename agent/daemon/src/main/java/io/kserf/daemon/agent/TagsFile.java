@@ -15,9 +15,9 @@ import java.util.TreeMap;
 record TagsFile(Path path) {
 
   /**
-   * The tags of the last run; empty if there was none.
+   * Returns the tags from the previous run, or empty if the file does not exist.
    *
-   * @throws AgentException if the file cannot be used
+   * @throws AgentException if the file cannot be read or decoded
    */
   Optional<Map<String, String>> read() {
     if (!Files.exists(path)) {

@@ -1,4 +1,4 @@
-/** What an agent adds to a member: files, event handlers, joins, and a log of its operations. */
+/** The agent's additions to a member: files, event handlers, join retries, and request logging. */
 @NullMarked
 package io.kserf.daemon.agent;
 

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The flags of {@code agent}: the files to read, and settings that are applied after those of the
- * files.
+ * The flags of {@code kserf agent}: the configuration files to read, and the settings that override
+ * them.
  */
 public final class AgentArguments {
   private final List<Path> files = new ArrayList<>();

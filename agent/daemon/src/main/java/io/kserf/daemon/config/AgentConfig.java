@@ -37,7 +37,10 @@ public record AgentConfig(
     List<Note> notes) {
   private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
-  /** What is easily expected of an agent that only follows a cluster, too. */
+  /**
+   * Settings that users might expect to work with {@code -spectate}, but that apply only to
+   * members.
+   */
   private static final List<Setting<?>> OF_MEMBERS_ONLY =
       List.of(
           Setting.START_JOIN,
@@ -51,9 +54,9 @@ public record AgentConfig(
   /**
    * Reads the command line and the files that it names.
    *
-   * @param words what follows {@code agent}
+   * @param words the arguments after {@code agent}
    * @throws io.kserf.daemon.flags.GoFlags.BadFlagException if an argument is invalid
-   * @throws ConfigException with a message for the user: Serf's where it has one
+   * @throws ConfigException if the configuration is invalid
    */
   public static AgentConfig read(List<String> words, Map<String, String> environment) {
     AgentArguments arguments = AgentArguments.parse(words);
@@ -101,12 +104,11 @@ public record AgentConfig(
         List.copyOf(notes));
   }
 
-  /** The value of one setting. */
   public <T> T get(Setting<T> setting) {
     return settings.get(setting);
   }
 
-  /** An optional address; empty if it is not set. */
+  /** Parses an address setting, or returns empty if it is not set. */
   public Optional<Endpoint> endpoint(Setting<String> setting) {
     return endpoint(setting, settings);
   }

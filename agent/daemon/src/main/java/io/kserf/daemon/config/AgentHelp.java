@@ -3,7 +3,7 @@ package io.kserf.daemon.config;
 import io.kserf.daemon.flags.Help;
 import java.util.List;
 
-/** The help of {@code kserf agent}. */
+/** The help text of {@code kserf agent}. */
 public final class AgentHelp {
   public static final Help HELP =
       new Help(
@@ -78,7 +78,7 @@ public final class AgentHelp {
               "kserf agent -config-dir /etc/serf"),
           "0 after leaving the cluster, 1 if the agent could not start or stopped without leaving");
 
-  /** As it is printed. */
+  /** The help text with a final newline. */
   public static final String TEXT = HELP.text() + "\n";
 
   private AgentHelp() {}

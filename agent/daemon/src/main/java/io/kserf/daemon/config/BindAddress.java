@@ -11,7 +11,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Which address to bind when the user names an interface. */
+/** Chooses the bind address when {@code -iface} is set. */
 final class BindAddress {
   private static final String ANY = "0.0.0.0";
   private static final Pattern ONLY_PORT = Pattern.compile("^:[0-9]+$");
@@ -19,10 +19,10 @@ final class BindAddress {
   private BindAddress() {}
 
   /**
-   * Returns the configured address, or an address of the configured interface: its first one that
-   * is not link-local if the configured address stands for all.
+   * Returns the configured address. If it is the wildcard address and an interface is configured,
+   * returns that interface's first address that is not link-local.
    *
-   * @param notes receives the address that was chosen
+   * @param notes receives a note about the chosen address
    */
   static String of(Settings settings, List<Note> notes) {
     String bind = ONLY_PORT.matcher(settings.get(Setting.BIND)).replaceFirst(ANY + "$0");
@@ -53,7 +53,7 @@ final class BindAddress {
     return bind;
   }
 
-  /** Rejects an interface for discovery that this host does not have. */
+  /** Rejects an mDNS interface that does not exist on this host. */
   static void checkDiscoveryInterface(Settings settings) {
     String name = settings.get(Setting.MDNS_INTERFACE);
     if (!name.isEmpty() && !settings.has(Setting.DISCOVER)) {
@@ -69,7 +69,7 @@ final class BindAddress {
     }
   }
 
-  /** In the order of the kernel, which is Serf's. */
+  /** Returns the addresses in the kernel's order, as Serf does. */
   private static List<Address> addressesOf(String name) {
     List<Cidr> addresses =
         HostInterface.all().stream()

@@ -3,8 +3,8 @@ package io.kserf.daemon.config;
 import java.util.List;
 
 /**
- * The configuration cannot be used. The message is Serf's where Serf has one, and fit to be shown
- * to a user as it is.
+ * The configuration is invalid. The message is meant for users, and matches Serf's where Serf has
+ * one.
  */
 public final class ConfigException extends RuntimeException {
 
@@ -19,7 +19,7 @@ public final class ConfigException extends RuntimeException {
     this.notes = List.copyOf(notes);
   }
 
-  /** The same, with notes for the user. */
+  /** Returns a copy that carries the notes collected before the error. */
   ConfigException withNotes(List<Note> earlier) {
     return new ConfigException(String.valueOf(getMessage()), earlier);
   }

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Serf's JSON configuration files and directories of them. */
+/** Reads Serf's JSON configuration files and directories. */
 final class ConfigFiles {
   private ConfigFiles() {}
 
   /**
-   * Reads and merges in the order given. A directory stands for its {@code *.json} files sorted by
-   * name, without those in subdirectories.
+   * Reads and merges the files in the given order. For a directory, reads its {@code *.json} files
+   * sorted by name and ignores subdirectories.
    */
   static Settings read(List<Path> filesAndDirectories) {
     Settings merged = Settings.NONE;

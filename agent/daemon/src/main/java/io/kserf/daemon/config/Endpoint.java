@@ -9,10 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where to listen, as users write it: {@code host:port}, IPv6 in brackets, no host for all
- * addresses.
+ * An address in the form {@code host:port}, with IPv6 addresses in brackets.
  *
- * @param host without brackets; empty for all addresses
+ * @param host the host without brackets; empty for all addresses
  */
 public record Endpoint(String host, int port) {
   private static final int MAX_PORT = 65_535;
@@ -46,7 +45,7 @@ public record Endpoint(String host, int port) {
     return host.replaceFirst("^\\[(.*)]$", "$1");
   }
 
-  /** The address to bind; resolves a host name. */
+  /** Returns the address to bind, resolving a host name. */
   public InetSocketAddress resolve() throws UnknownHostException {
     return host.isEmpty()
         ? new InetSocketAddress(port)
@@ -54,8 +53,8 @@ public record Endpoint(String host, int port) {
   }
 
   /**
-   * The address to connect to; resolves a host name. The address for all interfaces becomes the
-   * loopback address, as in {@code serf}.
+   * Returns the address to connect to, resolving a host name. As in Serf, the wildcard address
+   * becomes the loopback address.
    */
   public InetSocketAddress resolveToConnect() throws UnknownHostException {
     InetSocketAddress address = resolve();
@@ -66,12 +65,10 @@ public record Endpoint(String host, int port) {
     return new InetSocketAddress(InetAddress.getByName(ipv6 ? "::1" : "127.0.0.1"), port);
   }
 
-  /** Whether it stands for all addresses of this machine. */
   boolean isWildcard() {
     return resolvesTo(InetAddress::isAnyLocalAddress);
   }
 
-  /** Whether only this machine can reach it. */
   boolean isLoopback() {
     return resolvesTo(InetAddress::isLoopbackAddress);
   }

@@ -17,13 +17,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decodes the configured event handlers: Serf's {@code event_handlers}, then the objects of {@code
- * handlers}. Such an object has {@code on}, a filter list (all events without it); one of {@code
- * script}, {@code exec} and {@code http}; and perhaps a {@code timeout}. Errors do not contain its
+ * Decodes the event handlers: first Serf's {@code event_handlers}, then the objects in {@code
+ * handlers}. Each object has exactly one of {@code script}, {@code exec} and {@code http}, and
+ * optionally a filter list in {@code on} and a {@code timeout}. Error messages never contain
  * secrets.
  */
 final class HandlerDecoder {
-  /** A server that hangs must not hold up other handlers for ever. */
+  /**
+   * The default for webhooks, so that a hanging server cannot block other handlers indefinitely.
+   */
   private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Set<String> ACTION_KEYS = Set.of("script", "exec", "http");
@@ -38,7 +40,7 @@ final class HandlerDecoder {
   }
 
   /**
-   * @throws ConfigException with a line that says which handler is invalid, and why
+   * @throws ConfigException if a handler is invalid; the message names the handler
    */
   static List<EventHandler> decode(Settings settings, Map<String, String> environment) {
     Duration timeout = settings.get(Setting.HANDLER_TIMEOUT);

@@ -17,14 +17,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the first JSON value of a text into maps, lists, strings, longs, doubles, booleans and
- * null, without data binding, which would double the time until an agent runs.
+ * Parses the first JSON value in a text into maps, lists, strings, numbers, booleans and null.
+ * Jackson's data binding would double the agent's start time.
  */
 public final class JsonReader {
-  /** Jackson's text for the position where something began. */
+  /** Matches a source position in Jackson's error messages. */
   private static final Pattern POSITION = Pattern.compile("\\[Source: [^;]*; ([^\\]]*)]");
 
-  /** Jackson's text for a word without quotes, which may be a key. */
+  /**
+   * Matches an unquoted word in Jackson's error messages. The word is hidden because it may be a
+   * secret key.
+   */
   private static final Pattern UNQUOTED_WORD = Pattern.compile("^Unrecognized token '[^']*'");
 
   private JsonReader() {}
@@ -39,7 +42,7 @@ public final class JsonReader {
     } catch (JsonProcessingException e) {
       throw e;
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // An array in memory does no I/O.
+      throw new UncheckedIOException(e); // Reading from a byte array cannot fail.
     }
   }
 
@@ -74,7 +77,9 @@ public final class JsonReader {
     }
   }
 
-  /** One line that says what is wrong and where; Go's words if the text ends too early. */
+  /**
+   * Describes a syntax error and its position in one line. Uses Go's wording for truncated input.
+   */
   public static String explain(JsonProcessingException e) {
     if (e instanceof JsonEOFException) {
       return e.getOriginalMessage().equals("EOF") ? "EOF" : "unexpected EOF";

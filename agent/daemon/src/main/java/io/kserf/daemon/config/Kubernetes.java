@@ -4,12 +4,11 @@ import java.util.Map;
 
 /** Detects whether the agent runs in Kubernetes, where some defaults are safer than on a host. */
 public final class Kubernetes {
-  /** Present in every pod. */
+  /** Kubernetes sets this variable in every pod. */
   private static final String POD_VARIABLE = "KUBERNETES_SERVICE_HOST";
 
   private Kubernetes() {}
 
-  /** Whether the process whose environment this is runs in a pod. */
   public static boolean isPod(Map<String, String> environment) {
     return environment.containsKey(POD_VARIABLE);
   }

@@ -8,15 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where RPC is served, and to which clients.
+ * The addresses and access control of the RPC server. Empty values disable a feature.
  *
- * @param address the TCP port; empty for none
- * @param socket the Unix socket; empty for none
- * @param token the token that clients of the TCP port must send; empty for none
- * @param readToken a token for clients that may only read; empty for none
- * @param tls the certificates of the TCP port; empty for plain RPC
- * @param portForwardAddress the loopback address that also serves the TCP port, for {@code kubectl
- *     port-forward}; may be empty
+ * @param address the TCP address
+ * @param socket the Unix socket
+ * @param token the token that TCP clients must send
+ * @param readToken the token for read-only clients
+ * @param tls the certificates of the TCP port
+ * @param portForwardAddress an additional loopback address for {@code kubectl port-forward}
  */
 public record RpcConfig(
     Optional<Endpoint> address,
@@ -25,13 +24,13 @@ public record RpcConfig(
     String readToken,
     Optional<ServerTls> tls,
     Optional<Endpoint> portForwardAddress) {
-  /** The address that means no TCP port. An empty address means the default, as in Serf. */
+  /** The address that disables the TCP port. An empty address selects the default, as in Serf. */
   static final String NO_PORT = "none";
 
   /**
-   * @param notes receives notes for the user
-   * @throws ConfigException if settings contradict each other, or if the port would be open to all
-   *     inside Kubernetes
+   * @param notes receives warnings for the user
+   * @throws ConfigException if settings conflict, or if the port would be unauthenticated in
+   *     Kubernetes
    */
   static RpcConfig of(Settings settings, Map<String, String> environment, List<Note> notes) {
     String text = settings.get(Setting.RPC_ADDR);
@@ -61,7 +60,10 @@ public record RpcConfig(
     return config;
   }
 
-  /** Kubelets forward ports to the loopback address, on which such an agent would not listen. */
+  /**
+   * The kubelet forwards ports to loopback, so an agent bound to another address also listens
+   * there.
+   */
   private static Optional<Endpoint> portForwardAddress(Endpoint address) {
     return address.port() == 0 || address.isLoopback() || address.isWildcard()
         ? Optional.empty()
@@ -126,7 +128,7 @@ public record RpcConfig(
                 .formatted(open, advice)));
   }
 
-  /** Without the tokens. */
+  /** Omits the tokens. */
   @Override
   public String toString() {
     return "RpcConfig[%s, %s, %s]".formatted(address, socket, tls);

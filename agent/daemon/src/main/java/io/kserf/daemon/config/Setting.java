@@ -8,13 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One key of the agent's configuration. The constants are Serf's table of keys and flags, with our
- * additions at the end. Compared by identity.
+ * A key in the agent's configuration. The constants list Serf's keys and flags in the order in
+ * which Serf reports their errors, followed by Kserf's additions. Settings are compared by
+ * identity.
  *
- * <p>{@code kserf completion} reads the flags from this class, but does not have the engine on its
- * class path. So this class may only use the engine's constants, which the compiler copies.
- *
- * @param <T> the type of its values
+ * @param <T> the type of the setting's values
  */
 public final class Setting<T> {
   /** The constructor adds each constant while this class is initialized. */
@@ -81,99 +79,92 @@ public final class Setting<T> {
       duration("broadcast_timeout", "broadcast-timeout", Duration.ofSeconds(5));
   public static final Setting<Boolean> VALIDATE_NODE_NAMES = toggle("validate_node_names", "");
 
-  /** Without effect: RPC messages contain no times. */
+  /** Has no effect, because RPC messages contain no timestamps. */
   static final Setting<Boolean> MSGPACK_TIMES = toggle("msgpackusenewtimeformat", "");
 
   /**
-   * Only as a flag: Serf's {@code enable_compression} in a file has no effect, because the command
+   * Exists only as a flag. Serf ignores {@code enable_compression} in a file, because the command
    * line always overwrites it.
    */
   public static final Setting<Boolean> DISABLE_COMPRESSION = toggle("", "disable-compression");
 
   // Serf does not have the following settings.
 
-  /** Kserf's own: where health and metrics are served; empty opens no port. */
+  /** The address that serves health checks and metrics; empty disables the port. */
   public static final Setting<String> HTTP_ADDR = text("http_addr", "http-addr", "");
 
-  /** Kserf's own: a Unix socket on which RPC is served, too; empty for none. */
+  /** A Unix socket that also serves RPC. */
   public static final Setting<String> RPC_SOCKET = file("rpc_socket", "rpc-socket");
 
-  /** Kserf's own: the token of clients that may only read. */
+  /** The token for read-only clients. */
   public static final Setting<String> RPC_AUTH_READ = text("rpc_auth_read", "", "");
 
-  /** Kserf's own: the TLS certificate of the RPC port; empty for plain RPC. */
+  /** The TLS certificate of the RPC port; empty disables TLS. */
   public static final Setting<String> RPC_TLS_CERT = file("rpc_tls_cert", "rpc-tls-cert");
 
-  /** Kserf's own: the certificate's key; empty if it is in the same file. */
+  /** The certificate's private key; empty if the key is in the certificate file. */
   public static final Setting<String> RPC_TLS_KEY = file("rpc_tls_key", "rpc-tls-key");
 
-  /**
-   * Kserf's own: the authorities that may sign clients' certificates; empty if clients need none.
-   */
+  /** The CAs that sign client certificates; empty if clients need no certificate. */
   public static final Setting<String> RPC_TLS_CLIENT_CA =
       file("rpc_tls_client_ca", "rpc-tls-client-ca");
 
-  /** Kserf's own: whether the endless search for lost seeds and members is off. */
+  /** Stops the agent from retrying lost seeds and members indefinitely. */
   public static final Setting<Boolean> DISABLE_REJOIN_FOREVER =
       toggle("disable_rejoin_forever", "disable-rejoin-forever");
 
-  /** Kserf's own: how long a member may be silent before it fails; zero for the profile's value. */
+  /** How long a member can be silent before it fails; zero selects the profile's value. */
   public static final Setting<Duration> FAILURE_TIMEOUT =
       duration("failure_timeout", "failure-timeout", Duration.ZERO);
 
-  /** Kserf's own: the networks from which gossip is accepted; none allows all. */
+  /** The networks from which gossip is accepted; an empty list allows all. */
   public static final Setting<List<String>> CIDRS_ALLOWED = texts("cidrs_allowed", "cidr-allowed");
 
-  /** Kserf's own: whether gossip is accepted only from the addresses of members. */
+  /** Accepts gossip only from the addresses of members. */
   public static final Setting<Boolean> STRICT_SOURCES = toggle("strict_sources", "strict-sources");
 
-  /** Kserf's own: whether to gossip as Serf does, at its ticks only. */
+  /** Sends gossip only at fixed intervals, as Serf does. */
   public static final Setting<Boolean> SERF_PACING = toggle("serf_pacing", "serf-pacing");
 
-  /** Kserf's own: bytes a second for gossip that Serf would not send. */
+  /** The bytes per second available for gossip beyond what Serf would send. */
   public static final Setting<Integer> GOSSIP_EXTRA_BYTES =
       number("gossip_extra_bytes", "gossip-extra-bytes", Pacing.EXTRA_BYTES_PER_SECOND);
 
-  /** Kserf only: the maximum UDP payload of gossip packets, or 0 for the size that Serf uses. */
+  /** The maximum UDP payload of gossip packets, or 0 for the size that Serf uses. */
   public static final Setting<Integer> PACKET_SIZE = number("packet_size", "packet-size", 0);
 
-  /** Kserf's own: event handlers of any kind, see {@link HandlerDecoder}. */
+  /** Event handlers of any kind; see {@link HandlerDecoder}. */
   public static final Setting<List<Map<?, ?>>> HANDLERS =
       new Setting<>("handlers", "handler", SettingType.OBJECTS, List.of());
 
-  /** Kserf's own: the timeout of handlers without their own; zero for none. */
+  /** The default timeout of handlers; zero means no limit. */
   public static final Setting<Duration> HANDLER_TIMEOUT =
       duration("handler_timeout", "handler-timeout", Duration.ZERO);
 
-  /** Kserf's own: whether scripts are run inside Kubernetes; elsewhere they always are. */
+  /** Allows scripts in Kubernetes. They are always allowed elsewhere. */
   public static final Setting<Boolean> ENABLE_SCRIPTS = toggle("enable_scripts", "enable-scripts");
 
-  /**
-   * Kserf's own: {@code text} or {@code json}; by default {@code json} in Kubernetes, else {@code
-   * text}.
-   */
+  /** Defaults to {@code json} in Kubernetes and to {@code text} elsewhere. */
   public static final Setting<String> LOG_FORMAT =
       text("log_format", "log-format", "", CompletionCandidates.words("text", "json"));
 
-  /** Kserf's own: whether the keyring file is never written; changed keys stay in memory. */
+  /** Keeps key changes in memory instead of writing the keyring file. */
   public static final Setting<Boolean> KEYRING_FILE_READ_ONLY =
       toggle("keyring_file_read_only", "");
 
-  /** Kserf's own: whether clear gossip is accepted beside encrypted gossip. */
+  /** Accepts unencrypted gossip in addition to encrypted gossip. */
   public static final Setting<Boolean> ENCRYPT_ACCEPT_CLEAR = toggle("encrypt_accept_clear", "");
 
-  /** Kserf's own: whether gossip is sent in clear although there are keys. */
+  /** Sends unencrypted gossip even though keys are configured. */
   public static final Setting<Boolean> ENCRYPT_SEND_CLEAR = toggle("encrypt_send_clear", "");
 
-  /** Kserf's own: the label that all members of the cluster give their messages; empty for none. */
+  /** The label that all members of the cluster add to their messages. */
   public static final Setting<String> LABEL = text("label", "label", "");
 
-  /**
-   * Kserf's own: members of a cluster that is not joined, but only followed to run event handlers.
-   */
+  /** Members of a cluster that the agent observes for its event handlers without joining it. */
   public static final Setting<List<String>> SPECTATE = texts("spectate", "spectate");
 
-  /** All settings, in the order in which Serf reports their errors. */
+  /** All settings, in declaration order. */
   static final List<Setting<?>> ALL = List.copyOf(DECLARED);
 
   private final String key;
@@ -229,7 +220,7 @@ public final class Setting<T> {
     return new Setting<>(key, flag, SettingType.TEXTS, List.of());
   }
 
-  /** The key in files, a nested one with a dot; empty if there is none. */
+  /** The key in configuration files, with a dot for nesting; empty if there is none. */
   public String key() {
     return key;
   }
@@ -247,7 +238,6 @@ public final class Setting<T> {
     return defaultValue;
   }
 
-  /** Values for a shell to offer. */
   CompletionCandidates completionCandidates() {
     return candidates;
   }

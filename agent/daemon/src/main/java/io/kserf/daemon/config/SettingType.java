@@ -12,13 +12,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What values a setting takes: how it reads them from JSON and from a flag, and how a later value
- * is merged with an earlier one.
+ * The type of a setting: how its values are parsed and merged.
  *
- * @param goName the name of the type in Serf's error texts
- * @param fromJson reads a parsed JSON value; throws {@link ClassCastException} for a wrong type
- * @param fromFlag reads the text after a flag
- * @param merge combines the earlier value and the later one
+ * @param goName the name of the type in Serf's error messages
+ * @param fromJson converts a parsed JSON value; throws {@link ClassCastException} for a wrong type
+ * @param fromFlag parses the value of a flag
+ * @param merge combines an earlier value with a later one
  */
 record SettingType<T>(
     String goName,
@@ -26,23 +25,23 @@ record SettingType<T>(
     Function<String, T> fromFlag,
     BinaryOperator<T> merge) {
 
-  /** Replaced unless the later text is empty. */
+  /** A later value wins unless it is empty. */
   static final SettingType<String> TEXT =
       new SettingType<>("string", String.class::cast, text -> text, (a, b) -> b.isEmpty() ? a : b);
 
-  /** Once true, stays true. */
+  /** A later value cannot turn the setting off. */
   static final SettingType<Boolean> TOGGLE =
       new SettingType<>("bool", Boolean.class::cast, Boolean::valueOf, Boolean::logicalOr);
 
-  /** Replaced unless the later number is zero. */
+  /** A later value wins unless it is zero. */
   static final SettingType<Integer> NUMBER =
       new SettingType<>("int", SettingType::intOf, GoFlags::number, (a, b) -> b == 0 ? a : b);
 
-  /** Replaced if the later number is above zero; Serf's flag is -1 where it is not given. */
+  /** A later value wins if it is positive. Serf's flag defaults to -1. */
   static final SettingType<Integer> VERSION =
       new SettingType<>("int", SettingType::intOf, GoFlags::number, (a, b) -> b > 0 ? b : a);
 
-  /** A Go duration; replaced unless the later one is zero. */
+  /** A Go duration. A later value wins unless it is zero. */
   static final SettingType<Duration> DURATION =
       new SettingType<>(
           "string",
@@ -54,7 +53,7 @@ record SettingType<T>(
   static final SettingType<List<String>> TEXTS =
       new SettingType<>("slice", SettingType::textsOf, List::of, SettingType::concatenate);
 
-  /** Replaced key by key; a flag has the form {@code key=value}. */
+  /** Tags are merged by key. A flag has the form {@code key=value}. */
   static final SettingType<Map<String, String>> TAGS =
       new SettingType<>(
           "map[string]string", SettingType::tagsOf, SettingType::tagOf, SettingType::mergeTags);
@@ -70,7 +69,7 @@ record SettingType<T>(
           flag -> List.of(JsonReader.parseObject(flag)),
           SettingType::concatenate);
 
-  /** An empty text counts as not given: a script's variable may not be set. */
+  /** An empty string counts as not set, because it may come from an unset shell variable. */
   private static Duration durationOf(String text, String errorPrefix) {
     try {
       return text.isEmpty() ? Duration.ZERO : GoDuration.parse(text);
@@ -90,7 +89,7 @@ record SettingType<T>(
     return ((List<?>) json).stream().map(SettingType::textOf).toList();
   }
 
-  /** As in Serf, null counts as an empty text. */
+  /** As in Serf, null counts as an empty string. */
   private static String textOf(@Nullable Object json) {
     return json == null ? "" : (String) json;
   }

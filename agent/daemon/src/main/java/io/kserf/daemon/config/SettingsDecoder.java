@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns one JSON object into settings. Keys match in any case; unknown keys and wrong types are
- * collected and reported together in Serf's words.
+ * Converts one JSON object to settings. Keys are case-insensitive. Unknown keys and wrong types are
+ * reported together, using Serf's wording.
  */
 final class SettingsDecoder {
   private static final String MDNS = "mdns";
@@ -34,7 +34,7 @@ final class SettingsDecoder {
   private SettingsDecoder() {}
 
   /**
-   * @throws ConfigException if anything in it is not a known key with a value of its type
+   * @throws ConfigException if a key is unknown or a value has the wrong type
    */
   static Settings decode(@Nullable Object json) {
     var decoder = new SettingsDecoder();

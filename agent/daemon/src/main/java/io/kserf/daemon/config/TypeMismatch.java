@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Why a JSON value does not fit a setting, in the words of Serf 0.11.0, which show no value. */
+/**
+ * Describes JSON values of the wrong type as Serf 0.11.0 does. The messages never show the value.
+ */
 final class TypeMismatch {
   private TypeMismatch() {}
 
@@ -13,7 +15,7 @@ final class TypeMismatch {
     return "'%s' expected a map or struct, got \"%s\"".formatted(path, goKind(value));
   }
 
-  /** One text for each part of the value that is at fault. */
+  /** Returns one message for each invalid part of the value. */
   static List<String> explain(Setting<?> setting, Object value) {
     String path = setting.key();
     String wanted = setting.type().goName();

@@ -3,10 +3,10 @@ package io.kserf.daemon.flags;
 import java.util.List;
 
 /**
- * What a shell can offer where a command takes a word: the value of a flag, or an argument.
+ * The values that shell completion offers for a flag or an argument.
  *
- * @param words for {@link Kind#WORDS}: of letters, digits and dashes, which have no special meaning
- *     in any shell
+ * @param words the values for {@link Kind#WORDS}; only letters, digits and dashes, so that no shell
+ *     needs quoting
  */
 public record CompletionCandidates(Kind kind, List<String> words) {
   /** Where the words come from. */
@@ -25,7 +25,6 @@ public record CompletionCandidates(Kind kind, List<String> words) {
   public static final CompletionCandidates FOLDERS =
       new CompletionCandidates(Kind.FOLDERS, List.of());
 
-  /** The levels of Serf's log. */
   public static final CompletionCandidates LOG_LEVELS =
       words("TRACE", "DEBUG", "INFO", "WARN", "ERR");
 

@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as Go writes them: {@code 300ms}, {@code 1.5h}, {@code 2h45m}, {@code -3s}. */
+/**
+ * Parses and formats Go durations, such as {@code 300ms}, {@code 1.5h}, {@code 2h45m} and {@code
+ * -3s}.
+ */
 public final class GoDuration {
   private static final Pattern PART =
       Pattern.compile(
@@ -19,7 +22,7 @@ public final class GoDuration {
   private GoDuration() {}
 
   /**
-   * @throws IllegalArgumentException with Go's text if {@code text} is no duration, or beyond ±292
+   * @throws IllegalArgumentException with Go's message if {@code text} is invalid or exceeds ±292
    *     years
    */
   public static Duration parse(String text) {
@@ -44,7 +47,7 @@ public final class GoDuration {
     return Duration.ofNanos(negative ? -nanos.longValue() : nanos.longValue());
   }
 
-  /** What is wrong with the first part that could not be read. */
+  /** Describes the error in the first part that could not be parsed. */
   private static String fault(String rest) {
     Matcher part = UNKNOWN_PART.matcher(rest);
     if (!part.lookingAt()) {
@@ -63,7 +66,7 @@ public final class GoDuration {
       case "s" -> 1_000_000_000L;
       case "m" -> 60_000_000_000L;
       case "h" -> 3_600_000_000_000L;
-      default -> 1_000L; // Microseconds, whose sign has two code points.
+      default -> 1_000L; // Microseconds, which have three spellings.
     };
   }
 

@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Command line flags with the syntax and the error texts of Go's {@code flag} package, which
- * scripts around Serf rely on: {@code -name} or {@code --name}, the value after {@code =} or as the
- * next word; booleans only alone or after {@code =}, so that {@code -b false} leaves the word
- * {@code false}; parsing ends at the first word that is no flag, or after {@code --}.
+ * Parses flags with the syntax and error messages of Go's {@code flag} package, which scripts for
+ * Serf rely on. A flag is {@code -name} or {@code --name}, and its value follows {@code =} or is
+ * the next argument. A boolean flag takes a value only after {@code =}. Parsing stops at {@code --}
+ * or at the first argument that is not a flag.
  */
 public final class GoFlags {
   private static final List<String> TRUE = List.of("1", "t", "T", "true", "TRUE", "True");
@@ -18,7 +18,7 @@ public final class GoFlags {
 
   private final Map<String, Flag> flags = new TreeMap<>();
 
-  /** A flag; its name is without the dash. */
+  /** A flag. The name excludes the dash. */
   public record Flag(
       String name, boolean isToggle, CompletionCandidates candidates, Consumer<String> value) {}
 
@@ -31,27 +31,27 @@ public final class GoFlags {
   }
 
   /**
-   * A flag with a value. May be given more than once: the consumer is called each time. It refuses
-   * a value with an {@link IllegalArgumentException}, whose message ends the error line.
+   * Defines a flag with a value. The consumer is called for each occurrence. It rejects a value by
+   * throwing an {@link IllegalArgumentException}, whose message is appended to the error.
    */
   public GoFlags value(String name, Consumer<String> value) {
     return value(name, CompletionCandidates.NOTHING, value);
   }
 
-  /** The same, with values that a shell can complete. The consumer may accept others, too. */
+  /** Defines a flag with values for shell completion. The consumer can also accept other values. */
   public GoFlags value(String name, CompletionCandidates candidates, Consumer<String> value) {
     flags.put(name, new Flag(name, false, candidates, value));
     return this;
   }
 
-  /** A boolean flag. */
+  /** Defines a boolean flag. */
   public GoFlags toggle(String name, Consumer<Boolean> value) {
     Consumer<String> text = word -> value.accept(booleanOf(name, word));
     flags.put(name, new Flag(name, true, CompletionCandidates.words("true", "false"), text));
     return this;
   }
 
-  /** A flag with a duration as Go writes it, such as {@code 1m30s}. */
+  /** Defines a flag that takes a Go duration, such as {@code 1m30s}. */
   public GoFlags duration(String name, Consumer<Duration> value) {
     return value(
         name,
@@ -67,9 +67,9 @@ public final class GoFlags {
   }
 
   /**
-   * Reads a value that is a number, in decimal or such as {@code 0x10}.
+   * Parses an integer, such as {@code 16} or {@code 0x10}.
    *
-   * @throws IllegalArgumentException if it is none, with Go's reason
+   * @throws IllegalArgumentException with Go's message if the text is not an integer
    */
   public static int number(String text) {
     try {
@@ -86,10 +86,10 @@ public final class GoFlags {
   }
 
   /**
-   * Calls the consumers in the order of the words.
+   * Calls the consumers in the order of the arguments.
    *
-   * @return the words after the flags
-   * @throws BadFlagException if a flag is not defined, lacks its value or has a wrong one
+   * @return the arguments after the flags
+   * @throws BadFlagException if a flag is undefined, or its value is missing or invalid
    */
   public List<String> parse(List<String> words) {
     int next = 0;

@@ -3,7 +3,7 @@ package io.kserf.daemon.flags;
 import java.util.List;
 import java.util.Map;
 
-/** Values as Go writes them in its source, which is how {@code serf monitor} shows events. */
+/** Formats values as Go source code, which is how {@code serf monitor} shows events. */
 public final class GoSyntax {
   /** The largest integer that msgpack encodes as one signed byte, which Go prints as decimal. */
   private static final long SINGLE_BYTE = 127;
@@ -22,12 +22,12 @@ public final class GoSyntax {
         : "0x" + Long.toHexString(unsigned);
   }
 
-  /** A byte array that is a field. */
+  /** Formats a byte array that is a struct field. */
   public static String payload(byte[] bytes) {
     return bytes.length == 0 ? "<nil>" : "[]byte" + elements(bytes);
   }
 
-  /** A byte array within a map or list. */
+  /** Formats a byte array inside a map or list. */
   public static String bytes(byte[] bytes) {
     return "[]uint8" + elements(bytes);
   }
@@ -37,7 +37,7 @@ public final class GoSyntax {
   }
 
   /**
-   * @param entries whose values are in Go's syntax already, in ascending order of their keys
+   * @param entries sorted by key, with values that are already formatted
    */
   public static String map(Map<String, String> entries) {
     List<String> pairs =

@@ -3,19 +3,19 @@ package io.kserf.daemon.flags;
 import java.util.List;
 
 /**
- * What {@code kserf COMMAND -h} prints, in the same layout for all commands. The first line is the
- * same as Serf's, because scripts may read it.
+ * The output of {@code kserf COMMAND -h}. The first line matches Serf's, because scripts may parse
+ * it.
  *
- * @param usage behind {@code Usage: kserf}
- * @param about what the command does, and what is special about it
- * @param options a line each, {@code -name=default} and from column {@value #COLUMN} on what it is
- *     for; empty if there are none
- * @param examples whole command lines that work
- * @param exitCodes what the shell gets
+ * @param usage the text after {@code Usage: kserf}
+ * @param about what the command does
+ * @param options one line per option, with the description starting at column {@value #COLUMN}; may
+ *     be empty
+ * @param examples complete command lines that work
+ * @param exitCodes the meaning of the exit codes
  */
 public record Help(
     String usage, String about, String options, List<String> examples, String exitCodes) {
-  /** Where the text of an option begins, counted from the option's dash. */
+  /** The column of an option's description, counted from the option's dash. */
   public static final int COLUMN = 26;
 
   private static final String INDENT = "  ";
@@ -24,7 +24,7 @@ public record Help(
     examples = List.copyOf(examples);
   }
 
-  /** Without a line end behind it. */
+  /** Returns the help text without a final newline. */
   public String text() {
     var text = new StringBuilder("Usage: kserf " + usage + "\n\n");
     text.append(indented(about));

@@ -1,4 +1,4 @@
-/** Command line flags and help texts in the style of Go programs. The commands use them, too. */
+/** Go-style flags, durations and help texts, shared by the agent and the commands. */
 @NullMarked
 package io.kserf.daemon.flags;
 

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a handler does. Its text is what {@code kserf info} and the log show, without secrets. */
+/**
+ * What a handler does. {@code toString} is shown in {@code kserf info} and the log, so it omits
+ * secrets.
+ */
 public sealed interface Action {
 
-  /** Its name in the log. */
+  /** The name of this kind of action in the log. */
   String kind();
 
   /** An action that runs a process on this machine. */
@@ -39,9 +42,9 @@ public sealed interface Action {
   }
 
   /**
-   * A program without a shell.
+   * A program that runs without a shell.
    *
-   * @param command at least the program, by its path or to be found in {@code PATH}
+   * @param command the program, as a path or a name on the {@code PATH}, followed by its arguments
    */
   record Exec(List<String> command) implements Program {
     public Exec {
@@ -62,11 +65,11 @@ public sealed interface Action {
   /**
    * A server that receives events by POST.
    *
-   * @param uri {@code http} or {@code https}, without user and password
-   * @param headers by name; may be secret
-   * @param headersFile a file with more headers, a line {@code Name: value} each; read at every
-   *     event, so that tokens can be replaced
-   * @param ca certificates in PEM that are trusted instead of the JDK's
+   * @param uri an {@code http} or {@code https} URL without credentials
+   * @param headers request headers, which may be secret
+   * @param headersFile a file with more headers, one {@code Name: value} per line; it is read for
+   *     every event, so that tokens can be rotated
+   * @param ca PEM certificates to trust instead of the JDK's trust store
    */
   record Webhook(
       URI uri, Map<String, String> headers, Optional<Path> headersFile, Optional<Path> ca)

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An event as the body of a POST: a CloudEvent 1.0 in JSON, in structured mode. Invalid UTF-8 in
- * names becomes replacement characters; a payload that is not UTF-8 is sent as base64.
+ * Encodes an event as a CloudEvent 1.0 in structured JSON mode. Invalid UTF-8 in names becomes
+ * replacement characters, and a payload that is not UTF-8 is sent as base64.
  */
 final class CloudEvent {
   static final String CONTENT_TYPE = "application/cloudevents+json";
@@ -34,14 +34,14 @@ final class CloudEvent {
   }
 
   /**
-   * @param self the name of the member that sends it
+   * @param self the name of this member
    */
   static byte[] of(ReceivedEvent received, String self) {
     var bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = JSON.createGenerator(bytes)) {
       new CloudEvent(json).write(received, self);
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // An array in memory does no I/O.
+      throw new UncheckedIOException(e); // Writing to a byte array cannot fail.
     }
     return bytes.toByteArray();
   }
@@ -66,7 +66,7 @@ final class CloudEvent {
     json.writeEndObject();
   }
 
-  /** Only a gossiped event has a Lamport time, and only other events have a namespace. */
+  /** A gossiped event has a Lamport time, and any other event has a namespace instead. */
   private void writeData(String name, long lamportTime, String namespace, byte[] payload)
       throws IOException {
     if (!name.isEmpty()) { // CloudEvents forbids an empty subject.

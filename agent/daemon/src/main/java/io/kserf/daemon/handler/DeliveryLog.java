@@ -6,15 +6,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The outcomes of the unfinished events of one receiver, whose queue is bounded, and of at least
- * its last {@value #CAPACITY} finished events. A SerfEvent reaches an agent twice, in either order:
- * by gossip, and from the operator, which repeats it until it has read the outcome. Only the first
- * copy is delivered. Thread-safe.
+ * Deduplicates deliveries to one receiver. A SerfEvent reaches an agent twice, in either order: by
+ * gossip, and from the operator, which resends it until it has read the outcome. Only the first
+ * copy is delivered. The log keeps the outcomes of all unfinished events, which the receiver's
+ * queue bounds, and of at least the last {@value #CAPACITY} finished events. Thread-safe.
  */
 final class DeliveryLog {
   static final int CAPACITY = 128;
 
-  /** By the id of the event; in the order of delivery. */
+  /** The entries by event ID, in delivery order. */
   private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
 
   /**
@@ -62,7 +62,10 @@ final class DeliveryLog {
     return entry.outcome;
   }
 
-  /** Forgets one event at most: many may finish before the operator has read their outcomes. */
+  /**
+   * Removes at most one entry, because many events may finish before the operator reads their
+   * outcomes.
+   */
   private void forgetOldestFinished() {
     var finished =
         entries.entrySet().stream().filter(entry -> entry.getValue().outcome.isDone()).toList();

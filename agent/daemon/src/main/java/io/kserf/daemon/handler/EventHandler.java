@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An action, and the events that trigger it.
+ * An action and the events that trigger it.
  *
- * @param timeout how long one run may take in all, including retries and pauses; zero for no limit
+ * @param timeout the total time for one run, including retries; zero means no limit
  */
 public record EventHandler(HandlerFilter filter, Action action, Duration timeout) {
 
   /**
-   * Reads {@code [FILTER=]SCRIPT}, split at the first {@code =}, as {@link #ofFilters} does.
+   * Parses {@code [FILTER=]SCRIPT}, splitting at the first {@code =}.
    *
-   * @throws IllegalArgumentException with Serf's text if the filter names no event
+   * @throws IllegalArgumentException with Serf's message if the filter is invalid
    */
   public static List<EventHandler> ofScript(String specification, Duration timeout) {
     int equals = specification.indexOf('=');

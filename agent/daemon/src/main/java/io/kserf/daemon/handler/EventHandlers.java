@@ -26,11 +26,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Runs the handlers that are configured for an event: one event at a time, one handler at a time,
- * in the order of configuration, as Serf does. So a handler delays the ones after it, and later
- * events, at most for its timeout; without a timeout, for as long as it runs. All handlers share
- * one thread of their own, so that a slow one delays neither gossip nor RPC streams. At most
- * {@value #BACKLOG} events wait for this thread; more are dropped with a warning.
+ * Runs the configured handlers for each event. As in Serf, one handler runs at a time, in
+ * configuration order, so a slow handler delays later handlers and events until its timeout.
+ * Handlers run on a dedicated thread and never delay gossip or RPC streams. Up to {@value #BACKLOG}
+ * events are queued, and further events are dropped with a warning.
  */
 public final class EventHandlers {
   static final int BACKLOG = 1024;
@@ -77,17 +76,16 @@ public final class EventHandlers {
     return new Configured(List.copyOf(handlers), webhooks, new ConcurrentHashMap<>());
   }
 
-  /** Begins to run handlers, until the process ends. */
+  /** Starts the handler thread, which runs until the process exits. */
   public void start() {
     Thread.ofVirtual().name("kserf-event-handlers").start(this::run);
   }
 
-  /** Replaces the handlers from the next event on. */
+  /** Replaces the handlers, starting with the next event. */
   public void replace(List<EventHandler> replacement) {
     configured = configure(replacement);
   }
 
-  /** The current handlers. */
   public List<EventHandler> all() {
     return configured.handlers;
   }
@@ -107,7 +105,7 @@ public final class EventHandlers {
     return all().stream().anyMatch(handler -> handler.filter().matches(event));
   }
 
-  /** Never blocks. */
+  /** Queues the event if any handler matches it. Never blocks. */
   public void onEvent(ClusterEvent event) {
     if (!wants(event)) {
       return;
@@ -194,9 +192,9 @@ public final class EventHandlers {
     try {
       return invoke(handler, received, self, webhooks);
     } catch (RuntimeException | Error e) {
-      // For instance an event name that is invalid in an environment variable, an answer that
-      // does not fit into memory, or a class that is missing because the files of the running
-      // agent were replaced. Handlers still run for later events.
+      // Examples are an event name that is invalid in an environment variable, a lack of memory or
+      // threads, and a missing class after the agent's files were replaced. Later events are still
+      // handled.
       telemetry.count("agent.handler.failed", 1);
       String kind = HandlerInput.kindOf(received.event());
       log.log(

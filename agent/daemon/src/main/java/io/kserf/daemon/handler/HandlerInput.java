@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /**
  * The input of a script that handles an event.
  *
- * @param environment Serf's variables, to be added to the agent's own
- * @param standardInput what it can read from its standard input
+ * @param environment Serf's variables, which are added to the agent's environment
+ * @param standardInput the bytes for the script's standard input
  */
 record HandlerInput(Map<String, String> environment, byte[] standardInput) {
   private static final Pattern INVALID_IN_VARIABLES = Pattern.compile("[^A-Z0-9_]");

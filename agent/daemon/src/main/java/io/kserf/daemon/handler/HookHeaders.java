@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Headers of a webhook's requests. Values may be secret: no error message contains one. */
+/** The request headers of a webhook. Values may be secret, so error messages never contain them. */
 public final class HookHeaders {
   static final int MAX_FILE_BYTES = 16 << 10;
 
   private static final Pattern NAME = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
 
-  /** Visible characters, with blanks and tabs between them. */
+  /** Printable characters, with spaces and tabs allowed between them. */
   private static final Pattern VALUE =
       Pattern.compile("[\\x21-\\x7e]([\\x20-\\x7e\\t]*[\\x21-\\x7e])?|");
 
@@ -46,9 +46,9 @@ public final class HookHeaders {
   }
 
   /**
-   * The headers of one request, by name.
+   * Returns the headers for one request.
    *
-   * @throws IOException with a line for the user if the file cannot be used
+   * @throws IOException if the headers file is missing or invalid
    */
   static Map<String, String> of(Action.Webhook hook) throws IOException {
     var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);

@@ -60,10 +60,10 @@ final class PodEndpoint implements AutoCloseable {
   private String lastFailure = "";
 
   /**
-   * A request, which all pods that get the event share.
+   * A request, shared by all pods that receive the event.
    *
    * @param body the CloudEvent
-   * @param deadline by {@link System#nanoTime}; the request does not start later
+   * @param deadline the latest {@link System#nanoTime} at which the request can start
    */
   record Request(ReceivedEvent received, byte[] body, long deadline) {
     /** Whether a newer event may replace this one. Gossiped events were coalesced before. */
@@ -101,7 +101,7 @@ final class PodEndpoint implements AutoCloseable {
   }
 
   /**
-   * @param onFailure gets the pod's name and each outcome that is not a success
+   * @param onFailure receives the pod's name and each failure
    * @throws IllegalArgumentException if the URL has no IP address or no port
    */
   PodEndpoint(
@@ -259,7 +259,7 @@ final class PodEndpoint implements AutoCloseable {
     return new Failed("the pod was busy, not ready or not reachable until the deadline");
   }
 
-  /** Waits until the pod can get a request. Returns false at the deadline. */
+  /** Waits until the pod can receive a request. Returns false at the deadline. */
   private synchronized boolean awaitPod(Waiting waiting) throws InterruptedException {
     for (long left = waiting.nanosLeft(); left > 0; left = waiting.nanosLeft()) {
       if (settings.isReady() && address.isConfirmed()) {

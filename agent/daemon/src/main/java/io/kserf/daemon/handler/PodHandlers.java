@@ -57,15 +57,14 @@ public final class PodHandlers implements AutoCloseable {
     this.telemetry = telemetry;
   }
 
-  /** The number of endpoints. */
   public int size() {
     return endpoints.size();
   }
 
   /**
-   * Replaces the endpoints, and delivers the messages that they have not got yet.
+   * Replaces the endpoints, and delivers the messages that they have not received yet.
    *
-   * @throws IllegalArgumentException if the request is invalid; nothing is changed then
+   * @throws IllegalArgumentException if the request is invalid, in which case nothing changes
    */
   public synchronized HandlerSync.Report sync(RpcRequest.SyncHandlers request) {
     if (Math.max(request.endpoints().size(), request.deliveries().size())
@@ -124,7 +123,7 @@ public final class PodHandlers implements AutoCloseable {
     }
     byte[] body = ((Done) outcome).answer();
     int length = Math.min(body.length, HandlerSync.MAX_ANSWER_BYTES);
-    // A text is not cut inside a character: continuation bytes of UTF-8 start with the bits 10.
+    // Avoid truncating inside a character. UTF-8 continuation bytes start with the bits 10.
     for (int i = 0; i < 3 && length < body.length && (body[length] & 0xc0) == 0x80; i++) {
       length--;
     }
@@ -149,7 +148,7 @@ public final class PodHandlers implements AutoCloseable {
     var outcomes = new TreeMap<String, CompletableFuture<HandlerOutcome>>();
     receivers.forEach(
         endpoint -> outcomes.put(endpoint.settings().pod(), endpoint.onGossip(request)));
-    // A member has one response. The agent's own handlers come first, as in Serf.
+    // A member can respond only once, and the agent's own handlers take precedence.
     if (event instanceof ClusterEvent.Query query && !scripts.wants(query)) {
       var _ =
           CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new))
@@ -167,8 +166,8 @@ public final class PodHandlers implements AutoCloseable {
   }
 
   /**
-   * Such as {@code {"pods":{"shop/web-1":"v2"},"failed":0,"omitted":0}}, with as many answers as
-   * fit.
+   * Builds a response such as {@code {"pods":{"shop/web-1":"v2"},"failed":0,"omitted":0}} with as
+   * many answers as fit.
    */
   private byte[] response(Map<String, CompletableFuture<HandlerOutcome>> outcomes) {
     String counts = "},\"failed\":%d,\"omitted\":%d}";

@@ -20,8 +20,8 @@ record ReceivedEvent(ClusterEvent event, String id, Instant time, String namespa
   private static final int ID_BYTES = 16;
 
   /**
-   * A message that the operator has handed to this agent. The operator collects the answers to a
-   * query.
+   * Converts a message from the operator. A query gets no responder, because the operator collects
+   * the answers itself.
    */
   static ReceivedEvent of(HandlerSync.Message message, Instant now) {
     ClusterEvent event =

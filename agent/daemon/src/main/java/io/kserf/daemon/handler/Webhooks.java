@@ -33,17 +33,16 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * POSTs events. Retries if there is no answer, or a status of 429 or 5xx: at most {@value
- * #MAX_ATTEMPTS} attempts with growing pauses, within one timeout for everything. The receiver may
- * have received an earlier attempt, and can detect this by the event's id. Redirects are not
- * followed.
+ * Sends events by POST. Connection errors and the statuses 429 and 5xx are retried with exponential
+ * backoff, for up to {@value #MAX_ATTEMPTS} attempts within one overall timeout. Receivers can
+ * detect duplicates by the event ID. Redirects are not followed.
  *
- * <p>The JDK's client is loaded by the first event, or by {@link #prepare}. Thread-safe.
+ * <p>The JDK's HTTP client is loaded by the first event or by {@link #prepare}. Thread-safe.
  */
 final class Webhooks implements AutoCloseable {
   static final int MAX_ATTEMPTS = 4;
 
-  /** As much as is kept of a script's output. */
+  /** The same limit as for a script's output. */
   static final int MAX_ANSWER_BYTES = ProgramRun.KEPT_OUTPUT_BYTES;
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -54,7 +53,7 @@ final class Webhooks implements AutoCloseable {
   private final Map<ClientTls, HttpClient> clients = new HashMap<>();
 
   /**
-   * @param warnings receives one line for certificates that look wrong
+   * @param warnings receives warnings about suspicious certificates
    */
   Webhooks(Consumer<String> warnings) {
     this.warnings = warnings;
@@ -76,17 +75,18 @@ final class Webhooks implements AutoCloseable {
     }
   }
 
-  /** Loads the client for a hook without TLS, so that the first event does not wait for that. */
+  /** Loads the HTTP client for a hook without TLS, so that the first event is not delayed. */
   void prepare(Action.Webhook hook) {
     client(hook);
   }
 
   /**
-   * Blocks until it is delivered, or given up. A success has the start of the response's body: at
-   * most one byte more than {@link #MAX_ANSWER_BYTES}.
+   * Blocks until the event is delivered or has failed. On success, the outcome contains the
+   * response body, truncated to one byte more than {@link #MAX_ANSWER_BYTES}.
    *
-   * @param timeout for everything; never zero
-   * @param mayConnect is asked before each attempt; if it refuses, the last failure is the outcome
+   * @param timeout the total time for all attempts; never zero
+   * @param mayConnect checked before each attempt; if it returns false, the last failure is the
+   *     outcome
    */
   HandlerOutcome deliver(
       Action.Webhook hook, byte[] event, Duration timeout, BooleanSupplier mayConnect)
@@ -115,8 +115,8 @@ final class Webhooks implements AutoCloseable {
   }
 
   /**
-   * Doubles with each attempt, plus a random part of up to half, so that agents do not retry at the
-   * same time.
+   * The backoff doubles with each attempt. Up to 50% jitter keeps agents from retrying at the same
+   * time.
    */
   private static long backoffMillis(int attempt) {
     long backoff = FIRST_BACKOFF_MILLIS << attempt - 1;
@@ -143,8 +143,8 @@ final class Webhooks implements AutoCloseable {
   }
 
   /**
-   * The server's name, only for a host that {@link HttpTarget} resolves; the client itself has the
-   * others.
+   * Returns the TLS server name if {@link HttpTarget} resolves the host. For other hosts, the
+   * client takes the name from the URL.
    */
   private static String tlsServerName(Action.Webhook hook) {
     String host = HttpTarget.host(hook.uri()).orElse("");
@@ -199,7 +199,7 @@ final class Webhooks implements AutoCloseable {
 
   private static Duration retryAfter(HttpResponse<?> response) {
     String seconds = response.headers().firstValue("Retry-After").orElse("");
-    // A date, the header's other form, would need the server's clock to be ours.
+    // The date form of this header is ignored, because it requires synchronized clocks.
     return seconds.matches("[0-9]{1,9}")
         ? Duration.ofSeconds(Long.parseLong(seconds))
         : Duration.ZERO;
@@ -224,7 +224,7 @@ final class Webhooks implements AutoCloseable {
     };
   }
 
-  /** Ends connections that are kept for the next event. */
+  /** Closes the pooled connections. */
   @Override
   public synchronized void close() {
     clients.values().forEach(HttpClient::shutdownNow);

@@ -1,4 +1,4 @@
-/** Event handlers: their filters, their input, and the use of their output. */
+/** Runs scripts, programs and webhooks for events, and delivers events to pods. */
 @NullMarked
 package io.kserf.daemon.handler;
 

@@ -17,10 +17,7 @@ import java.util.function.ToIntFunction;
 /** Gauges of the agent and its cluster, read at each scrape. */
 @Singleton
 public class ClusterMetrics implements MeterBinder {
-  /**
-   * One scrape reads several gauges: all should show the same moment, and read the agent's state
-   * only once.
-   */
+  /** The agent's state is cached this long, so that all gauges in one scrape are consistent. */
   private static final long MAX_AGE_NANOS = 500_000_000L;
 
   private static final Map<String, ToIntFunction<QueueDepths>> QUEUES =

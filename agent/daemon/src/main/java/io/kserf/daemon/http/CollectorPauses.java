@@ -10,8 +10,8 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code jvm_gc_pause_seconds} of a native executable. On a JVM Micrometer makes it from the
- * collector's notifications, which a native executable does not send.
+ * Provides {@code jvm_gc_pause_seconds} in a native executable, which does not send the garbage
+ * collector notifications that Micrometer uses on a JVM.
  */
 @Singleton
 public class CollectorPauses implements MeterBinder {

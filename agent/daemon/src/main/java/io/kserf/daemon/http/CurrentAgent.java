@@ -5,7 +5,7 @@ import io.kserf.daemon.rpc.RpcServer;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
-/** The agent that health and metrics are about; none until it has started. */
+/** Gives health checks and metrics access to the agent once it has started. */
 @Singleton
 public class CurrentAgent {
   private volatile Optional<Running> running = Optional.empty();

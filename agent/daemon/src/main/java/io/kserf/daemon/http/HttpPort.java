@@ -14,8 +14,8 @@ import java.util.concurrent.FutureTask;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /q/health} and {@code /metrics} on a port of their own. Quarkus starts in the background,
- * so that it does not delay the agent's gossip.
+ * Serves {@code /q/health} and {@code /metrics}. Quarkus starts in the background, so that it does
+ * not delay gossip.
  */
 public final class HttpPort {
   private final Endpoint endpoint;
@@ -25,12 +25,13 @@ public final class HttpPort {
     this.endpoint = endpoint;
   }
 
-  /** Begins to open the port. */
+  /** Starts opening the port in the background. */
   public static HttpPort open(Endpoint endpoint) {
     System.setProperty(
         "quarkus.http.host", endpoint.host().isEmpty() ? "0.0.0.0" : endpoint.host());
     System.setProperty("quarkus.http.port", String.valueOf(endpoint.port()));
-    // If two threads are the first to use SLF4J, it writes warnings to standard error.
+    // Initialize SLF4J now, because it prints warnings if two threads initialize it at the same
+    // time.
     LoggerFactory.getILoggerFactory();
     var port = new HttpPort(endpoint);
     Thread.ofPlatform().name("kserf-http-start").start(port.start);

@@ -1,6 +1,6 @@
 /**
- * Health and metrics over HTTP: the part of the agent that needs Quarkus, started only when {@code
- * -http-addr} asks for it.
+ * Health checks and metrics over HTTP. Only this package needs Quarkus, which starts only if {@code
+ * -http-addr} is set.
  */
 @NullMarked
 package io.kserf.daemon.http;

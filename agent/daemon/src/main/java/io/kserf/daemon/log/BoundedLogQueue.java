@@ -24,14 +24,13 @@ final class BoundedLogQueue<T> implements AutoCloseable {
   private long dropped;
 
   /**
-   * Begins to write, on a platform thread: a virtual thread that blocks would occupy one of the few
-   * carrier threads.
+   * Starts the writer. It is a platform thread, because a blocked virtual thread would pin one of
+   * the few carrier threads.
    *
-   * @param capacity how many lines wait at most
-   * @param threadName names the thread that writes
+   * @param capacity the maximum number of queued lines
    * @param output writes a line, and may block
-   * @param flush called when the queue is empty, and at the end
-   * @param droppedLine creates the line that reports the number of dropped ones
+   * @param flush called whenever the queue is empty, and on close
+   * @param droppedLine creates the line that reports how many lines were dropped
    */
   BoundedLogQueue(
       int capacity,
@@ -44,7 +43,6 @@ final class BoundedLogQueue<T> implements AutoCloseable {
     writer = Thread.ofPlatform().daemon().name(threadName).start(() -> write(output, flush));
   }
 
-  /** Never blocks. */
   synchronized void add(T line) {
     if (!lines.offer(Optional.of(line))) {
       dropped++;
@@ -67,7 +65,7 @@ final class BoundedLogQueue<T> implements AutoCloseable {
     flush.run();
   }
 
-  /** Writes out what waits, for a second at most. */
+  /** Waits up to a second for the queued lines to be written. */
   @Override
   public void close() {
     try {

@@ -8,10 +8,10 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent's standard output. As text, it has Serf's format: headings after {@code ==> }, details
- * and log lines after four blanks, log lines held back until the agent runs. As JSON, each line is
- * an object, and is written at once. Writing never blocks: at most {@value #BACKLOG} lines wait for
- * a slow reader, the rest is dropped and counted.
+ * The agent's standard output. The text format is Serf's: headings start with {@code ==> }, other
+ * lines are indented by four spaces, and log lines are held back until the agent runs. The JSON
+ * format writes each line immediately as an object. Writing never blocks: up to {@value #BACKLOG}
+ * lines are queued, and further lines are dropped and counted.
  */
 public final class ConsoleLog implements AutoCloseable {
   static final int BACKLOG = 8192;
@@ -24,9 +24,6 @@ public final class ConsoleLog implements AutoCloseable {
   private @Nullable Queue<String> heldLines = new ArrayDeque<>();
   private volatile LogFormat format;
 
-  /**
-   * @param format until another one is set
-   */
   public ConsoleLog(PrintStream out, LogFormat format, Clock clock) {
     this.format = format;
     this.clock = clock;
@@ -44,7 +41,7 @@ public final class ConsoleLog implements AutoCloseable {
     heading(Level.INFO, text);
   }
 
-  /** A heading with its level, which only JSON shows. */
+  /** Writes a heading. Only the JSON format shows its level. */
   public void heading(Level level, String text) {
     write(level, "==> ", text);
   }
@@ -60,14 +57,14 @@ public final class ConsoleLog implements AutoCloseable {
             : prefix + text);
   }
 
-  /** Written only as text. */
+  /** Does nothing in the JSON format. */
   public void emptyLine() {
     if (format == LogFormat.TEXT) {
       lines.add("");
     }
   }
 
-  /** Shows a line of the log, or keeps it until {@link #release()}. */
+  /** Writes a log line, or holds it back until {@link #release()}. */
   public synchronized void logLine(LogLine line) {
     if (format == LogFormat.JSON) {
       lines.add(JsonLine.of(line));
@@ -81,7 +78,7 @@ public final class ConsoleLog implements AutoCloseable {
     }
   }
 
-  /** From now on log lines are shown, beginning with those that were held back. */
+  /** Writes the log lines that were held back, and stops holding back new ones. */
   public synchronized void release() {
     if (heldLines != null) {
       heldLines.forEach(lines::add);
@@ -96,7 +93,7 @@ public final class ConsoleLog implements AutoCloseable {
         : INDENT + "(" + text + ")";
   }
 
-  /** Writes out what waits, for a second at most. */
+  /** Waits up to a second for the queued lines to be written. */
   @Override
   public void close() {
     lines.close();

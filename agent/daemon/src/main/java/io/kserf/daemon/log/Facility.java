@@ -1,6 +1,6 @@
 package io.kserf.daemon.log;
 
-/** What kind of program a line comes from, as syslog has it. Names and codes are RFC 3164's. */
+/** A syslog facility, with the name and code from RFC 3164. */
 public enum Facility {
   KERN(0),
   USER(1),
@@ -31,7 +31,7 @@ public enum Facility {
     this.code = code;
   }
 
-  /** As libc adds it to a severity. */
+  /** The facility's bits in a syslog priority. */
   int bits() {
     return code << SEVERITY_BITS;
   }

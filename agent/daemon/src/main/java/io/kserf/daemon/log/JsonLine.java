@@ -13,19 +13,19 @@ final class JsonLine {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-  /** {@code memberlist: text}. */
+  /** Matches a message such as {@code memberlist: text}. */
   private static final Pattern COMPONENT = Pattern.compile("([\\w.$-]+): (.*)", Pattern.DOTALL);
 
   private static final String AGENT = "agent";
 
   private JsonLine() {}
 
-  /** A line of the agent itself. */
+  /** Formats a line that has no component. */
   static String of(Instant time, Log.Level level, String message) {
     return of(time, level, AGENT, message);
   }
 
-  /** A line of the log, whose message begins with its component. */
+  /** Formats a log line, taking the logger name from the start of its message. */
   static String of(LogLine line) {
     Matcher parts = COMPONENT.matcher(line.message());
     return parts.matches()

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * libc's {@code syslog}, which connects to the daemon, and again after the daemon has restarted. A
- * process may have only one. Not thread-safe.
+ * Calls libc's {@code syslog}, which reconnects after the syslog daemon restarts. A process can
+ * have only one instance. Not thread-safe.
  */
 final class LibcSyslog implements Syslog {
   /** Where HashiCorp's agent looks for a daemon. */
@@ -35,8 +35,8 @@ final class LibcSyslog implements Syslog {
   }
 
   /**
-   * @param tag stands before each line
-   * @throws IOException in Serf's words, if there is no daemon on this machine
+   * @param tag the prefix of each line
+   * @throws IOException with Serf's message if this machine has no syslog daemon
    */
   static LibcSyslog open(String tag, Facility facility) throws IOException {
     if (SOCKETS.stream().noneMatch(LibcSyslog::isSocket)) {
@@ -71,7 +71,7 @@ final class LibcSyslog implements Syslog {
   @Override
   public void write(int severity, String text) {
     try (Arena arena = Arena.ofConfined()) {
-      // A zero would end the line: the log has none.
+      // A NUL character would truncate the C string.
       MemorySegment line = arena.allocateFrom(text.replace('\0', '?'));
       syslog.invokeExact(severity, format, line);
     } catch (Throwable e) {

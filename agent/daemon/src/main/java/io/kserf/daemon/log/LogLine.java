@@ -4,14 +4,14 @@ import io.kserf.swim.Log;
 import java.time.Instant;
 
 /**
- * A line of the log.
+ * A log line.
  *
- * @param text as Serf writes it, with time and level, without a newline
- * @param message {@code text} from the component on
+ * @param text the line in Serf's format, with time and level but without a newline
+ * @param message the part of {@code text} that starts with the component
  */
 public record LogLine(Instant time, Log.Level level, String text, String message) {
 
-  /** Whether a reader that wants {@code lowest} and above gets it. */
+  /** Whether the line's level is at least {@code lowest}. */
   public boolean passes(Log.Level lowest) {
     return level.compareTo(lowest) >= 0;
   }

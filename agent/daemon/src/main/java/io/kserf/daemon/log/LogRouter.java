@@ -9,7 +9,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
-/** Forwards what the libraries log, warnings and worse, to the agent's own log. */
+/** Forwards warnings and errors from libraries to the agent's log. */
 public final class LogRouter extends Handler {
   private final Log log;
   private final SimpleFormatter formatter = new SimpleFormatter();
@@ -21,7 +21,7 @@ public final class LogRouter extends Handler {
 
   /** Replaces all installed handlers. */
   public static void install(Log log) {
-    // Otherwise the log manager asks a name server for it at the first record, and waits.
+    // Without this property, the log manager blocks on a DNS lookup for the first record.
     System.setProperty("jboss.host.name", HostName.local().orElse("localhost"));
     Logger root = LogManager.getLogManager().getLogger("");
     for (Handler handler : root.getHandlers()) {
@@ -45,7 +45,7 @@ public final class LogRouter extends Handler {
     return entry.getLevel().intValue() >= Level.SEVERE.intValue() ? Log.Level.ERR : Log.Level.WARN;
   }
 
-  /** One line: the last part of the logger's name stands for the component. */
+  /** Uses the last part of the logger's name as the component. */
   private String textOf(LogRecord entry) {
     String name = String.valueOf(entry.getLoggerName());
     String component = name.substring(name.lastIndexOf('.') + 1);

@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 
 /**
- * The agent's log: lines {@code YYYY/MM/DD HH:MM:SS [LEVEL] component: text}, as Serf's. Keeps the
- * last {@value #MAX_REPLAYED_LINES} for later monitors, whatever the console shows, and passes each
- * line to all listeners. Called from any thread; listeners must not block.
+ * The agent's log, in Serf's format {@code YYYY/MM/DD HH:MM:SS [LEVEL] component: text}. Passes
+ * each line to the listeners, and keeps the last {@value #MAX_REPLAYED_LINES} lines for new
+ * monitors regardless of the console's level. Thread-safe; listeners must not block.
  */
 public final class LogWriter implements Log {
   /** How many earlier lines a new monitor receives. */
@@ -34,7 +34,7 @@ public final class LogWriter implements Log {
     this.clock = clock;
   }
 
-  /** A second as text, cached because many lines share it in a burst of events. */
+  /** A formatted timestamp, cached because many lines share it during a burst of events. */
   private record Second(long epochSecond, String text) {}
 
   private record Listener(Level lowest, Consumer<LogLine> lines) {}
@@ -81,7 +81,7 @@ public final class LogWriter implements Log {
     return follow(from, lines);
   }
 
-  /** Passes on each new line of {@code from} and above. */
+  /** Passes on each new line whose level is at least {@code from}. */
   public synchronized Registration follow(Level from, Consumer<LogLine> lines) {
     var listener = new Listener(from, lines);
     listeners.add(listener);

@@ -3,9 +3,9 @@ package io.kserf.daemon.log;
 /** The log of the operating system. */
 interface Syslog {
   /**
-   * Hands a line over; may block.
+   * Writes a line, and may block.
    *
-   * @param severity from 0, the worst, to 7
+   * @param severity from 0 (emergency) to 7 (debug)
    */
   void write(int severity, String text);
 }

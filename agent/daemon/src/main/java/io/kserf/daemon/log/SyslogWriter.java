@@ -4,9 +4,8 @@ import io.kserf.swim.Log.Level;
 import java.io.IOException;
 
 /**
- * Sends the agent's log to the operating system's, as Serf does: without time and level, which
- * syslog adds itself. Writing never blocks: at most {@value #BACKLOG} lines wait for a slow daemon,
- * the rest is dropped and counted.
+ * Sends the agent's log to syslog without the time and level, as Serf does. Writing never blocks:
+ * up to {@value #BACKLOG} lines are queued, and further lines are dropped and counted.
  */
 public final class SyslogWriter implements AutoCloseable {
   static final int BACKLOG = 1024;
@@ -42,7 +41,6 @@ public final class SyslogWriter implements AutoCloseable {
     return new SyslogWriter(LibcSyslog.open(TAG, facility));
   }
 
-  /** Never blocks. */
   public void write(LogLine line) {
     lines.add(new Line(severityOf(line.level()), line.message()));
   }
@@ -58,7 +56,7 @@ public final class SyslogWriter implements AutoCloseable {
     };
   }
 
-  /** Writes out what waits, for a second at most. */
+  /** Waits up to a second for the queued lines to be written. */
   @Override
   public void close() {
     lines.close();

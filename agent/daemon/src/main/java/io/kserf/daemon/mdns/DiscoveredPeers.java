@@ -17,9 +17,8 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the addresses that polls have found. New ones are collected until none has come for a
- * moment, and are joined together. Each is tried only once, even if that fails; after {@value
- * #MAX_PEERS} addresses no more are tried.
+ * Joins the addresses that polls discover. Addresses are batched until none has arrived for a short
+ * period. Each address is tried only once, and at most {@value #MAX_PEERS} addresses are tried.
  */
 final class DiscoveredPeers {
   static final int MAX_PEERS = 4096;
@@ -48,7 +47,7 @@ final class DiscoveredPeers {
     this.log = log;
   }
 
-  /** On the loop. */
+  /** Must be called on the event loop. */
   void add(String address) {
     if (seen.size() >= MAX_PEERS || !seen.add(address)) {
       return;

@@ -24,8 +24,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Implements {@code -discover}: others on the link can find this agent, and it looks for them at
- * the start and every minute. Runs on a thread of its own.
+ * Implements {@code -discover} on a dedicated thread. Makes this agent discoverable on the local
+ * link, and polls for other agents at startup and then every minute.
  */
 public final class Discovery implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(60);
@@ -39,9 +39,9 @@ public final class Discovery implements AutoCloseable {
   private Discovery() {}
 
   /**
-   * Begins to answer queries and to look for agents.
+   * Starts answering queries and polling for agents.
    *
-   * @throws AgentException if the agent can listen neither on IPv4 nor on IPv6
+   * @throws AgentException if the agent can listen on neither IPv4 nor IPv6
    */
   public static Discovery start(AgentConfig config, Agent agent, Log log) {
     var discovery = new Discovery();

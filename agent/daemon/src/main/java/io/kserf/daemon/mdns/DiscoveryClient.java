@@ -111,7 +111,7 @@ record DiscoveryClient(
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      // Not a valid answer: any host can send anything.
+      // Ignore invalid answers, which any host can send.
     }
   }
 }

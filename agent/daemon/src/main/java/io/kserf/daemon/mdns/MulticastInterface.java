@@ -23,15 +23,13 @@ import java.util.Optional;
 record MulticastInterface(NetworkInterface network) {
   static final int PORT = 5353;
 
-  /** Longer packets do not concern agents. */
+  /** Packets from agents are never longer than this. */
   private static final int MAX_BYTES = 1500;
 
   private static final String IPV4_GROUP = "224.0.0.251";
   private static final String IPV6_GROUP = "ff02::fb";
 
-  /**
-   * The interface of that name; if the name is empty, the one that the kernel uses for multicast.
-   */
+  /** Returns the named interface, or the kernel's multicast interface if the name is empty. */
   static Optional<MulticastInterface> named(String name) throws IOException {
     Optional<NetworkInterface> network =
         name.isEmpty() ? byRoute() : Optional.ofNullable(NetworkInterface.getByName(name));
@@ -75,7 +73,7 @@ record MulticastInterface(NetworkInterface network) {
     return new InetSocketAddress(group, PORT);
   }
 
-  /** Receives what is sent to the group; other programs on this machine may do so as well. */
+  /** Opens a socket that receives the group's packets. Other programs can share the port. */
   DatagramChannel groupSocket(ProtocolFamily family) throws IOException {
     return open(
         family,
@@ -86,7 +84,7 @@ record MulticastInterface(NetworkInterface network) {
         });
   }
 
-  /** Sends to the group, and receives only unicast answers. */
+  /** Opens a socket that sends to the group and receives only unicast answers. */
   DatagramChannel querySocket(ProtocolFamily family) throws IOException {
     return open(
         family,

@@ -7,8 +7,8 @@ import io.netty.channel.socket.DatagramPacket;
 import java.net.Inet6Address;
 
 /**
- * Passes only packets from the same link and of the expected kind, and limits their rate. An answer
- * is larger than its question, so none may go to an address outside the link, which may be forged.
+ * Accepts only packets of the expected kind from the local link, and limits their rate. Answers are
+ * larger than questions, so answering a forged remote address would amplify an attack.
  */
 final class PacketFilter extends SimpleChannelInboundHandler<DatagramPacket> {
   private static final int HEADER_BYTES = 12;
@@ -28,14 +28,14 @@ final class PacketFilter extends SimpleChannelInboundHandler<DatagramPacket> {
   }
 
   /**
-   * @param ipv6 the family of the socket: one for IPv6 receives IPv4 packets as well
+   * @param ipv6 whether the socket is an IPv6 socket, which also receives IPv4 packets
    */
   static PacketFilter forQuestions(LocalSubnets subnets, boolean ipv6) {
     return new PacketFilter(subnets, ipv6, false);
   }
 
   /**
-   * @param ipv6 the family of the socket: one for IPv6 receives IPv4 packets as well
+   * @param ipv6 whether the socket is an IPv6 socket, which also receives IPv4 packets
    */
   static PacketFilter forAnswers(LocalSubnets subnets, boolean ipv6) {
     return new PacketFilter(subnets, ipv6, true);
@@ -63,6 +63,6 @@ final class PacketFilter extends SimpleChannelInboundHandler<DatagramPacket> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    // An ICMP message about an earlier packet, for instance.
+    // Ignore errors such as an ICMP message about an earlier packet.
   }
 }

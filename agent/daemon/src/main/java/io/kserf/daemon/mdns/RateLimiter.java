@@ -1,6 +1,6 @@
 package io.kserf.daemon.mdns;
 
-/** Allows a fixed number of operations in each second. Not thread-safe. */
+/** Allows a fixed number of operations per second. Not thread-safe. */
 final class RateLimiter {
   private static final long SECOND_NANOS = 1_000_000_000;
 

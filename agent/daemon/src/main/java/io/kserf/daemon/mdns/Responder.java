@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Answers questions, directly to the sender, as Serf does. Bounded: {@value
- * #MAX_ANSWERS_PER_SECOND} answers a second, to the first {@value #MAX_QUESTIONS} questions of a
- * packet.
+ * Answers questions directly to the sender, as Serf does. Sends at most {@value
+ * #MAX_ANSWERS_PER_SECOND} answers per second, and reads only the first {@value #MAX_QUESTIONS}
+ * questions of a packet.
  */
 final class Responder extends SimpleChannelInboundHandler<DatagramDnsQuery> {
   static final int MAX_ANSWERS_PER_SECOND = 100;
@@ -60,6 +60,6 @@ final class Responder extends SimpleChannelInboundHandler<DatagramDnsQuery> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    // Not a valid question: any host can send anything.
+    // Ignore invalid questions, which any host can send.
   }
 }

@@ -3,11 +3,11 @@ package io.kserf.daemon.mdns;
 import java.net.IDN;
 
 /**
- * Names for multicast DNS, each with a dot at its end.
+ * The fully qualified names for multicast DNS.
  *
- * @param service the name of all agents of the cluster
- * @param instance the name of this agent: Serf escapes nothing, so a dot in it separates labels
- * @param host the name of this machine: as in Serf, without a domain
+ * @param service the name shared by all agents of the cluster
+ * @param instance this agent's name; as in Serf, dots are not escaped and separate labels
+ * @param host this machine's name, without a domain as in Serf
  */
 record ServiceNames(String service, String instance, String host) {
   /** A question for this name asks for the list of services. */
@@ -21,7 +21,7 @@ record ServiceNames(String service, String instance, String host) {
     return new ServiceNames(service, ascii(node + "." + service), ascii(host + "."));
   }
 
-  /** The form that Netty's records have, so that names compare equal. */
+  /** Normalizes a name as Netty's records do, so that names can be compared. */
   static String ascii(String name) {
     return IDN.toASCII(name);
   }

@@ -15,9 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects agents from the answers to one poll, whose records may come in any order. Accepts at
- * most {@value #MAX_SERVICES} names, and only those of the service: answers about printers are
- * dropped. Not thread-safe.
+ * Collects agents from the answers to one poll, whose records can arrive in any order. Accepts at
+ * most {@value #MAX_SERVICES} names, and ignores other services such as printers. Not thread-safe.
  */
 final class ServiceRecordCollector {
   static final int MAX_SERVICES = 256;
@@ -36,7 +35,7 @@ final class ServiceRecordCollector {
     this.names = names;
   }
 
-  /** What is known of one agent. */
+  /** The records received so far for one agent. */
   static final class DiscoveredService {
     private final String name;
     private byte @Nullable [] ip;
@@ -76,11 +75,7 @@ final class ServiceRecordCollector {
     }
   }
 
-  /**
-   * Adds an answer.
-   *
-   * @return the agent that it describes, with all that is known now
-   */
+  /** Adds an answer, and returns the agent that it describes. */
   Optional<DiscoveredService> add(DnsResponse response) {
     DiscoveredService about = null;
     for (DnsSection section : new DnsSection[] {DnsSection.ANSWER, DnsSection.ADDITIONAL}) {

@@ -25,7 +25,7 @@ final class ServiceRecords {
   private final byte[] text;
 
   /**
-   * @param ip where the agent is reached, 4 or 16 bytes
+   * @param ip the agent's address, as 4 or 16 bytes
    */
   ServiceRecords(ServiceNames names, String cluster, byte[] ip, int port) {
     this.names = names;

@@ -1,7 +1,6 @@
 /**
- * Discovery by multicast DNS, as Serf's agents do it for {@code -discover}: this agent answers
- * queries for the cluster directly, and sends one itself every minute. Questions and answers follow
- * RFC 6762 with Serf's deviations, on Netty's DNS codec.
+ * Multicast DNS discovery for {@code -discover}, compatible with Serf's agents. It follows RFC 6762
+ * with Serf's deviations, and uses Netty's DNS codec.
  */
 @NullMarked
 package io.kserf.daemon.mdns;

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects the agent's metrics: always for the last minute, and for the configured servers. */
+/**
+ * Keeps the last minute of metrics in memory, and sends metrics to statsd and statsite if they are
+ * configured.
+ */
 public final class AgentMetrics implements AutoCloseable {
   private final RecentIntervals recent;
   private final IntervalText text;
@@ -23,7 +26,7 @@ public final class AgentMetrics implements AutoCloseable {
     this.sinks = sinks;
   }
 
-  /** Begins to collect metrics, and to connect to the servers. */
+  /** Starts collecting metrics and connecting to the servers. */
   public static AgentMetrics start(AgentConfig config, Log log) {
     Clock clock = Clock.systemDefaultZone();
     Optional<Endpoint> statsite = config.endpoint(Setting.STATSITE_ADDR);
@@ -41,11 +44,7 @@ public final class AgentMetrics implements AutoCloseable {
         sinks);
   }
 
-  /**
-   * Receives all metrics.
-   *
-   * @param more further receivers
-   */
+  /** Returns a receiver that forwards all metrics to this collector and to {@code more}. */
   public Telemetry telemetry(List<? extends Telemetry> more) {
     var all = new ArrayList<Telemetry>(List.of(recent));
     all.addAll(sinks);

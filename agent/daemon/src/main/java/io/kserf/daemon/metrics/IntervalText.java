@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** Intervals as go-metrics writes them when it is sent SIGUSR1: a line a metric. */
+/** Formats intervals as go-metrics does on SIGUSR1, with one line per metric. */
 final class IntervalText {
   private final MetricNames names;
   private final Instant start;
   private final DateTimeFormatter goTime;
 
   /**
-   * @param start of the process: Go adds the time since then to each time
+   * @param start the start time of the process; Go appends the elapsed time to each timestamp
    */
   IntervalText(MetricNames names, Instant start, ZoneId zone) {
     this.names = names;
@@ -31,7 +31,7 @@ final class IntervalText {
             .withZone(zone);
   }
 
-  /** Kinds in the order of go-metrics; names, which it writes in any order, are sorted. */
+  /** Writes gauges, counters and samples in the same order as go-metrics, each sorted by name. */
   String of(List<Interval> intervals) {
     var text = new StringBuilder();
     for (Interval interval : intervals) {

@@ -1,21 +1,20 @@
 package io.kserf.daemon.metrics;
 
 /**
- * The names of metrics outside of the agent: {@code serf-agent.}, then the engine's name. For
- * gauges that are sent to a server, the host's name stands between them, because several hosts
- * share the server.
+ * Builds exported metric names from {@code serf-agent.} and the engine's name. Gauges that are sent
+ * to a server also include the host name, because several hosts share the server.
  *
- * @param gaugePrefix what stands before the name of a gauge
+ * @param gaugePrefix the prefix of gauge names
  */
 record MetricNames(String gaugePrefix) {
   private static final String PREFIX = "serf-agent.";
 
-  /** For an agent that sends its metrics to no server. */
+  /** Returns the names for an agent that does not send metrics to a server. */
   static MetricNames ofOneHost() {
     return new MetricNames(PREFIX);
   }
 
-  /** For an agent that shares a server with others. */
+  /** Returns the names for an agent that shares a server with other agents. */
   static MetricNames of(String host) {
     return new MetricNames(PREFIX + host + ".");
   }
@@ -30,8 +29,8 @@ record MetricNames(String gaugePrefix) {
   }
 
   /**
-   * Without blanks, as go-metrics has it, and without control characters: parts of a name come from
-   * the network, and one with a newline in it could forge a metric.
+   * Replaces spaces, as go-metrics does, and control characters. Parts of a name come from the
+   * network, and a newline could forge a metric.
    */
   static String onOneLine(String name) {
     var line = new StringBuilder(name.length());

@@ -11,9 +11,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last minute, in intervals of {@value #LENGTH_MILLIS} ms that begin at round times. It always
- * runs, so it is cheap: a value allocates nothing if the interval already has its name, and an
- * agent without values has no intervals. Called from any thread.
+ * Keeps the last minute of metrics in aligned intervals of {@value #LENGTH_MILLIS} ms. It is always
+ * on, so it must be cheap: recording a known metric allocates nothing, and an idle agent has no
+ * intervals. Thread-safe.
  */
 final class RecentIntervals implements Telemetry {
   static final long LENGTH_MILLIS = 10_000;
@@ -71,7 +71,7 @@ final class RecentIntervals implements Telemetry {
 
   private Interval intervalAt(long now) {
     Interval newest = intervals.peekLast();
-    // Also when the clock was set back: better a number in the wrong interval than one lost.
+    // This also applies after the clock is set back, so that no value is lost.
     if (newest != null && newest != handedOut && now < newest.startMillis + LENGTH_MILLIS) {
       return newest;
     }
@@ -87,7 +87,7 @@ final class RecentIntervals implements Telemetry {
     }
   }
 
-  /** The completed intervals of the last minute, the oldest first; they do not change any more. */
+  /** Returns the completed intervals of the last minute, oldest first. They no longer change. */
   synchronized List<Interval> completed() {
     long now = clock.millis();
     removeOld(now);

@@ -22,10 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Sends each value to a server: to statsd in packets, to statsite in a stream. Collects lines for
- * {@value #FLUSH_MILLIS} ms or until a packet is full; without lines, it is idle. Called from any
- * thread and never blocks: at most {@value #BACKLOG} lines wait for the server. The rest is dropped
- * and counted, as are all lines while the server cannot be reached.
+ * Sends each value to statsd over UDP or to statsite over TCP. Lines are batched for {@value
+ * #FLUSH_MILLIS} ms or until a packet is full. Thread-safe and never blocks: up to {@value
+ * #BACKLOG} lines are queued. Further lines are dropped and counted, as are all lines while the
+ * server is unreachable.
  */
 final class StatsSink implements Telemetry, AutoCloseable {
   static final int BACKLOG = 4096;
@@ -55,7 +55,8 @@ final class StatsSink implements Telemetry, AutoCloseable {
   private boolean failureLogged;
 
   /**
-   * Flushes of the current channel: over UDP only the second one detects that no server listens.
+   * The number of flushes on the current channel. Over UDP, only the second flush detects a missing
+   * server.
    */
   private int flushes;
 
@@ -142,7 +143,7 @@ final class StatsSink implements Telemetry, AutoCloseable {
         dropFor(retryInterval);
       }
     } catch (InterruptedException e) {
-      // The agent ends.
+      // The sink was closed.
     }
   }
 
@@ -206,7 +207,6 @@ final class StatsSink implements Telemetry, AutoCloseable {
     }
   }
 
-  /** Stops sending. */
   @Override
   public void close() {
     sender.interrupt();

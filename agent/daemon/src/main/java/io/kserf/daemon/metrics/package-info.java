@@ -1,6 +1,6 @@
 /**
- * Serf's metrics as go-metrics reports them: the last minute on SIGUSR1, and each value at once to
- * statsd and statsite.
+ * Reports Serf's metrics as go-metrics does: the last minute on SIGUSR1, and every value to statsd
+ * and statsite.
  */
 @NullMarked
 package io.kserf.daemon.metrics;

@@ -12,10 +12,10 @@ public final class Signals {
   private Signals() {}
 
   /**
-   * Handles a signal even if the process began with it ignored, as serf does. A script's background
-   * processes ignore SIGINT, and those of {@code nohup} ignore SIGHUP.
+   * Handles a signal even if the process started with that signal ignored, as Serf does. Background
+   * jobs in scripts ignore SIGINT, and {@code nohup} ignores SIGHUP.
    *
-   * @param name without the prefix: {@code INT}
+   * @param name the signal's name without the prefix, such as {@code INT}
    * @param action runs on a new thread for each signal
    */
   public static void handle(String name, Runnable action) {

@@ -9,7 +9,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 
-/** Tells systemd that the agent is ready, for units with {@code Type=notify}. */
+/** Notifies systemd that the agent is ready, for units with {@code Type=notify}. */
 public final class SystemdNotifier {
   private static final int KEEP_ENVIRONMENT = 0;
 

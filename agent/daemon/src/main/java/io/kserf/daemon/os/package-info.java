@@ -1,4 +1,7 @@
-/** What Java's own API does not offer: functions of libc, and signals. */
+/**
+ * Operating system features that Java has no API for: libc functions, signals, the process name,
+ * and systemd notification.
+ */
 @NullMarked
 package io.kserf.daemon.os;
 

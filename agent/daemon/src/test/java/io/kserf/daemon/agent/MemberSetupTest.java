@@ -40,7 +40,7 @@ class MemberSetupTest {
   void keysOfAReadOnlyKeyringFileChangeInMemoryAndNeverInTheFile() throws IOException {
     var text = "[\"%s\"]".formatted(KEY);
     try (var member = Serf.create(member(text))) {
-      // As in a mounted Secret, no other file can be created in the folder.
+      // As in a mounted Secret, no other file can be created in the directory.
       assertThat(directory.toFile().setWritable(false)).isTrue();
 
       assertThat(member.installKey(OTHER_KEY).isSuccess()).isTrue();

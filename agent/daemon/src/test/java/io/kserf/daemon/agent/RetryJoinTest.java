@@ -25,8 +25,8 @@ class RetryJoinTest {
   private static final String UNUSED_ADDRESS = Loopback.address(33);
 
   /**
-   * Each test has addresses of its own: a process that another test starts holds a copy of a closed
-   * socket for a moment.
+   * Each test uses its own addresses, because a process forked by another test can briefly hold a
+   * closed socket open.
    */
   private static final AtomicInteger HOSTS = new AtomicInteger(100);
 
@@ -141,6 +141,7 @@ class RetryJoinTest {
         .untilAsserted(
             () -> assertThat(logged).anyMatch(line -> line.contains("agent: Join completed.")));
     assertThat(logged)
-        .anyMatch(line -> line.startsWith("WARN agent: Join failed: Internal error, please report it: "));
+        .anyMatch(
+            line -> line.startsWith("WARN agent: Join failed: Internal error, please report it: "));
   }
 }

@@ -124,7 +124,7 @@ class HandlerDecoderTest {
   @Test
   void valuesThatMayBeSecretAreNotPrinted() {
     assertThatThrownBy(() -> read("-handler=" + json("{'http': 'http://u:s3cret@h/'}")))
-        .hasMessageContaining("must not have a user in it")
+        .hasMessageContaining("must not contain credentials")
         .message()
         .doesNotContain("s3cret");
     assertThatThrownBy(
@@ -137,7 +137,8 @@ class HandlerDecoderTest {
   @Test
   void aFlagThatIsNoObjectIsRefused() {
     assertThatThrownBy(() -> read("-handler=user=one"))
-        .hasMessageStartingWith("invalid value \"user=one\" for flag -handler: invalid JSON: line 1");
+        .hasMessageStartingWith(
+            "invalid value \"user=one\" for flag -handler: invalid JSON: line 1");
     assertThatThrownBy(() -> read("-handler=[]"))
         .hasMessage("invalid value \"[]\" for flag -handler: expected a JSON object");
   }

@@ -128,7 +128,10 @@ class EventHandlersTest {
     await().untilAsserted(() -> assertThat(output()).isEqualTo("end\n"));
   }
 
-  /** A command that ends when the file is deleted, at the latest with the test's folder. */
+  /**
+   * A command that exits when the file is deleted, which happens at the latest with the test's
+   * directory.
+   */
   private static String waitWhileThereIs(Path file) {
     return "while [ -e '%s' ]; do sleep 0.05; done".formatted(file);
   }

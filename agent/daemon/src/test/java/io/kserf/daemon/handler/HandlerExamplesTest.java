@@ -38,7 +38,7 @@ class HandlerExamplesTest {
   private static final SerfMember SELF = member("balancer", "127.83.9.9", Map.of());
   private static final String EMPTY_POOL = "server 127.0.0.1:65535;\n";
 
-  /** As in the answer of Nomad's API, with what the script reads. */
+  /** The parts of a Nomad API response that the script reads. */
   private static final String NOMAD_CLIENTS =
       """
       [{"ID": "id-1", "Name": "works", "SchedulingEligibility": "eligible", "LastDrain": null},

@@ -72,7 +72,7 @@ final class HandlerFixture {
     return new ClusterEvent.User(3, name, bytes(payload), true);
   }
 
-  /** A query that takes one answer. */
+  /** A query that accepts one response. */
   ClusterEvent.Query query(String name, String payload) {
     return new ClusterEvent.Query(
         7,

@@ -30,7 +30,7 @@ class PodHandlersTest {
   private final Map<String, Settings> table = new LinkedHashMap<>();
   private PodHandlers handlers = handlers();
 
-  /** What the operator has said of one pod. */
+  /** The operator's settings for one pod. */
   private static final class Settings {
     int port;
     boolean isReady = true;

@@ -49,7 +49,7 @@ class WebhooksTest {
   private ExecutorService threads;
   private HttpServer server;
 
-  /** What the server does with a request, numbered from 1. */
+  /** How the server handles a request. Requests are numbered from 1. */
   private interface Reply {
     void to(HttpExchange exchange, int number) throws IOException, InterruptedException;
   }

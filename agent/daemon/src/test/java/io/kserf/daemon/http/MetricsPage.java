@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads docs/metrics.md, and what an agent serves, in the same form. */
+/** Parses docs/metrics.md and an agent's metrics into the same form. */
 public final class MetricsPage {
   private static final Path FILE = Repository.path("docs/metrics.md");
   private static final Pattern ROW =

@@ -29,7 +29,9 @@ class ConsoleLogTest {
   private final ConsoleLog consoleLog =
       new ConsoleLog(new PrintStream(out, false, StandardCharsets.UTF_8), LogFormat.TEXT, CLOCK);
 
-  /** All that was written, once it has this number of lines: closing waits for a second only. */
+  /**
+   * Waits for this number of lines and returns the output, because closing waits for only a second.
+   */
   private String written(int lines) {
     consoleLog.close();
     await()

@@ -70,7 +70,7 @@ class SyslogWriterTest {
                 .endsWith("lines were dropped: syslog was too slow"));
   }
 
-  /** Closing waits for a second only. */
+  /** Closing the writer waits for only a second. */
   private static void awaitWritten(ThrowingRunnable assertion) {
     await().pollDelay(Duration.ZERO).untilAsserted(assertion);
   }

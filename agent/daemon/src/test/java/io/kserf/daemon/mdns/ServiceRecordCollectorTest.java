@@ -24,7 +24,7 @@ class ServiceRecordCollectorTest {
   private static final ServiceNames NAMES = ServiceNames.of("x", "self", "vm");
   private static final String PORT_7946 = "000a00011f0a";
 
-  /** What HashiCorp's agent 0.10.2 answered as web1 on 10.9.0.1:7946 and the host vm. */
+  /** The answer of HashiCorp's agent 0.10.2, running as web1 at 10.9.0.1:7946 on the host vm. */
   private static final String RECORDED =
       "000084000000000400000000075f736572665f78045f746370056c6f63616c00000c0001000000780007"
           + "0477656231c00cc02a0021000100000078000a000a00011f0a02766d00c043000100010000007800040a090001"

@@ -44,7 +44,7 @@ class StatsSinkTest {
 
   @Test
   void numbersThatComeTogetherAreOnePacketInTheFormOfGoMetrics() throws IOException {
-    // Sending begins when all numbers are there.
+    // The sink starts sending only after all values are queued.
     var address = new CompletableFuture<InetSocketAddress>();
     try (var server = new DatagramSocket(0, LOOPBACK);
         var sink = StatsSink.statsd(address::join, NAMES, log)) {

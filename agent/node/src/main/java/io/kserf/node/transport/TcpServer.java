@@ -2,8 +2,8 @@ package io.kserf.node.transport;
 
 import io.kserf.node.address.SocketAddresses;
 import io.kserf.swim.Address;
-import io.kserf.swim.Log.Level;
 import io.kserf.swim.Log;
+import io.kserf.swim.Log.Level;
 import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.runtime.RateLimitedLog;
 import io.kserf.swim.wire.StreamFrameDecoder;
