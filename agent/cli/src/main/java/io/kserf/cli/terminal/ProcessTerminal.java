@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import net.jqwik.api.constraints.Size;
 
 /**
  * The terminal that this process runs in. Its size comes from the environment, or from {@code

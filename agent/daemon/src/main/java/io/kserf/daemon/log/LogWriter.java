@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.logging.Level;
 
 /**
  * The agent's log, in Serf's format {@code YYYY/MM/DD HH:MM:SS [LEVEL] component: text}. Passes
