@@ -21,7 +21,7 @@
       <groupId>io.fabric8</groupId>
       <artifactId>generator-annotations</artifactId>
     </dependency>
-    <!-- For the compiler only: it makes the builders. -->
+    <!-- Needed only at compile time, to generate the builders. -->
     <dependency>
       <groupId>io.soabase.record-builder</groupId>
       <artifactId>record-builder-core</artifactId>
@@ -36,7 +36,7 @@
 
   <build>
     <resources>
-      <!-- For those who want to know whether an API server's are as new. -->
+      <!-- The JAR includes the CRDs, so that a program can install them or compare them with the installed ones. -->
       <resource>
         <directory>manifests</directory>
         <targetPath>io/kserf/api/manifests</targetPath>

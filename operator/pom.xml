@@ -45,7 +45,7 @@
       <groupId>io.quarkiverse.operatorsdk</groupId>
       <artifactId>quarkus-operator-sdk</artifactId>
       <exclusions>
-        <!-- Registries lack it, and nothing here makes a chart from the build. -->
+        <!-- This artifact is missing from the registries, and the build does not generate a chart. -->
         <exclusion>
           <groupId>io.quarkiverse.operatorsdk</groupId>
           <artifactId>quarkus-operator-sdk-helm</artifactId>
@@ -64,7 +64,7 @@
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-micrometer-registry-prometheus</artifactId>
     </dependency>
-    <!-- For the compiler only: it makes the builders. -->
+    <!-- Needed only at compile time, to generate the builders. -->
     <dependency>
       <groupId>io.soabase.record-builder</groupId>
       <artifactId>record-builder-core</artifactId>

@@ -15,7 +15,7 @@
   <properties>
     <!--
       How many integration tests run at a time. They wait most of the time, and six keep two cores busy. With eight, their servers and
-      operators live longer, and the same tests take more processor time.
+      operators live longer, and the same tests take more CPU time.
     -->
     <it.parallel>6</it.parallel>
   </properties>
@@ -46,7 +46,7 @@
       <artifactId>kserf-binaries</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Healing is tried with the real engine in virtual time. -->
+    <!-- Healing is tested with the real engine in virtual time. -->
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-simulation</artifactId>
@@ -102,8 +102,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!--
-            What takes longest begins first. Tests of a class that follow one another are marked SAME_THREAD one by one: classes that are
-            marked so would wait for each other, too.
+            The slowest tests start first. Tests that must run sequentially are marked SAME_THREAD individually, because classes with
+            that annotation would also wait for each other.
           -->
           <properties>
             <configurationParameters>
@@ -120,7 +120,7 @@
             <KSERF_JAVA_OPTS>${test.agent.options}</KSERF_JAVA_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
-            <!-- The cheapest of TLS for the first compiler, which does not use the processor's instructions for AES and P-256. -->
+            <!-- These TLS algorithms are the cheapest with the C1 compiler, which does not use the CPU's instructions for AES and P-256. -->
             <jdk.tls.namedGroups>x25519</jdk.tls.namedGroups>
             <jdk.tls.client.cipherSuites>TLS_CHACHA20_POLY1305_SHA256</jdk.tls.client.cipherSuites>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>

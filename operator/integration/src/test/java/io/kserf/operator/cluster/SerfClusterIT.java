@@ -409,7 +409,7 @@ class SerfClusterIT {
             ClusterFixture.has(status, 2, 0)
                 && status
                     .condition("Converged")
-                    .filter(c -> c.isTrue() && c.message().startsWith("2"))
+                    .filter(c -> c.isTrue() && c.message().startsWith("the 2 "))
                     .isPresent()
                 && status.agents().ready() == 2);
     return agents;

@@ -101,7 +101,8 @@ class EncryptionChangeIT {
     var status = gossipCluster.awaitSynced("AgentsCannotFollow");
     assertThat(status.condition("KeyringSynced").orElseThrow().message())
         .contains(
-            gossipCluster.b + " says: Unsupported command", "spec.encryption.mode can be reverted");
+            gossipCluster.b + " reports: Unsupported command",
+            "spec.encryption.mode can be reverted");
     assertThat(status.encryption().step()).isEqualTo(Step.ACCEPTS_BOTH);
     assertThat(status.encryption().target()).isEqualTo(Step.ENCRYPTED);
     assertThat(gossipCluster.keys.step(gossipCluster.b)).isEqualTo(Step.CLEAR);

@@ -140,7 +140,7 @@ class KeyRotationIT {
 
     await().atMost(SOON).until(() -> fixture.eventNotes("KeyRotationRolledBack").size() == 1);
     assertThat(fixture.eventNotes("KeyRotationRolledBack").getFirst())
-        .contains(gossipCluster.b + " says: no room for a key");
+        .contains(gossipCluster.b + " reports: no room for a key");
     operatorFixture.killOperator();
     gossipCluster.keys.refuses(gossipCluster.b, "");
     operatorFixture.startOperator();
@@ -168,7 +168,8 @@ class KeyRotationIT {
     gossipCluster.request("now");
 
     var status =
-        fixture.awaitStatus(SOON, now -> says(now, gossipCluster.b + " says: no room for a key"));
+        fixture.awaitStatus(
+            SOON, now -> says(now, gossipCluster.b + " reports: no room for a key"));
     assertThat(status.condition("KeyringSynced").orElseThrow().isTrue()).isFalse();
     assertThat(status.keys().rotation().phase()).isEqualTo(Phase.INSTALLING);
     assertThat(gossipCluster.keys.of(gossipCluster.a).getFirst()).isEqualTo(old);
