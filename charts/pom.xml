@@ -28,6 +28,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-binaries</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

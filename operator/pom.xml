@@ -16,18 +16,22 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-crds</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-rpc</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-node</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-spectator</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>com.google.re2j</groupId>

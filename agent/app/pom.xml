@@ -16,10 +16,12 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-daemon</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-cli</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.graalvm.sdk</groupId>
@@ -29,6 +31,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-binaries</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

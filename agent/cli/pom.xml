@@ -16,6 +16,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-daemon</artifactId>
+      <version>${project.version}</version>
       <exclusions>
         <!-- No command uses Quarkus, and its hundred jars would slow the start of every command. -->
         <exclusion>
@@ -27,10 +28,12 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-spectator</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-binaries</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -16,14 +16,17 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-node</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-spectator</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-rpc</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
@@ -52,6 +55,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-binaries</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -16,6 +16,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-serf</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <!-- Do not add netty-codec: UnsafeWarning takes it as a sign that the application uses Netty. -->
     <dependency>

@@ -17,6 +17,7 @@
       <!-- For its msgpack code. -->
       <groupId>io.kserf</groupId>
       <artifactId>kserf-swim</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <!-- Another msgpack implementation, for tests. -->

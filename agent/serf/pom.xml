@@ -16,6 +16,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-swim</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>com.google.re2j</groupId>

@@ -16,6 +16,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-node</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>

@@ -21,6 +21,7 @@
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
+      <version>4.55.0</version>
     </dependency>
   </dependencies>
 </project>

@@ -28,6 +28,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-app</artifactId>
+      <version>${project.version}</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>
@@ -56,6 +57,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-binaries</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -33,6 +33,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-app</artifactId>
+      <version>${project.version}</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>
@@ -44,6 +45,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-binaries</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -16,10 +16,12 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-node</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-spectator</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>

@@ -22,6 +22,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-node</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>

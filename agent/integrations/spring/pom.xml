@@ -35,6 +35,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-discovery</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.cloud</groupId>

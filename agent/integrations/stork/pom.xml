@@ -16,6 +16,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-discovery</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.smallrye.stork</groupId>

@@ -16,11 +16,13 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-app</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-binaries</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

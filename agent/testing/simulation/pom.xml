@@ -25,6 +25,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-serf</artifactId>
+      <version>${project.version}</version>
     </dependency>
   </dependencies>
 

@@ -24,6 +24,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
+      <version>2.0.17</version>
     </dependency>
   </dependencies>
 

@@ -22,6 +22,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-stork</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>

@@ -34,6 +34,7 @@
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-spring</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

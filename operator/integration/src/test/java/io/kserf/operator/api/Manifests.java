@@ -94,7 +94,7 @@ final class Manifests {
       SerfQuery {clusterRef: {name: f}, name: x, target: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
       SerfQuery {clusterRef: {name: f}, name: x, target: {nodes: %n}} | name members by a tag and not one by one
       SerfQuery/asked {clusterRef: {name: f}, name: x, target: {tags: {env: prod}}} => {clusterRef: {name: f}, name: x, target: {tags: {env: test}}} | create a copy to ask again
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{}]} | make a step of each thing
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{}]} | use a separate step for each action
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}, evict: {}}]} | a step does exactly one thing, such as cordon
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{reboot: {}}]} | unknown field
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, effect: NoRun}}]} | upported values
