@@ -327,11 +327,11 @@ public final class RpcClient implements AutoCloseable {
   }
 
   /**
-   * Runs {@code task} once when the connection is closed for any reason, or at once if it is
-   * already closed. The task must not block.
+   * Passes the reason to {@code task} when the connection is closed, or at once if it is already
+   * closed. The task must not block.
    */
-  public void onClosed(Runnable task) {
-    connection.whenClosed().thenRun(task);
+  public void onClosed(Consumer<RpcException> task) {
+    connection.whenClosed().thenAccept(task);
   }
 
   /** Closes the connection without waiting. Pending calls fail with an {@link RpcException}. */

@@ -160,7 +160,7 @@ class BrokenAgentTest {
                 });
         var client = connect(agent.address(), LONG, LONG)) {
       var closed = new CompletableFuture<Void>();
-      client.onClosed(() -> closed.complete(null));
+      client.onClosed(_ -> closed.complete(null));
       assertThatThrownBy(client::stats)
           .isInstanceOfSatisfying(
               RpcException.class, e -> assertThat(e.connectionClosed()).isTrue())
@@ -207,12 +207,12 @@ class BrokenAgentTest {
     try (var agent = FakeRpcServer.answering((call, out) -> {})) {
       var client = connect(agent.address(), LONG, LONG);
       var runs = new AtomicInteger();
-      client.onClosed(runs::incrementAndGet);
+      client.onClosed(_ -> runs.incrementAndGet());
       assertThat(runs).hasValue(0);
       client.close();
       client.close();
       assertThat(runs).hasValue(1);
-      client.onClosed(runs::incrementAndGet);
+      client.onClosed(_ -> runs.incrementAndGet());
       assertThat(runs).hasValue(2);
     }
   }

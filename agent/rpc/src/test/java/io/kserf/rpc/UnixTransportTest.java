@@ -111,7 +111,7 @@ class UnixTransportTest {
     serve((call, out) -> {});
     var client = RpcClient.connect(options());
     var closed = new CountDownLatch(1);
-    client.onClosed(closed::countDown);
+    client.onClosed(_ -> closed.countDown());
     client.close();
     assertThat(closed.await(1, TimeUnit.MINUTES)).isTrue();
   }

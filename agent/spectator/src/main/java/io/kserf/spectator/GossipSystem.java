@@ -44,7 +44,8 @@ public enum GossipSystem {
     }
     byte[] state = answer.userState();
     if (state.length == 0 || state[0] != PushPullState.TYPE) {
-      throw new MalformedMessageException("the peer uses memberlist but does not run Serf");
+      throw new MalformedMessageException(
+          "the peer uses memberlist but does not run Serf (kserf members reads such clusters with -as=alertmanager or -as=memberlist)");
     }
     return PushPullState.decodeRemote(answer.userState());
   }

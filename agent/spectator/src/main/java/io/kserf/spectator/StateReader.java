@@ -4,6 +4,7 @@ import io.kserf.node.GossipCredentials;
 import io.kserf.node.address.SocketAddresses;
 import io.kserf.serf.SerfException;
 import io.kserf.swim.Address;
+import io.kserf.swim.EncryptionMismatch;
 import io.kserf.swim.wire.Message;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -69,7 +70,7 @@ final class StateReader {
               ? "gossip is encrypted with another key there"
               : "gossip is encrypted there: a key is needed";
       case StreamAnswer.Rejected(String error, _) ->
-          hasKey && error.contains("encryption is not configured")
+          hasKey && EncryptionMismatch.of(error) == EncryptionMismatch.RECEIVER_HAS_NO_KEY
               ? "gossip is not encrypted there, and a key was given"
               : "the peer rejected the request: " + error;
       case StreamAnswer.Closed _ ->

@@ -1,6 +1,7 @@
 package io.kserf.operator.agents;
 
 import io.kserf.rpc.RpcException;
+import io.kserf.swim.EncryptionMismatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -71,18 +72,22 @@ public final class AgentCommandExecutor {
     return Optional.ofNullable(lastAttempts.get(command)).map(Attempt::failure);
   }
 
-  /** One line for each command whose last attempt failed. */
-  public synchronized List<String> failures() {
+  /** A command that an agent failed to execute. The message is one line that names the agent. */
+  public record Failure(String agent, String message, EncryptionMismatch mismatch) {}
+
+  /** The commands whose last attempt failed. */
+  public synchronized List<Failure> failures() {
     return lastAttempts.keySet().stream()
         .flatMap(command -> failure(command).map(e -> describe(command, e)).stream())
-        .sorted()
+        .sorted(Comparator.comparing(Failure::message))
         .toList();
   }
 
-  private static String describe(AgentCommand command, RuntimeException failure) {
+  private static Failure describe(AgentCommand command, RuntimeException failure) {
     var cause =
         failure instanceof RpcException ? failure.getMessage() : "internal error: " + failure;
-    return "%s cannot %s: %s".formatted(command.agent(), command.description(), cause);
+    var message = "%s cannot %s: %s".formatted(command.agent(), command.description(), cause);
+    return new Failure(command.agent(), message, EncryptionMismatch.of(message));
   }
 
   /**

@@ -60,7 +60,7 @@ public final class RunningQuery implements AutoCloseable {
     synchronized (query) {
       query.receipt = receipt;
     }
-    client.onClosed(query::lost);
+    client.onClosed(_ -> query.lost());
     query.closeIfOver();
     return query;
   }

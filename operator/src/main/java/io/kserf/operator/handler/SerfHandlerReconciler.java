@@ -120,11 +120,13 @@ public final class SerfHandlerReconciler extends LeaderOnlyReconciler<SerfHandle
     if (!(handler.getSpec().http().signingSecretRef() instanceof SecretRef ref)) {
       return "";
     }
-    var secret = WebhookSecret.read(ref, handler.getMetadata().getNamespace(), client);
-    if (secret.problem().isPresent()) {
-      throw ProblemException.temporary("SecretNotFound", secret.problem().orElseThrow());
-    }
-    return Base64.getEncoder().encodeToString(secret.key().orElseThrow());
+    var secret =
+        WebhookSecret.read(
+            ref,
+            handler.getMetadata().getNamespace(),
+            client,
+            message -> ProblemException.temporary("SecretNotFound", message));
+    return Base64.getEncoder().encodeToString(secret.key());
   }
 
   /** Admission accepts some label keys that the API server rejects in a selector. */

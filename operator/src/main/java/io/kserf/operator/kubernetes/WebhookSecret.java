@@ -5,6 +5,7 @@ import io.kserf.api.v1alpha1.common.SecretRef;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The content of a webhook's Secret.
@@ -12,30 +13,35 @@ import java.util.Optional;
  * @param authorities the PEM certificates that may sign the server's certificate; empty to trust
  *     the public authorities
  */
-public record WebhookSecret(String name, Optional<byte[]> key, Optional<byte[]> authorities) {
+public record WebhookSecret(byte[] key, Optional<byte[]> authorities) {
   private static final String KEY = "hmac";
   private static final String AUTHORITIES = "ca.crt";
   private static final int MIN_KEY_BYTES = 32;
 
-  /** Reads from the API server. A missing Secret has no key. */
-  public static WebhookSecret read(SecretRef ref, String namespace, KubernetesClient client) {
+  /**
+   * Reads the Secret from the API server.
+   *
+   * @param failure creates the exception to throw if the Secret or a usable key is missing
+   */
+  public static WebhookSecret read(
+      SecretRef ref,
+      String namespace,
+      KubernetesClient client,
+      Function<String, RuntimeException> failure) {
     var name = ref.name();
     var data =
         Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get())
             .flatMap(secret -> Optional.ofNullable(secret.getData()))
             .orElse(Map.of());
-    return new WebhookSecret(name, value(data, KEY), value(data, AUTHORITIES));
+    var key = value(data, KEY).orElse(new byte[0]);
+    if (key.length < MIN_KEY_BYTES) {
+      throw failure.apply(
+          "Secret %s needs a key %s of at least %d bytes".formatted(name, KEY, MIN_KEY_BYTES));
+    }
+    return new WebhookSecret(key, value(data, AUTHORITIES));
   }
 
   private static Optional<byte[]> value(Map<String, String> data, String key) {
     return Optional.ofNullable(data.get(key)).map(Base64.getDecoder()::decode);
-  }
-
-  /** Why the key cannot be used; empty if it can. */
-  public Optional<String> problem() {
-    return key.filter(bytes -> bytes.length >= MIN_KEY_BYTES).isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            "Secret %s needs a key %s of at least %d bytes".formatted(name, KEY, MIN_KEY_BYTES));
   }
 }

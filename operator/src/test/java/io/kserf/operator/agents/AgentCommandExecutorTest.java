@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.rpc.RpcException;
+import io.kserf.swim.EncryptionMismatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -92,7 +93,9 @@ class AgentCommandExecutorTest {
 
     await().until(() -> ended.get() == 1);
     assertThat(agentCommandExecutor.failures())
-        .containsExactly("a cannot join b:7946: no route to host");
+        .containsExactly(
+            new AgentCommandExecutor.Failure(
+                "a", "a cannot join b:7946: no route to host", EncryptionMismatch.NONE));
     agentCommandExecutor.submit(List.of());
     assertThat(agentCommandExecutor.failures()).isEmpty();
   }

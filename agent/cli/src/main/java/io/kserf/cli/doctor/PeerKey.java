@@ -6,14 +6,12 @@ import static io.kserf.cli.doctor.Finding.warn;
 
 import io.kserf.node.GossipCredentials;
 import io.kserf.spectator.StreamAnswer;
+import io.kserf.swim.EncryptionMismatch;
 
 /** Compares a peer's keys with ours. The peer's response to a TCP ping shows what differs. */
 final class PeerKey {
   static final String ENCRYPTION_REMEDY =
       "any host that can reach the port can join and read gossip: give every member a key (kserf keygen)";
-
-  /** memberlist reports errors to its peer only as text. */
-  private static final String NOT_CONFIGURED = "encryption is not configured";
 
   private PeerKey() {}
 
@@ -60,7 +58,7 @@ final class PeerKey {
 
   private static Finding rejected(
       String check, String error, boolean underOurKey, GossipCredentials credentials) {
-    if (error.contains(NOT_CONFIGURED)) {
+    if (EncryptionMismatch.of(error) == EncryptionMismatch.RECEIVER_HAS_NO_KEY) {
       return fail(
           check,
           "gossip is not encrypted there, and a key was given",

@@ -6,6 +6,7 @@ import static io.kserf.cli.doctor.Finding.warn;
 
 import io.kserf.cli.doctor.BoundSocket.Transport;
 import io.kserf.swim.Address;
+import io.kserf.swim.SocketError;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -84,11 +85,10 @@ record PortCheck(Path proc, Address gossip, Optional<Address> rpc, boolean agent
       bind(transport, address);
       return ok(check, "is free on " + address.ipText());
     } catch (IOException e) {
-      String why = String.valueOf(e.getMessage());
-      if (!why.contains("in use")) {
+      if (SocketError.of(e) != SocketError.ADDRESS_IN_USE) {
         return fail(
             check,
-            "cannot be bound on " + address.ipText() + ": " + why,
+            "cannot be bound on " + address.ipText() + ": " + e.getMessage(),
             "check that the address belongs to this host");
       }
       String process =

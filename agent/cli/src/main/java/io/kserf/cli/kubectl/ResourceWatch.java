@@ -90,12 +90,11 @@ public final class ResourceWatch implements AutoCloseable {
     listener.onStart();
     try {
       while (true) {
-        String error = follow();
-        if (error.contains("(Forbidden)") && paths.size() > 1) {
-          paths = paths.subList(1, paths.size());
-        } else if (!error.isEmpty()) {
+        try {
+          follow();
+        } catch (IOException e) {
           hasFailed = true;
-          listener.onProblem(error);
+          listener.onProblem(String.valueOf(e.getMessage()));
           Thread.sleep(RETRY_PAUSE);
         }
       }
@@ -105,29 +104,30 @@ public final class ResourceWatch implements AutoCloseable {
   }
 
   /**
-   * Runs kubectl until it exits.
+   * Runs kubectl until it exits. If the user may not read the current path, selects the next one.
    *
-   * @return what kubectl wrote to standard error
+   * @throws IOException if kubectl cannot start or reports any other error
    */
-  private String follow() throws InterruptedException {
+  private void follow() throws IOException, InterruptedException {
     String version = resourceVersion.isEmpty() ? "" : "&resourceVersion=" + resourceVersion;
     String request =
         paths.getFirst() + "?watch=true&allowWatchBookmarks=true&" + selector + version;
-    try {
-      Process running = begin(kubectl.background("get", "--raw", request));
-      try (BufferedReader lines = running.inputReader(UTF_8)) {
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-          onLine(line);
-        }
+    Process running = launch(kubectl.background("get", "--raw", request));
+    try (BufferedReader lines = running.inputReader(UTF_8)) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        onLine(line);
       }
-      Kubectl.stop(running);
-      return new String(running.getErrorStream().readAllBytes(), UTF_8).strip();
-    } catch (IOException e) {
-      return String.valueOf(e.getMessage());
+    }
+    Kubectl.stop(running);
+    String stderr = new String(running.getErrorStream().readAllBytes(), UTF_8).strip();
+    if (stderr.contains("(Forbidden)") && paths.size() > 1) {
+      paths = paths.subList(1, paths.size());
+    } else if (!stderr.isEmpty()) {
+      throw new IOException(stderr);
     }
   }
 
-  private synchronized Process begin(ProcessBuilder command)
+  private synchronized Process launch(ProcessBuilder command)
       throws IOException, InterruptedException {
     if (closed) {
       throw new InterruptedException();

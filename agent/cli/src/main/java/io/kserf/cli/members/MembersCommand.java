@@ -121,7 +121,7 @@ public final class MembersCommand implements Command {
       }
       if (watch) {
         var watcher = new MemberWatch();
-        client.onClosed(watcher::wakeUp);
+        client.onClosed(_ -> watcher.wakeUp());
         client.stream(MemberWatch.EVENTS, watcher::onEvent);
         return watcher.run(() -> client.members(tagFilters, status, name), view(console), console);
       }

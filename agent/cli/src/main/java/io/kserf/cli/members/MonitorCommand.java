@@ -68,7 +68,7 @@ public final class MonitorCommand implements Command {
     try (RpcClient client = agent.connect()) {
       // Users may press Ctrl-C as soon as they see output, so the handler is registered first.
       var interrupted = new CompletableFuture<Boolean>();
-      client.onClosed(() -> interrupted.complete(false));
+      client.onClosed(_ -> interrupted.complete(false));
       console.interrupts().onInterrupt(() -> interrupted.complete(true));
       // Both callbacks run on the connection's thread, so that an event's lines stay together.
       client.stream("*", record -> print(out, fields(record)));

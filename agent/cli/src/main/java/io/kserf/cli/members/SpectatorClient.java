@@ -49,12 +49,7 @@ record SpectatorClient(Spectator spectator) implements AutoCloseable {
   }
 
   private static CommandException failure(RuntimeException e) {
-    String reason = String.valueOf(e.getMessage());
-    var failure = new CommandException("Error reading the cluster: " + reason);
-    return reason.contains("does not run Serf")
-        ? failure.withAdvice(
-            "use -as=alertmanager or -as=memberlist for clusters that do not run Serf")
-        : failure;
+    return new CommandException("Error reading the cluster: " + e.getMessage());
   }
 
   /**

@@ -17,11 +17,14 @@ import java.util.function.Consumer;
  * until the query ends, the user interrupts it, or the connection is closed.
  */
 final class ResponseQueue {
-  private enum End {
+  private sealed interface End {}
+
+  private enum Stopped implements End {
     DONE,
-    INTERRUPTED,
-    CONNECTION_LOST
+    INTERRUPTED
   }
+
+  private record ConnectionLost(RpcException reason) implements End {}
 
   private final BlockingQueue<RpcQueryRecord> records = new LinkedBlockingQueue<>();
   private final CompletableFuture<End> end = new CompletableFuture<>();
@@ -34,13 +37,13 @@ final class ResponseQueue {
    */
   ResponseQueue(RpcQuery query, RpcClient client, Interrupts interrupts, String errorPrefix) {
     this.errorPrefix = errorPrefix;
-    client.onClosed(() -> finish(End.CONNECTION_LOST));
+    client.onClosed(reason -> finish(new ConnectionLost(reason)));
     try {
       client.query(query, this::add);
     } catch (RpcException e) {
       throw CommandException.of(errorPrefix, e);
     }
-    interrupts.onInterrupt(() -> finish(End.INTERRUPTED));
+    interrupts.onInterrupt(() -> finish(Stopped.INTERRUPTED));
   }
 
   // As in Serf's command line, a record without a sender also ends the query.
@@ -49,7 +52,7 @@ final class ResponseQueue {
       case RpcQueryRecord.Ack ack when !ack.from().isEmpty() -> records.add(ack);
       case RpcQueryRecord.Response response when !response.from().isEmpty() ->
           records.add(response);
-      default -> finish(End.DONE);
+      default -> finish(Stopped.DONE);
     }
   }
 
@@ -72,10 +75,10 @@ final class ResponseQueue {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      finish(End.INTERRUPTED);
+      finish(Stopped.INTERRUPTED);
     }
-    if (end.join() == End.CONNECTION_LOST) {
-      throw new CommandException(errorPrefix + ": client closed");
+    if (end.join() instanceof ConnectionLost(RpcException reason)) {
+      throw CommandException.of(errorPrefix, reason);
     }
     return Optional.empty();
   }
@@ -85,6 +88,6 @@ final class ResponseQueue {
     for (var record = next(); record.isPresent(); record = next()) {
       receiver.accept(record.get());
     }
-    return end.join() == End.DONE;
+    return end.join() == Stopped.DONE;
   }
 }

@@ -127,6 +127,7 @@ class QueryAndReachabilityTest {
       assertThat(kserf.run(List.of("query", "load"))).isEqualTo(1);
       assertThat(kserf.out())
           .isEqualTo("Query 'load' dispatched\nError sending query: client closed\n");
+      assertThat(kserf.err()).contains("closed the connection; check its log");
     }
   }
 }

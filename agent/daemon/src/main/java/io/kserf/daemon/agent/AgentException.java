@@ -2,10 +2,10 @@ package io.kserf.daemon.agent;
 
 import io.kserf.daemon.config.Endpoint;
 import io.kserf.daemon.config.Setting;
+import io.kserf.swim.SocketError;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.util.Locale;
 
 /** The agent cannot start. The message names the step and the cause, using Serf's wording. */
 public final class AgentException extends RuntimeException {
@@ -61,21 +61,20 @@ public final class AgentException extends RuntimeException {
   }
 
   private static String reasonOf(IOException cause, Setting<String> setting) {
-    String message = String.valueOf(cause.getMessage());
-    String lower = message.toLowerCase(Locale.ROOT);
-    String reason;
-    if (lower.contains("address already in use")) {
-      reason = "bind: address already in use (stop the process that uses the port, or change %s)";
-    } else if (lower.contains("cannot assign requested address")
-        || lower.contains("protocol family unavailable")) { // IPv6 is disabled.
-      reason = "bind: cannot assign requested address (set %s to an address of this machine)";
-    } else if (lower.contains("permission denied")) {
-      reason = "bind: permission denied (ports below 1024 require root: set %s to a higher port)";
-    } else if (cause instanceof UnknownHostException) {
-      reason = "no such host (check the name in %s)";
-    } else {
-      return message;
+    if (cause instanceof UnknownHostException) {
+      return "no such host (check the name in %s)".formatted(setting);
     }
-    return reason.formatted(setting);
+    return switch (SocketError.of(cause)) {
+      case ADDRESS_IN_USE ->
+          "bind: address already in use (stop the process that uses the port, or change %s)"
+              .formatted(setting);
+      case ADDRESS_NOT_AVAILABLE ->
+          "bind: cannot assign requested address (set %s to an address of this machine)"
+              .formatted(setting);
+      case PERMISSION_DENIED ->
+          "bind: permission denied (ports below 1024 require root: set %s to a higher port)"
+              .formatted(setting);
+      default -> String.valueOf(cause.getMessage());
+    };
   }
 }

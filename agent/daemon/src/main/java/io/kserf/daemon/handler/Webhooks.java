@@ -6,6 +6,7 @@ import io.kserf.daemon.handler.HandlerOutcome.TimedOut;
 import io.kserf.rpc.tls.ClientTls;
 import io.kserf.rpc.tls.TlsClient;
 import io.kserf.rpc.tls.TlsException;
+import io.kserf.swim.SocketError;
 import io.kserf.webhook.HttpTarget;
 import java.io.IOException;
 import java.io.InputStream;
@@ -219,7 +220,8 @@ final class Webhooks implements AutoCloseable {
           "no connection within " + CONNECT_TIMEOUT.toSeconds() + "s";
       case ConnectException _ when e.getCause() instanceof UnresolvedAddressException ->
           "no such host";
-      case ConnectException _ when e.getMessage() == null -> "the connection was refused";
+      case IOException _ when SocketError.of(e) == SocketError.REFUSED ->
+          "the connection was refused";
       default -> String.valueOf(e.getMessage());
     };
   }

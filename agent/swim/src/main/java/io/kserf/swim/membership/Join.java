@@ -1,6 +1,7 @@
 package io.kserf.swim.membership;
 
 import io.kserf.swim.Address;
+import io.kserf.swim.EncryptionMismatch;
 import io.kserf.swim.JoinFailedException;
 import io.kserf.swim.Log;
 import io.kserf.swim.SwimException;
@@ -10,7 +11,6 @@ import io.kserf.swim.runtime.Timers;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,20 +92,13 @@ public final class Join {
     listener.failed(target, reason);
   }
 
-  /**
-   * Recognises the encryption errors that a peer sends as text. Their capitalisation depends on the
-   * peer's memberlist version.
-   */
   private static String advice(SwimException cause) {
-    String text = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-    if (text.contains("no installed keys could decrypt")) {
-      return " (the encryption keys differ: give this agent a key of that cluster)";
-    }
-    if (text.contains("encryption is configured")
-        || text.contains("encryption is not configured")) {
-      return " (one side encrypts and the other does not: give both the same key, or none)";
-    }
-    return "";
+    return switch (EncryptionMismatch.of(String.valueOf(cause.getMessage()))) {
+      case UNKNOWN_KEY -> " (the encryption keys differ: give this agent a key of that cluster)";
+      case RECEIVER_HAS_NO_KEY, SENDER_HAS_NO_KEY ->
+          " (one side encrypts and the other does not: give both the same key, or none)";
+      case NONE -> "";
+    };
   }
 
   /**

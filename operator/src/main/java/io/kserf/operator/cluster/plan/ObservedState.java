@@ -3,6 +3,7 @@ package io.kserf.operator.cluster.plan;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.kserf.operator.agents.AgentCommandExecutor;
 import io.kserf.operator.agents.KeyringObservation;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.connection.BlockedPath;
@@ -42,7 +43,7 @@ import java.util.stream.Collectors;
  * @param view the cluster as most of the asked agents see it
  * @param disputed members about which the agents have disagreed for a while
  * @param rttEstimates between members
- * @param commandFailures failed commands to agents, a line each
+ * @param commandFailures failed commands to agents
  * @param scriptProblems failures of the agents' event handler scripts
  * @param blockedPaths broken network paths between members
  * @param keys the Secrets that hold the keys
@@ -65,7 +66,7 @@ public record ObservedState(
     ClusterView view,
     SortedSet<String> disputed,
     RttEstimates rttEstimates,
-    List<String> commandFailures,
+    List<AgentCommandExecutor.Failure> commandFailures,
     SortedMap<String, Problem> scriptProblems,
     List<BlockedPath> blockedPaths,
     AgentCredentials credentials,

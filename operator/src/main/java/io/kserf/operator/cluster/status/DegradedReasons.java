@@ -63,7 +63,8 @@ public final class DegradedReasons {
     failedExternalMembers(memberList).ifPresent(problems::add);
     observed
         .commandFailures()
-        .forEach(failure -> problems.add(Problem.temporary("AgentCommandFailed", failure)));
+        .forEach(
+            failure -> problems.add(Problem.temporary("AgentCommandFailed", failure.message())));
     rolledBackRotation(observed).ifPresent(problems::add);
     problems.addAll(observed.scriptProblems().values());
     return List.copyOf(problems);

@@ -6,6 +6,7 @@ import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.plan.ObservedState;
 import io.kserf.operator.conditions.Problem;
+import io.kserf.swim.EncryptionMismatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -120,7 +121,9 @@ final class GossipConnectivity {
   /** Whether the cause is a key mismatch and not the network. */
   private static boolean hasOtherKeys(String agent, ObservedState observed) {
     return observed.commandFailures().stream()
-        .anyMatch(failure -> failure.startsWith(agent + " ") && failure.contains("encrypt"));
+        .anyMatch(
+            failure ->
+                failure.agent().equals(agent) && failure.mismatch() != EncryptionMismatch.NONE);
   }
 
   private static Problem gossipProblem(List<String> agents, ObservedState observed) {

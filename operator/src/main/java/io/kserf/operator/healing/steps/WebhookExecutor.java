@@ -55,8 +55,7 @@ final class WebhookExecutor implements StepExecutor {
     }
     var body = Json.write(event(type, request)).getBytes(StandardCharsets.UTF_8);
     post(
-        httpClients.trusting(secret.authorities()),
-        httpRequest(request.key(), body, secret.key().orElseThrow()));
+        httpClients.trusting(secret.authorities()), httpRequest(request.key(), body, secret.key()));
     return StepOutcome.completed(newState);
   }
 
@@ -70,13 +69,10 @@ final class WebhookExecutor implements StepExecutor {
           "webhook.url is invalid: write characters such as { and } as %7B and %7D, and a host"
               + " without _");
     }
-    var secret =
-        UrgentRequests.send(
-            () -> WebhookSecret.read(webhook.secretRef(), request.namespace(), client));
-    if (secret.problem().isPresent()) {
-      throw new StepException(secret.problem().get());
-    }
-    return secret;
+    return UrgentRequests.send(
+        () ->
+            WebhookSecret.read(
+                webhook.secretRef(), request.namespace(), client, StepException::new));
   }
 
   /** Sends a request. The response body is not read, because it could be endless. */

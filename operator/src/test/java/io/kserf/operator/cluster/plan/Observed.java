@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.kserf.operator.agents.AgentCommandExecutor;
 import io.kserf.operator.agents.KeyringObservation;
 import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.agents.connection.AgentReport;
@@ -25,6 +26,7 @@ import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
 import io.kserf.operator.membership.RttEstimates;
+import io.kserf.swim.EncryptionMismatch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,7 +49,7 @@ public final class Observed {
   private final List<AgentReport> reports = new ArrayList<>();
   private final List<HasMetadata> strangers = new ArrayList<>();
   private final List<BlockedPath> paths = new ArrayList<>();
-  private final List<String> failures = new ArrayList<>();
+  private final List<AgentCommandExecutor.Failure> failures = new ArrayList<>();
   private boolean disputesLast = true;
   private RttEstimates rttEstimates = RttEstimates.unknown();
   private List<ObservedMember> known = List.of();
@@ -186,8 +188,11 @@ public final class Observed {
     return this;
   }
 
-  public Observed cannot(String failure) {
-    failures.add(failure);
+  /** Adds a failed command. The first word of the message is the name of the agent. */
+  public Observed cannot(String message) {
+    failures.add(
+        new AgentCommandExecutor.Failure(
+            message.split(" ")[0], message, EncryptionMismatch.of(message)));
     return this;
   }
 

@@ -87,7 +87,9 @@ class GossipConnectivityTest {
   @Test
   void noFirewallIsSuspectedIfTheAgentHasAnotherKey() {
     var observed =
-        blocked(LONG_AGO).cannot("c cannot join a:7946: remote state is encrypted and I am not");
+        blocked(LONG_AGO)
+            .cannot(
+                "c cannot join a:7946: remote state is encrypted and encryption is not configured");
 
     assertThat(problems(observed)).isEmpty();
   }
