@@ -18,14 +18,14 @@ open_cache() {
 
 # cached NAME ENTRY FILE COMMAND...: ensures that the cache directory ENTRY contains FILE. If it does not, COMMAND must fill $work/out.
 cached() {
-  local name=$1 entry=$2 file=$3 began=$SECONDS
+  local name=$1 entry=$2 file=$3 started_at=$SECONDS
   shift 3
   [[ -x $entry/$file ]] || begin "$name" || return 1
   # Another run may have filled the entry while this run waited for the lock.
   if [[ -x $entry/$file ]]; then
     say "$name: from cache $entry"
   else
-    "$@" && keep "$entry" && say "$name: ready after $((SECONDS - began)) s"
+    "$@" && keep "$entry" && say "$name: ready after $((SECONDS - started_at)) s"
   fi
 }
 
@@ -113,16 +113,16 @@ say_waiting() { (($2 % 15 != 0)) || say "$1: another run is getting it, waiting 
 
 # attempt WHAT COMMAND...: runs COMMAND with its output in $work/log, and reports progress every 15 seconds.
 attempt() {
-  local what=$1 began=$SECONDS next=15 pause=0.02 status=0
+  local what=$1 started_at=$SECONDS next=15 pause=0.02 status=0
   shift
   # The child must not inherit the lock, or it would keep the lock if this run is killed.
   "$@" >"$work/log" 2>&1 </dev/null 9>&- &
   child=$!
   while kill -0 "$child" 2>/dev/null; do
     sleep "$pause"
-    ((SECONDS - began < 2)) || pause=0.2
-    if ((SECONDS - began >= next)); then
-      say "$what: still running after $((SECONDS - began)) s"
+    ((SECONDS - started_at < 2)) || pause=0.2
+    if ((SECONDS - started_at >= next)); then
+      say "$what: still running after $((SECONDS - started_at)) s"
       next=$((next + 15))
     fi
   done

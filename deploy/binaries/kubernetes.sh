@@ -52,7 +52,7 @@ lacking() {
 # cached_release NAME COMMAND PROGRAM...: sets the caller's $home to a cache entry with these programs.
 # If there is none, COMMAND must fill $work/out and set $version.
 cached_release() {
-  local name=$1 command=$2 version began=$SECONDS
+  local name=$1 command=$2 version started_at=$SECONDS
   shift 2
   find_release "$name" "$@" && return 0
   begin "$name" || return 1
@@ -60,7 +60,7 @@ cached_release() {
   find_release "$name" "$@" && return 0
   "$command" || return 1
   home=$cache/$name-$version-$platform
-  keep "$home" && say "$name $version: ready after $((SECONDS - began)) s"
+  keep "$home" && say "$name $version: ready after $((SECONDS - started_at)) s"
 }
 
 # find_release NAME PROGRAM...: sets the caller's $home to the newest cache entry that has these programs.

@@ -64,7 +64,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The tests print their figures. -->
+        <!-- The tests print their measurements. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
@@ -74,7 +74,7 @@
           <!-- Softly reachable objects count as garbage: how long they stay depends on the time. -->
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SoftRefLRUPolicyMSPerMB=0 --sun-misc-unsafe-memory-access=allow</argLine>
           <systemPropertyVariables>
-            <!-- The figures of tests are not used, so a run need not wait for other runs of JMH. -->
+            <!-- Tests do not use the measurements, so a run need not wait for other runs of JMH. -->
             <jmh.ignoreLock>true</jmh.ignoreLock>
           </systemPropertyVariables>
         </configuration>

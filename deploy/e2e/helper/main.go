@@ -26,7 +26,7 @@ const usage = `usage: helper listen NUMBER ADDRESS COMMAND...   listens, and run
        helper hello PORT                  says over HTTP on which node it runs
        helper receive PORT FILE           prints the events that are posted to it, and each change of a file
        helper call URL                    sends 20 requests per second, and counts lost requests until a signal ends it
-       helper write FOLDER PORT           adds a numbered line a second to a file; ends if one is missing
+       helper write DIRECTORY PORT        adds a numbered line per second to a file; ends if one is missing
        helper wait DURATION               ends after that time`
 
 func main() {

@@ -14,8 +14,8 @@ import (
 )
 
 // write serves the last line over HTTP, and counts on from it. A line is a number, a node and a time; a missing or repeated number shows data loss.
-func write(folder, port string) error {
-	file, err := os.OpenFile(filepath.Join(folder, "lines"), os.O_RDWR|os.O_APPEND|os.O_CREATE, 0o644)
+func write(directory, port string) error {
+	file, err := os.OpenFile(filepath.Join(directory, "lines"), os.O_RDWR|os.O_APPEND|os.O_CREATE, 0o644)
 	if err != nil {
 		return err
 	}

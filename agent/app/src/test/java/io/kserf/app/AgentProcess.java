@@ -138,7 +138,7 @@ final class AgentProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /** Waits until the process has ended and all its output is read. Returns the exit code. */
+  /** Waits until the process has exited and all its output is read. Returns the exit code. */
   int exit() throws InterruptedException {
     assertThat(process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
         .as("still runs:\n%s", text())
@@ -170,7 +170,7 @@ final class AgentProcess implements AutoCloseable {
   }
 
   /**
-   * Returns when the process has ended, so that its ports are free and its files stay as they are.
+   * Returns when the process has exited, so that its ports are free and its files stay as they are.
    */
   @Override
   public void close() {

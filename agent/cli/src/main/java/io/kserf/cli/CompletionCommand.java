@@ -133,7 +133,7 @@ final class CompletionCommand implements Command {
     CompletionCandidates candidates = candidates(words, agent);
     switch (candidates.kind()) {
       case FILES -> console.out().println("files");
-      case FOLDERS -> console.out().println("directories");
+      case DIRECTORIES -> console.out().println("directories");
       case MEMBERS -> print(memberNames(agent), start, console);
       case WORDS, NOTHING -> print(candidates.words().stream(), start, console);
     }

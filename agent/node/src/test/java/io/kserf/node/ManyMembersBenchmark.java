@@ -8,8 +8,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures what thousands of members cost one process, and prints the figures. Asserts only that
- * the members see each other:
+ * Measures what thousands of members cost one process, and prints the measurements. Asserts only
+ * that the members see each other:
  *
  * <pre>{@code
  * agent/bin/kserf-bench many-members [-Dmany.clusters=20] [-Dmany.members=100]

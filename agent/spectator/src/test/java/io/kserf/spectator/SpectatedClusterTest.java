@@ -47,7 +47,7 @@ class SpectatedClusterTest {
     };
   }
 
-  /** Asks these members, one after the other. */
+  /** Queries these members, one after the other. */
   private void ask(Node... nodes) {
     for (Node node : nodes) {
       byte[] answer =
@@ -284,7 +284,7 @@ class SpectatedClusterTest {
 
     nodes = restartAll(nodes, "2");
     send(nodes.getFirst(), "first", "second");
-    // Only members that have not been asked before, so none of them is seen to go back.
+    // Only members that have not been queried before, so none of them is seen to go back.
     poll(nodes.subList(1, 3), SpectatedCluster.PATIENCE + 1);
 
     assertThat(userEvents()).containsExactly("first=", "second=");

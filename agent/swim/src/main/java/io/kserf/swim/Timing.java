@@ -6,8 +6,8 @@ import java.time.Duration;
  * The intervals, timeouts and peer counts of a profile. The names are memberlist's.
  *
  * @param tcpTimeout the time limit for a whole exchange over a stream
- * @param indirectChecks how many members are asked for indirect pings when a direct ping is not
- *     answered
+ * @param indirectChecks how many members receive a request for an indirect ping when a direct ping
+ *     is not answered
  * @param retransmitMult how many times a broadcast is sent per power of ten of the cluster size
  * @param suspicionMult the minimum time from suspicion to failure, in probe intervals per power of
  *     ten of the cluster size

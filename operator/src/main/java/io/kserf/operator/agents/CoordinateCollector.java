@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks agents for the network coordinates of all members, one request at a time, in rounds of at
+ * Queries agents for the network coordinates of all members, one request at a time, in rounds of at
  * most about a minute. An agent has the coordinates only of members that it has probed, so several
- * agents may be asked for one.
+ * agents may be queried for one.
  */
 final class CoordinateCollector implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CoordinateCollector.class);

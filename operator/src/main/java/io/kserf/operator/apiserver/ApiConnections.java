@@ -65,7 +65,7 @@ public final class ApiConnections implements HttpClient.Factory {
   private static final Duration FAILOVER_PERIOD = Duration.ofSeconds(30);
 
   /**
-   * During a failover, a request waits this long for a connection before it asks for another one. A
+   * During a failover, a request waits this long for a connection before it requests another one. A
    * connection that was only slow is not wasted: it joins the pool.
    */
   private static final Duration FAILOVER_CONNECT_TIMEOUT = Duration.ofMillis(250);

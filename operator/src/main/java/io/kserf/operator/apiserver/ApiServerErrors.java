@@ -39,7 +39,7 @@ public final class ApiServerErrors {
   private static final Pattern CITED_OBJECT =
       Pattern.compile("(Invalid value: )[^\"\\s]*[{\\[].*[}\\]]: ");
 
-  public static final String RIGHTS_ADVICE =
+  public static final String PERMISSIONS_ADVICE =
       "upgrade the Helm release or apply the current manifests to grant the operator its permissions";
 
   private ApiServerErrors() {}
@@ -58,7 +58,8 @@ public final class ApiServerErrors {
         .findFirst()
         .map(message -> CITED_OBJECT.matcher(firstLine(message)).replaceAll("$1"))
         .map(message -> "the API server refuses: " + message)
-        .map(message -> isMissingRight(failure) ? message + ": " + RIGHTS_ADVICE : message)
+        .map(
+            message -> isMissingPermission(failure) ? message + ": " + PERMISSIONS_ADVICE : message)
         .orElseGet(() -> summary(causes.getLast()));
   }
 
@@ -111,14 +112,14 @@ public final class ApiServerErrors {
   }
 
   /** The problem to report if the operator's roles do not allow a request. */
-  public static Optional<Problem> missingRight(Throwable failure) {
-    return isMissingRight(failure)
+  public static Optional<Problem> missingPermission(Throwable failure) {
+    return isMissingPermission(failure)
         ? Optional.of(Problem.permanent("Forbidden", of(failure)))
         : Optional.empty();
   }
 
   /** Admission policies and quotas use the same status code, but different messages. */
-  private static boolean isMissingRight(Throwable failure) {
+  private static boolean isMissingPermission(Throwable failure) {
     return causes(failure).stream()
         .anyMatch(
             cause ->
@@ -134,9 +135,9 @@ public final class ApiServerErrors {
    * @param kind of the resource that the object is written for
    */
   public static Problem problemOrRethrow(KubernetesClientException failure, String kind) {
-    var missingRight = missingRight(failure);
-    if (missingRight.isPresent()) {
-      return missingRight.get();
+    var missingPermission = missingPermission(failure);
+    if (missingPermission.isPresent()) {
+      return missingPermission.get();
     }
     if (REJECTION_CODES.contains(failure.getCode())) {
       return Problem.permanent(

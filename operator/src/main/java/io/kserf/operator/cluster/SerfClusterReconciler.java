@@ -200,7 +200,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
       return ErrorStatusUpdateControl.defaultErrorProcessing();
     }
     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-    ApiServerErrors.missingRight(failure)
+    ApiServerErrors.missingPermission(failure)
         .map(problem -> ClusterStatusFactory.failed(cluster, problem, now))
         .ifPresent(status -> statusPatcher.write(cluster, status, settings.resync(), context));
     return ErrorStatusUpdateControl.defaultErrorProcessing();

@@ -57,7 +57,7 @@ public record KeyringPlan(
       Duration mountDelay,
       Duration stepTimeout) {
 
-    /** The keys that members hold, if all current members were asked. */
+    /** The keys that members hold, if all current members were queried. */
     Optional<KeyOperationResult> currentKeyUsage() {
       return observation.keyUsage().filter(this::isCurrent);
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The keys of a cluster, according to its Secrets.
  *
  * @param stored the Secret that agents mount, if it exists
- * @param goal the encryption step that the spec asks for
+ * @param goal the encryption step that the spec requests
  * @param desired what the Secret should hold from now on, if it is new or the keys should change
  * @param initialKeys the keys to start with when encryption is turned on
  * @param problem why required keys are missing

@@ -107,7 +107,7 @@ public record ManagedKeyring(
             .withSince(now));
   }
 
-  /** Forgets the abandoned keys, which the user no longer asks for. */
+  /** Forgets the abandoned keys, which the user no longer requests. */
   public ManagedKeyring withoutRefusal() {
     return new ManagedKeyring(
         keyring, retired, rotationState.withTarget(List.of(), List.of(), List.of(), ""));

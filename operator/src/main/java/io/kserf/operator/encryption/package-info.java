@@ -7,7 +7,7 @@
  * <pre>
  *   a schedule, a request, a user's Secret     what the members say (KeyringObservation)
  *                    │                                          │
- *             RotationTrigger ── begins ──▶ ManagedKeyring ──▶ KeyringPlan ──▶ a key operation,
+ *             RotationTrigger ── starts ──▶ ManagedKeyring ──▶ KeyringPlan ──▶ a key operation,
  *                                                 ▲               │            a condition, an Event
  *                                                 └─── write ─────┘
  * </pre>

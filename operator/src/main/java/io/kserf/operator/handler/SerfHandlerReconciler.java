@@ -135,7 +135,7 @@ public final class SerfHandlerReconciler extends LeaderOnlyReconciler<SerfHandle
         ? Optional.of(
             Problem.permanent(
                 "SelectorMalformed", ApiServerErrors.of(failure) + "; correct spec.podSelector"))
-        : ApiServerErrors.missingRight(failure);
+        : ApiServerErrors.missingPermission(failure);
   }
 
   private SerfHandlerStatus disable(SerfHandler handler, Problem problem) {

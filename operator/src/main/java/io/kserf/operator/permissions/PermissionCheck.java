@@ -10,7 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the API server whether the operator has its {@link RbacRules}. */
+/** Checks with the API server whether the operator has its {@link RbacRules}. */
 public final class PermissionCheck {
   private final KubernetesClient client;
 

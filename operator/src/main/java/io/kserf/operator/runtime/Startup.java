@@ -193,7 +193,7 @@ final class Startup {
       throw ProblemException.temporary(
           "Forbidden",
           "the operator may not %s: %s"
-              .formatted(String.join(", ", missing), ApiServerErrors.RIGHTS_ADVICE));
+              .formatted(String.join(", ", missing), ApiServerErrors.PERMISSIONS_ADVICE));
     }
     KINDS.forEach(this::list);
   }

@@ -30,7 +30,7 @@ final class DoctorReport {
     withProgress(subject, check).forEach(this::add);
   }
 
-  /** Runs a step, and tells the user what it is checking if it takes more than two seconds. */
+  /** Runs a step, and shows the user what it is checking if it takes more than two seconds. */
   <T> T withProgress(String subject, Supplier<T> step) {
     return console.withNotice("(still checking " + Terminal.clean(subject) + ")", step);
   }

@@ -44,15 +44,15 @@ public final class AgentStats {
   }
 
   private static Map<String, String> runtime() {
-    String processors = String.valueOf(Runtime.getRuntime().availableProcessors());
+    String cpus = String.valueOf(Runtime.getRuntime().availableProcessors());
     var runtime = new LinkedHashMap<String, String>();
     runtime.put("os", System.getProperty("os.name").toLowerCase(Locale.ROOT));
     runtime.put("arch", System.getProperty("os.arch"));
     runtime.put("version", "java" + Runtime.version());
-    runtime.put("max_procs", processors);
+    runtime.put("max_procs", cpus);
     // Platform threads are the closest equivalent to goroutines that Java can count.
     runtime.put("goroutines", String.valueOf(ManagementFactory.getThreadMXBean().getThreadCount()));
-    runtime.put("cpu_count", processors);
+    runtime.put("cpu_count", cpus);
     return runtime;
   }
 

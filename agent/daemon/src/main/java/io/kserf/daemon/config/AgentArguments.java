@@ -40,7 +40,7 @@ public final class AgentArguments {
     var flags = new GoFlags();
     flags.value("config-file", CompletionCandidates.FILES, file -> files.add(Path.of(file)));
     flags.value(
-        "config-dir", CompletionCandidates.FOLDERS, directory -> files.add(Path.of(directory)));
+        "config-dir", CompletionCandidates.DIRECTORIES, directory -> files.add(Path.of(directory)));
     for (Setting<?> setting : Setting.ALL) {
       if (!setting.flag().isEmpty()) {
         define(flags, setting);

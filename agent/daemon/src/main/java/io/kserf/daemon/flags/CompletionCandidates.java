@@ -16,14 +16,14 @@ public record CompletionCandidates(Kind kind, List<String> words) {
     WORDS,
     MEMBERS,
     FILES,
-    FOLDERS
+    DIRECTORIES
   }
 
   public static final CompletionCandidates NOTHING =
       new CompletionCandidates(Kind.NOTHING, List.of());
   public static final CompletionCandidates FILES = new CompletionCandidates(Kind.FILES, List.of());
-  public static final CompletionCandidates FOLDERS =
-      new CompletionCandidates(Kind.FOLDERS, List.of());
+  public static final CompletionCandidates DIRECTORIES =
+      new CompletionCandidates(Kind.DIRECTORIES, List.of());
 
   public static final CompletionCandidates LOG_LEVELS =
       words("TRACE", "DEBUG", "INFO", "WARN", "ERR");

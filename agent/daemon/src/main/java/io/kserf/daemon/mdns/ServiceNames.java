@@ -10,7 +10,7 @@ import java.net.IDN;
  * @param host this machine's name, without a domain as in Serf
  */
 record ServiceNames(String service, String instance, String host) {
-  /** A question for this name asks for the list of services. */
+  /** A question for this name requests the list of services. */
   static final String ENUMERATION = "_services._dns-sd._udp.local.";
 
   /**

@@ -35,7 +35,7 @@ public sealed interface Message {
     }
   }
 
-  /** Asks the receiver to ping {@code target}. */
+  /** Requests that the receiver ping {@code target}. */
   record IndirectPing(
       long seqNo,
       byte @Nullable [] target,

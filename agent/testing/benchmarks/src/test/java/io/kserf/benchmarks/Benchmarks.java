@@ -44,7 +44,7 @@ public final class Benchmarks {
   }
 
   private static String machine() {
-    return "%s %s, %s, %d processors, %s"
+    return "%s %s, %s, %d CPUs, %s"
         .formatted(
             System.getProperty("java.vm.name"),
             System.getProperty("java.vm.version"),

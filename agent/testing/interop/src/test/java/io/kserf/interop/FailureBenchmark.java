@@ -63,7 +63,7 @@ class FailureBenchmark {
     paused.sendSignal("CONT");
     long givenUp = members.stream().filter(member -> hasSeenFailure(member, paused)).count();
     table.add(
-        "%s: killed %.1f s, machine off %.1f s (medians of %d); %d of %d have given up one that stood still for %d s"
+        "%s: killed %.1f s, machine off %.1f s (medians of %d); %d of %d declared a member failed that was paused for %d s"
             .formatted(
                 kind,
                 SideBySide.median(killed),

@@ -40,7 +40,7 @@ final class Watchdog {
     }
   }
 
-  /** From now on the process is killed if this one ends first. */
+  /** From now on the process is killed if this one exits first. */
   static void watch(Process process) {
     send("+ " + process.pid());
     process.onExit().thenRun(() -> send("- " + process.pid()));

@@ -196,7 +196,7 @@ public final class VirtualNetwork {
 
   void send(VirtualHost<?>.Run from, Address to, byte[] datagram) {
     if (datagram.length > MAX_DATAGRAM_BYTES) {
-      throw new AssertionError(from.name() + " sends a datagram of " + datagram.length + " bytes");
+      throw new AssertionError(from.name() + " sends a packet of " + datagram.length + " bytes");
     }
     int sent = from.traffic().sentDatagram(datagram.length);
     trafficWatch.onDatagram(from.address(), to, datagram, sent);

@@ -147,7 +147,7 @@ class PackagedOperatorIT {
       // An API server that has just started may refuse everything for a moment.
       var sinceItWatches =
           operator.output().substring(operator.output().indexOf("watching SerfClusters"));
-      assertThat(sinceItWatches).as("its rights suffice").doesNotContain("forbidden");
+      assertThat(sinceItWatches).as("its permissions suffice").doesNotContain("forbidden");
 
       // Changes during an outage of the API server are in status afterwards, and an event that an
       // agent was just receiving is not sent again.
@@ -274,7 +274,7 @@ class PackagedOperatorIT {
       operator.awaitLogged("watching SerfClusters and what refers to them in kserf-system at");
       elsewhere.cluster("");
       everyKindWorks(fixture);
-      assertThat(operator.output()).as("its rights suffice").doesNotContain("forbidden");
+      assertThat(operator.output()).as("its permissions suffice").doesNotContain("forbidden");
       assertThat(elsewhere.status().conditions()).as("not its namespace").isEmpty();
     }
   }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The operator's connection to one agent, until it is closed.
  *
- * <p>An agent that is an observer streams member events. After an event the operator asks for the
+ * <p>An agent that is an observer streams member events. After an event the operator requests the
  * list of members, so that the order in which events and responses arrive does not matter. Other
  * agents are only polled for whether they answer.
  *

@@ -36,11 +36,11 @@ import java.util.stream.Collectors;
  * The state of a cluster at one moment. All decisions follow from it.
  *
  * @param now in whole seconds, as Kubernetes writes times
- * @param watchedSince when the operator began to connect to the agents
+ * @param watchedSince when the operator started to connect to the agents
  * @param nodes that take part, sorted by name
  * @param pods of the agents, sorted by node
  * @param reports the agents' status, one for each agent
- * @param view the cluster as most of the asked agents see it
+ * @param view the cluster as most of the queried agents see it
  * @param disputed members about which the agents have disagreed for a while
  * @param rttEstimates between members
  * @param commandFailures failed commands to agents

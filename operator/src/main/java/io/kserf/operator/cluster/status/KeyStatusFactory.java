@@ -90,7 +90,7 @@ final class KeyStatusFactory {
         .toList();
   }
 
-  /** The change of keys that the spec asks for. Scheduled rotations do not count. */
+  /** The change of keys that the spec requests. Scheduled rotations do not count. */
   static Optional<Problem> requestedChange(
       ObservedState observed, KeyringPlanExecutor.Plans plans) {
     var migration = plans.migration().map(plan -> Problem.temporary(plan.reason(), plan.message()));

@@ -116,7 +116,7 @@ class RolloutTest {
     assertThat(isOverdue(back)).isFalse();
     assertThat(isOverdue(another)).as("waits for another node").isFalse();
     assertThat(isOverdue(gossipCluster("a1", "b1").of(changed).starting("a1")))
-        .as("a new spec may mend it")
+        .as("a new spec may fix it")
         .isFalse();
   }
 

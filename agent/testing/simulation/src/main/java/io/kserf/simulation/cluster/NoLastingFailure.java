@@ -19,7 +19,8 @@ final class NoLastingFailure implements Oracle {
   private final ObservedStatuses views;
 
   /**
-   * For each pair of healthy members in which one sees the other as failed, when that state began.
+   * For each pair of healthy members in which one sees the other as failed, when that state
+   * started.
    */
   private final Map<Long, Long> failedSince = new HashMap<>();
 

@@ -16,10 +16,10 @@ public final class Percentiles {
   }
 
   /** The nearest-rank percentile, or NaN if no time was recorded. */
-  public Figure at(double percent) {
+  public Measurement at(double percent) {
     if (millis.isEmpty()) {
-      return Figure.seconds(Double.NaN);
+      return Measurement.seconds(Double.NaN);
     }
-    return Figure.percentile(percent, millis.stream().mapToLong(Long::longValue));
+    return Measurement.percentile(percent, millis.stream().mapToLong(Long::longValue));
   }
 }

@@ -61,8 +61,8 @@ public final class PropagationMeter {
    * The formula from HashiCorp's convergence simulator: a logistic curve over gossip rounds, with
    * five rounds per second and three peers per round.
    */
-  public static Figure formula(int members, double loss, double share) {
+  public static Measurement formula(int members, double loss, double share) {
     double odds = (members + 1) * share / (1 - share);
-    return Figure.seconds(0.2 * Math.log(odds) / (3 * (1 - loss)));
+    return Measurement.seconds(0.2 * Math.log(odds) / (3 * (1 - loss)));
   }
 }

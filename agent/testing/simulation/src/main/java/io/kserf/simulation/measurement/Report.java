@@ -23,13 +23,13 @@ public final class Report {
     private volatile List<Object> cells = List.of();
 
     /** Replaces the row's values. */
-    public void write(Object... figures) {
-      if (figures.length != columns.size()) {
+    public void write(Object... values) {
+      if (values.length != columns.size()) {
         throw new IllegalArgumentException(
-            figures.length + " cells do not match the columns " + columns);
+            values.length + " cells do not match the columns " + columns);
       }
       boolean isNew = cells.isEmpty();
-      cells = List.of(figures);
+      cells = List.of(values);
       if (isNew) {
         rows.add(this);
       }

@@ -1,8 +1,8 @@
 package io.kserf.simulation.scenario;
 
 import io.kserf.simulation.NetworkConditions;
-import io.kserf.simulation.measurement.Figure;
 import io.kserf.simulation.measurement.IncidentCounter;
+import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.Report;
 import java.time.Duration;
 import java.util.HashMap;
@@ -76,7 +76,7 @@ final class FalseFailures {
             options.profile(),
             options.nodes(),
             fault.name(),
-            Figure.minutes(options.duration().multipliedBy(run + 1)),
+            Measurement.minutes(options.duration().multipliedBy(run + 1)),
             healthy,
             fault.pause().isZero() ? "" : paused);
       }

@@ -4,8 +4,8 @@ import io.kserf.simulation.VirtualHost;
 import io.kserf.simulation.cluster.ObservedStatuses;
 import io.kserf.simulation.cluster.SerfProcess;
 import io.kserf.simulation.cluster.VirtualCluster;
-import io.kserf.simulation.measurement.Figure;
 import io.kserf.simulation.measurement.IncidentCounter;
+import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.Report;
 import java.time.Duration;
 import java.util.List;
@@ -98,7 +98,7 @@ final class FlipFlop {
         fault,
         size,
         bad,
-        Figure.minutes(STEP.plusSeconds(seconds)),
+        Measurement.minutes(STEP.plusSeconds(seconds)),
         failures.incidents(),
         agree ? "yes" : "no");
   }

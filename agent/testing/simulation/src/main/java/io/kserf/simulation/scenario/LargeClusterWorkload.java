@@ -4,8 +4,8 @@ import io.kserf.serf.ClusterEvent;
 import io.kserf.simulation.VirtualHost;
 import io.kserf.simulation.cluster.SerfProcess;
 import io.kserf.simulation.cluster.VirtualCluster;
-import io.kserf.simulation.measurement.Figure;
 import io.kserf.simulation.measurement.IncidentCounter;
+import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.Report;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Timing;
@@ -103,10 +103,10 @@ final class LargeClusterWorkload {
       cluster.run(turnTime);
       row.write(
           cluster.hosts().size(),
-          Figure.minutes(turnTime.multipliedBy(turn + 1)),
+          Measurement.minutes(turnTime.multipliedBy(turn + 1)),
           turn + 1,
           turn + 1,
-          new Figure(100.0 * delivered.get() / expected, "%", 3),
+          new Measurement(100.0 * delivered.get() / expected, "%", 3),
           failures.incidents());
     }
   }

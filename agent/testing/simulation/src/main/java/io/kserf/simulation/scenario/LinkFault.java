@@ -2,8 +2,8 @@ package io.kserf.simulation.scenario;
 
 import io.kserf.serf.ClusterEvent.Members.Kind;
 import io.kserf.simulation.cluster.VirtualCluster;
-import io.kserf.simulation.measurement.Figure;
 import io.kserf.simulation.measurement.IncidentCounter;
+import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.MemberEventTimes;
 import io.kserf.simulation.measurement.Percentiles;
 import io.kserf.simulation.measurement.Report;
@@ -67,7 +67,7 @@ final class LinkFault {
         row.write(
             options.profile(),
             options.nodes(),
-            Figure.seconds(seconds),
+            Measurement.seconds(seconds),
             run,
             failed,
             unreachable,

@@ -4,7 +4,7 @@ import io.kserf.simulation.VirtualHost;
 import io.kserf.simulation.cluster.ObservedStatuses;
 import io.kserf.simulation.cluster.SerfProcess;
 import io.kserf.simulation.cluster.VirtualCluster;
-import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.Report;
 import io.kserf.simulation.measurement.VirtualStopwatch;
 import java.time.Duration;
@@ -68,9 +68,9 @@ final class MassRestart {
             options.nodes(),
             "%.0f %%".formatted(100 * options.number("restarted")),
             options.isOn("disk") ? "kept" : "lost",
-            Figure.seconds(invisible.longestSeconds()),
-            isOver ? Figure.seconds(clock.seconds()) : "not yet",
-            Figure.seconds(cluster.pushPullPeriod().toSeconds()));
+            Measurement.seconds(invisible.longestSeconds()),
+            isOver ? Measurement.seconds(clock.seconds()) : "not yet",
+            Measurement.seconds(cluster.pushPullPeriod().toSeconds()));
       }
     }
   }

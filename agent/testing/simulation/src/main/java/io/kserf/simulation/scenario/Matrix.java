@@ -1,7 +1,7 @@
 package io.kserf.simulation.scenario;
 
 import io.kserf.simulation.cluster.OracleViolatedException;
-import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.Percentiles;
 import io.kserf.simulation.measurement.Report;
 import io.kserf.simulation.schedule.FaultSchedule;
@@ -75,7 +75,7 @@ final class Matrix {
       throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
     }
     report.setColumns("nodes", "seed", "steps", "converged after");
-    var time = Figure.seconds(run(schedule).toMillis() / 1_000.0);
+    var time = Measurement.seconds(run(schedule).toMillis() / 1_000.0);
     report.addRow(schedule.nodes(), schedule.seed(), schedule.steps().size(), time);
   }
 

@@ -3,7 +3,7 @@ package io.kserf.simulation.scenario;
 import io.kserf.simulation.VirtualHost;
 import io.kserf.simulation.cluster.SerfProcess;
 import io.kserf.simulation.cluster.VirtualCluster;
-import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.Percentiles;
 import io.kserf.simulation.measurement.Report;
 import io.kserf.simulation.measurement.VirtualStopwatch;
@@ -46,7 +46,7 @@ final class Partition {
             times.size(),
             times.at(50),
             times.at(100),
-            Figure.seconds(2 * repetition.cluster.pushPullPeriod().toSeconds()));
+            Measurement.seconds(2 * repetition.cluster.pushPullPeriod().toSeconds()));
       }
     }
   }

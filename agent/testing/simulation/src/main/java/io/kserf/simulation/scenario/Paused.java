@@ -2,8 +2,8 @@ package io.kserf.simulation.scenario;
 
 import io.kserf.simulation.VirtualHost;
 import io.kserf.simulation.cluster.VirtualCluster;
-import io.kserf.simulation.measurement.Figure;
 import io.kserf.simulation.measurement.IncidentCounter;
+import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.Report;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.Timing;
@@ -83,8 +83,8 @@ final class Paused {
           engine,
           options.nodes(),
           paused,
-          Figure.seconds(options.number("pause-seconds")),
-          Figure.minutes(options.duration().multipliedBy(run + 1)),
+          Measurement.seconds(options.number("pause-seconds")),
+          Measurement.minutes(options.duration().multipliedBy(run + 1)),
           incidents,
           views);
     }

@@ -1,7 +1,7 @@
 package io.kserf.simulation.scenario;
 
 import io.kserf.simulation.cluster.VirtualCluster;
-import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.Report;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,14 +80,15 @@ final class Steady {
       row.write(
           lastTotals.length,
           direction,
-          Figure.minutes(Duration.ofSeconds(seconds)),
+          Measurement.minutes(Duration.ofSeconds(seconds)),
           kilobytes(mean),
-          kilobytes(Figure.percentileValue(99, readings.stream().mapToLong(Long::longValue))),
-          kilobytes(Figure.percentileValue(100, readings.stream().mapToLong(Long::longValue))));
+          kilobytes(Measurement.percentileValue(99, readings.stream().mapToLong(Long::longValue))),
+          kilobytes(
+              Measurement.percentileValue(100, readings.stream().mapToLong(Long::longValue))));
     }
 
-    private static Figure kilobytes(double bytes) {
-      return new Figure(bytes / 1000, "kB", 2);
+    private static Measurement kilobytes(double bytes) {
+      return new Measurement(bytes / 1000, "kB", 2);
     }
   }
 }

@@ -2,7 +2,7 @@ package io.kserf.simulation.scenario;
 
 import io.kserf.simulation.TrafficWatch;
 import io.kserf.simulation.cluster.VirtualCluster;
-import io.kserf.simulation.measurement.Figure;
+import io.kserf.simulation.measurement.Measurement;
 import io.kserf.simulation.measurement.Report;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
@@ -85,8 +85,8 @@ final class Zones {
     }
   }
 
-  private static Figure kilobytes(double bytes) {
-    return new Figure(bytes / 1000, "kB", 1);
+  private static Measurement kilobytes(double bytes) {
+    return new Measurement(bytes / 1000, "kB", 1);
   }
 
   private enum Purpose {

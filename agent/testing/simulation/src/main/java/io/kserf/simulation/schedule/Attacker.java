@@ -133,7 +133,7 @@ final class Attacker implements HostProcess {
   private static void check(VirtualHost<SerfProcess> victim, String what, long bytes, long most) {
     if (bytes > most) {
       throw new OracleViolatedException(
-          RULE, "%s %s %,d bytes for one datagram".formatted(victim.name(), what, bytes));
+          RULE, "%s %s %,d bytes for one packet".formatted(victim.name(), what, bytes));
     }
   }
 

@@ -22,7 +22,7 @@ public record FaultSchedule(int nodes, long seed, boolean encrypted, List<Step> 
   }
 
   /**
-   * Reads the format of {@link #toString}; lines that begin with {@code #} are comments.
+   * Reads the format of {@link #toString}; lines that start with {@code #} are comments.
    *
    * @throws IllegalArgumentException if the text is malformed
    */

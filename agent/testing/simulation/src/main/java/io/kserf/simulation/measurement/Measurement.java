@@ -10,16 +10,16 @@ import java.util.stream.LongStream;
  * @param unit empty for a plain number
  * @param decimals the number of decimal places to print
  */
-public record Figure(double value, String unit, int decimals) {
+public record Measurement(double value, String unit, int decimals) {
   /** Times below 0.1 s are printed with millisecond precision. */
-  public static Figure seconds(double seconds) {
-    return new Figure(seconds, "s", seconds < 0.1 ? 3 : 2);
+  public static Measurement seconds(double seconds) {
+    return new Measurement(seconds, "s", seconds < 0.1 ? 3 : 2);
   }
 
   /** Formats the duration of a run in minutes. */
   public static String minutes(Duration time) {
     int decimals = time.toSecondsPart() == 0 ? 0 : 1;
-    return new Figure(time.toMillis() / 60_000.0, "min", decimals).toString();
+    return new Measurement(time.toMillis() / 60_000.0, "min", decimals).toString();
   }
 
   @Override
@@ -32,7 +32,7 @@ public record Figure(double value, String unit, int decimals) {
   }
 
   /** The nearest-rank percentile of these times, which are given in milliseconds. */
-  static Figure percentile(double percent, LongStream millis) {
+  static Measurement percentile(double percent, LongStream millis) {
     return seconds(percentileValue(percent, millis) / 1000.0);
   }
 
