@@ -120,10 +120,11 @@ public final class SerfHandlerReconciler extends LeaderOnlyReconciler<SerfHandle
     if (!(handler.getSpec().http().signingSecretRef() instanceof SecretRef ref)) {
       return "";
     }
+    var namespace = handler.getMetadata().getNamespace();
     var secret =
         WebhookSecret.read(
             ref,
-            handler.getMetadata().getNamespace(),
+            namespace,
             client,
             message -> ProblemException.temporary("SecretNotFound", message));
     return Base64.getEncoder().encodeToString(secret.key());

@@ -20,6 +20,8 @@ import java.util.function.Consumer;
 
 /** Presents a spectated cluster to commands in the form that an agent's RPC would. */
 record SpectatorClient(Spectator spectator) implements AutoCloseable {
+  private static final String READ_FAILED = "Error reading the cluster: ";
+
   /**
    * @param log receives the reason whenever a member does not respond
    * @throws CommandException if no member responds
@@ -28,7 +30,7 @@ record SpectatorClient(Spectator spectator) implements AutoCloseable {
     try {
       return new SpectatorClient(Spectator.start(flags.config(log)));
     } catch (SerfException | SwimException e) {
-      throw failure(e);
+      throw new CommandException(READ_FAILED + e.getMessage());
     }
   }
 
@@ -41,15 +43,11 @@ record SpectatorClient(Spectator spectator) implements AutoCloseable {
     try {
       return RpcMembers.comparison(new ViewCollector(flags.config(Log.silent())).compare());
     } catch (SerfException | SwimException e) {
-      throw failure(e);
+      throw new CommandException(READ_FAILED + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandException("interrupted");
     }
-  }
-
-  private static CommandException failure(RuntimeException e) {
-    return new CommandException("Error reading the cluster: " + e.getMessage());
   }
 
   /**

@@ -17,17 +17,11 @@ import java.util.function.Consumer;
  * until the query ends, the user interrupts it, or the connection is closed.
  */
 final class ResponseQueue {
-  private sealed interface End {}
-
-  private enum Stopped implements End {
-    DONE,
-    INTERRUPTED
-  }
-
-  private record ConnectionLost(RpcException reason) implements End {}
-
   private final BlockingQueue<RpcQueryRecord> records = new LinkedBlockingQueue<>();
-  private final CompletableFuture<End> end = new CompletableFuture<>();
+
+  /** False if the user interrupted the query. Fails if the connection was lost. */
+  private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
+
   private final String errorPrefix;
 
   /**
@@ -37,13 +31,14 @@ final class ResponseQueue {
    */
   ResponseQueue(RpcQuery query, RpcClient client, Interrupts interrupts, String errorPrefix) {
     this.errorPrefix = errorPrefix;
-    client.onClosed(reason -> finish(new ConnectionLost(reason)));
+    var _ = finished.whenComplete((_, _) -> records.add(new RpcQueryRecord.Done()));
+    client.onClosed(finished::completeExceptionally);
     try {
       client.query(query, this::add);
     } catch (RpcException e) {
       throw CommandException.of(errorPrefix, e);
     }
-    interrupts.onInterrupt(() -> finish(Stopped.INTERRUPTED));
+    interrupts.onInterrupt(() -> finished.complete(false));
   }
 
   // As in Serf's command line, a record without a sender also ends the query.
@@ -52,13 +47,8 @@ final class ResponseQueue {
       case RpcQueryRecord.Ack ack when !ack.from().isEmpty() -> records.add(ack);
       case RpcQueryRecord.Response response when !response.from().isEmpty() ->
           records.add(response);
-      default -> finish(Stopped.DONE);
+      default -> finished.complete(true);
     }
-  }
-
-  private void finish(End reason) {
-    end.complete(reason);
-    records.add(new RpcQueryRecord.Done());
   }
 
   /**
@@ -75,9 +65,10 @@ final class ResponseQueue {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      finish(Stopped.INTERRUPTED);
+      finished.complete(false);
     }
-    if (end.join() instanceof ConnectionLost(RpcException reason)) {
+    if (finished.isCompletedExceptionally()
+        && finished.exceptionNow() instanceof RpcException reason) {
       throw CommandException.of(errorPrefix, reason);
     }
     return Optional.empty();
@@ -88,6 +79,6 @@ final class ResponseQueue {
     for (var record = next(); record.isPresent(); record = next()) {
       receiver.accept(record.get());
     }
-    return end.join() == Stopped.DONE;
+    return finished.join();
   }
 }

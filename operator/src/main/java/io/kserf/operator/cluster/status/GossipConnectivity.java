@@ -1,12 +1,13 @@
 package io.kserf.operator.cluster.status;
 
+import static io.kserf.swim.EncryptionMismatch.NONE;
+
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.plan.ObservedState;
 import io.kserf.operator.conditions.Problem;
-import io.kserf.swim.EncryptionMismatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -121,9 +122,7 @@ final class GossipConnectivity {
   /** Whether the cause is a key mismatch and not the network. */
   private static boolean hasOtherKeys(String agent, ObservedState observed) {
     return observed.commandFailures().stream()
-        .anyMatch(
-            failure ->
-                failure.agent().equals(agent) && failure.mismatch() != EncryptionMismatch.NONE);
+        .anyMatch(failure -> failure.agent().equals(agent) && failure.mismatch() != NONE);
   }
 
   private static Problem gossipProblem(List<String> agents, ObservedState observed) {
