@@ -54,10 +54,23 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- The playground that an integration test starts runs both: they must be packaged before. Fake agents use the agent's code for pods. -->
+    <!-- An integration test starts the playground, so the program must be packaged first. -->
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-app</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Fake agents use the agent's code for pods. -->
+    <dependency>
+      <groupId>io.kserf</groupId>
+      <artifactId>kserf-daemon</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
       <exclusions>

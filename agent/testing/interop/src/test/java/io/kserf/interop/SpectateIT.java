@@ -246,7 +246,7 @@ class SpectateIT {
         cluster.agent("limited", Binary.KSERF, Binary.SERF, "-cidr-allowed=" + itself);
 
     assertThat(members(open, "-label=blue").out()).contains("open  ");
-    assertFailure(members(strict), "or accept members only");
+    assertFailure(members(strict), "or accept only members");
     assertFailure(members(limited), "or accept members only");
   }
 }
