@@ -3,12 +3,15 @@
 #   docker build --target agent-jvm --tag ghcr.io/kserf/kserf:VERSION .
 #   docker build --target operator --tag ghcr.io/kserf/kserf-operator:VERSION .
 #
-# Releases use the target agent-native instead of agent-jvm. The target bundle is for Operator Lifecycle Manager.
+# Releases use the target agent-native instead of agent-jvm. The target bundle is for Operator Lifecycle Manager, and the
+# target fence-agents for the fence method agent.
 
 # A JDK 25 on Debian or Ubuntu. The images get their Java runtime and their libc from it.
 ARG JDK_IMAGE=docker.io/library/eclipse-temurin:25-jdk-noble
 # The libc of this image must not be newer than the libc of JDK_IMAGE.
 ARG GRAALVM_IMAGE=ghcr.io/graalvm/native-image-community:25-ol9
+# The base of the fence agents' image.
+ARG DEBIAN_IMAGE=docker.io/library/debian:12-slim
 # The operator starts agents from REGISTRY/kserf:VERSION, unless a SerfCluster names another image.
 ARG REGISTRY=ghcr.io/kserf
 ARG VERSION=0.1.0-SNAPSHOT
@@ -65,6 +68,26 @@ LABEL operators.operatorframework.io.bundle.mediatype.v1=registry+v1 \
       operators.operatorframework.io.bundle.package.v1=kserf \
       operators.operatorframework.io.bundle.channels.v1=candidate \
       operators.operatorframework.io.bundle.channel.default.v1=candidate
+
+FROM ${DEBIAN_IMAGE} AS fence-agents
+# The agents call ipmitool, snmpget, ssh and telnet. The SSH client refuses to run as a user who is not in /etc/passwd.
+RUN apt-get update && \
+    DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+        ca-certificates fence-agents ipmitool openssh-client python3 snmp telnet && \
+    apt-get clean && rm -rf /var/lib/apt/lists/* && \
+    echo 'kserf:x:65532:65532::/tmp:/usr/sbin/nologin' >>/etc/passwd
+COPY deploy/images/fence-agents/kserf-fence /usr/local/bin/
+ARG VERSION
+ARG REVISION
+LABEL org.opencontainers.image.vendor=Kserf \
+      org.opencontainers.image.source=https://github.com/kserf/kserf \
+      org.opencontainers.image.version=${VERSION} \
+      org.opencontainers.image.revision=${REVISION} \
+      org.opencontainers.image.title="Kserf fence agents" \
+      org.opencontainers.image.description="The ClusterLabs fence agents, which turn machines off and on"
+ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/tmp LC_CTYPE=C.UTF-8
+USER 65532:65532
+ENTRYPOINT ["/usr/local/bin/kserf-fence"]
 
 FROM java AS operator
 ARG REGISTRY

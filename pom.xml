@@ -35,6 +35,7 @@
     <module>agent/rpc</module>
     <module>agent/node</module>
     <module>agent/spectator</module>
+    <module>agent/connections</module>
     <module>agent/daemon</module>
     <module>agent/cli</module>
     <module>agent/app</module>

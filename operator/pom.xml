@@ -15,6 +15,11 @@
   <dependencies>
     <dependency>
       <groupId>io.kserf</groupId>
+      <artifactId>kserf-connections</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.kserf</groupId>
       <artifactId>kserf-crds</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -137,6 +142,7 @@
                 <include>io/kserf/operator/healing/Healings*.class</include>
                 <include>io/kserf/operator/certificates/OperatorTestAuthority*.class</include>
                 <include>io/kserf/operator/healing/steps/WebhookReceiver*.class</include>
+                <include>io/kserf/operator/healing/steps/StubBmc*.class</include>
               </includes>
             </configuration>
           </execution>

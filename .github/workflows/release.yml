@@ -34,7 +34,7 @@ jobs:
           go-version-file: deploy/binaries/release-tools/go.mod
           cache: false
       # The e2e profile skips the tests of other modules. The test job runs them, and some need programs that arm64 lacks.
-      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/images -am verify -Dimages.native=true
+      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/images -am verify -Dimages.native=true -Dimages.fence-agents=true
       - name: Extract the executable for the packages and the kubectl plugin
         run: |
           mkdir native

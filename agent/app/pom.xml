@@ -15,6 +15,11 @@
   <dependencies>
     <dependency>
       <groupId>io.kserf</groupId>
+      <artifactId>kserf-connections</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.kserf</groupId>
       <artifactId>kserf-daemon</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -191,17 +191,54 @@ spec:
                       type: "object"
                     fence:
                       description: "Turns the machine off. Only this step counts as\
-                        \ proof that the machine is off."
+                        \ proof that the machine is off. If it fails, all later steps\
+                        \ are skipped."
                       properties:
                         methods:
                           description: "The methods, which are tried in this order\
-                            \ until one succeeds. A method must succeed only if the\
-                            \ machine is off."
+                            \ until one proves that the machine is off."
                           items:
                             properties:
+                              agent:
+                                description: "A Job runs one of the ClusterLabs fence\
+                                  \ agents, for IPMI, power distribution units, hypervisors\
+                                  \ or clouds."
+                                properties:
+                                  image:
+                                    description: "The image with the fence agents.\
+                                      \ Default: kserf-fence-agents, from the registry\
+                                      \ and with the tag of the operator's default\
+                                      \ agent image."
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: "string"
+                                  name:
+                                    description: "The name of the fence agent, such\
+                                      \ as fence_ipmilan."
+                                    maxLength: 64
+                                    pattern: "^fence_[a-z0-9_]+$"
+                                    type: "string"
+                                  secretRef:
+                                    description: "The node's Secret. Each key is a\
+                                      \ parameter of the fence agent, such as ip,\
+                                      \ username and password."
+                                    properties:
+                                      name:
+                                        description: "The name of the Secret, in which\
+                                          \ $(KSERF_NODE) stands for the node's name,\
+                                          \ such as bmc-$(KSERF_NODE)."
+                                        maxLength: 253
+                                        type: "string"
+                                    required:
+                                    - "name"
+                                    type: "object"
+                                required:
+                                - "name"
+                                - "secretRef"
+                                type: "object"
                               job:
-                                description: "A Job that succeeds when the machine\
-                                  \ is off."
+                                description: "A Job of your own, which must succeed\
+                                  \ only if the machine is off."
                                 properties:
                                   template:
                                     description: "The Job's pod template, as in spec.template\
@@ -248,9 +285,39 @@ spec:
                                 required:
                                 - "template"
                                 type: "object"
+                              manual:
+                                description: "Waits, without a timeout, until a person\
+                                  \ confirms that the machine is off by annotating\
+                                  \ the SerfHealing with kserf.io/off=BOOT_ID."
+                                type: "object"
+                              redfish:
+                                description: "The operator itself turns the machine\
+                                  \ off through its BMC, and waits until the BMC reports\
+                                  \ PowerState Off."
+                                properties:
+                                  secretRef:
+                                    description: "The node's Secret, with the keys\
+                                      \ url, username and password. Optional keys:\
+                                      \ tls.crt pins the BMC's certificate, ca.crt\
+                                      \ replaces the public CAs, system names the\
+                                      \ Redfish system instead of finding it by its\
+                                      \ UUID, and uuid replaces the Node's systemUUID."
+                                    properties:
+                                      name:
+                                        description: "The name of the Secret, in which\
+                                          \ $(KSERF_NODE) stands for the node's name,\
+                                          \ such as bmc-$(KSERF_NODE)."
+                                        maxLength: 253
+                                        type: "string"
+                                    required:
+                                    - "name"
+                                    type: "object"
+                                required:
+                                - "secretRef"
+                                type: "object"
                               webhook:
-                                description: "A webhook that responds with a success\
-                                  \ when the machine is off."
+                                description: "A webhook of your own, which must respond\
+                                  \ with a success only if the machine is off."
                                 properties:
                                   secretRef:
                                     description: "A Secret whose key hmac, of at least\
@@ -339,22 +406,43 @@ spec:
                       type: "object"
                     machine:
                       description: "Deletes the node's Machine of Cluster API, if\
-                        \ a MachineSet will replace it. Skipped if a fence before\
-                        \ it has failed. Without a fence, it waits until the node's\
-                        \ Lease is overdue."
+                        \ a MachineSet will replace it.  Without a fence, it waits\
+                        \ until the node's Lease is overdue."
                       type: "object"
                     outOfService:
                       description: "Releases the node's pods and volumes: adds the\
                         \ taint node.kubernetes.io/out-of-service, and deletes the\
                         \ pods that do not tolerate it without waiting for their kubelet.\
-                        \ Skipped if a fence before it has failed. Without a fence,\
-                        \ it waits until the node's Lease is overdue."
+                        \  Without a fence, it waits until the node's Lease is overdue."
                       properties:
                         acceptDataLoss:
                           description: "Must be true if no fence comes before this\
                             \ step, to accept this risk: if the machine still runs,\
                             \ two machines may write to the same volume."
                           type: "boolean"
+                      type: "object"
+                    powerOn:
+                      description: "Turns the machine on again with the redfish or\
+                        \ agent method that fenced it. Must be the last step, and\
+                        \ is skipped if a step since the fence has failed."
+                      type: "object"
+                    releaseLeases:
+                      description: "Releases the listed Leases if the node held them,\
+                        \ so that new leaders are elected at once. Needs a fence before\
+                        \ it."
+                      properties:
+                        leases:
+                          description: "The Leases, as NAMESPACE/NAME, in the order\
+                            \ in which they are released. Default: those of kube-controller-manager\
+                            \ and kube-scheduler."
+                          items:
+                            maxLength: 317
+                            pattern: "^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$"
+                            type: "string"
+                          maxItems: 32
+                          minItems: 1
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
                       type: "object"
                     taint:
                       description: "Adds a taint to the node."

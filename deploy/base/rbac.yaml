@@ -189,7 +189,7 @@ rules:
     resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices]
     verbs: [create, update, patch, delete, deletecollection]
 ---
-# Limits these rights, so that an attacker with the operator's token does not gain all others.
+# Limits these permissions, so that an attacker with the operator's token cannot gain more.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -229,14 +229,15 @@ spec:
       expression: request.kind.kind != "Secret" || dyn(object).type == "Opaque"
     - message: the operator may run only pods without privileges, tokens and files of the host
       expression: >-
-        request.kind.kind != "DaemonSet"
+        request.kind.kind != "DaemonSet" || request.operation == "DELETE"
         || !variables.pod.automountServiceAccountToken
         && variables.pod.volumes.all(volume, has(volume.configMap) || has(volume.secret) || has(volume.emptyDir))
         && !has(variables.pod.initContainers) && !has(variables.pod.hostPID) && !has(variables.pod.hostIPC)
         && !has(variables.pod.securityContext.windowsOptions)
         && variables.pod.containers.map(container, container.securityContext).all(context,
         !context.allowPrivilegeEscalation && !has(context.windowsOptions)
-        && context.capabilities.drop == ["ALL"] && !has(context.capabilities.add))
+        && context.capabilities.drop == ["ALL"] && (!has(context.capabilities.add)
+        || context.capabilities.add == ["NET_ADMIN", "NET_RAW"] && authorizer.requestResource.check("add-capabilities").allowed()))
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -93,6 +93,7 @@ unpack_tool() {
     nft) package=nftables ;;
     chromedriver) package=chromium-driver prints=ChromeDriver ;;
     registry) package=docker-registry ;;
+    postgres) package=postgresql ;;
   esac
   unpack_with_dependencies "$package" && "wrap_$1" && runs "$work/out/$1" "$prints" "$flag"
 }
@@ -113,6 +114,10 @@ wrap_tmux() { wrap tmux 'exec "$root/usr/bin/tmux" "$@"'; }
 wrap_nft() { wrap nft 'exec "$root/usr/sbin/nft" "$@"'; }
 
 wrap_registry() { wrap registry 'exec "$root/usr/bin/docker-registry" "$@"'; }
+
+wrap_postgres() {
+  wrap postgres 'exec "$root"/usr/lib/postgresql/*/bin/postgres "$@"' && wrap initdb 'exec "$root"/usr/lib/postgresql/*/bin/initdb "$@"'
+}
 
 wrap_prometheus() {
   wrap prometheus 'exec "$root/usr/bin/prometheus" "$@"' && wrap promtool 'exec "$root/usr/bin/promtool" "$@"'

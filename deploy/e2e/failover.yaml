@@ -1,5 +1,4 @@
-# Two programs that count, one of them on a disk that attaches to one node at a time, and the policy that moves them when their node is
-# lost. The policy's fencing Job simulates a power switch.
+# Two StatefulSets, one of them with a disk that can be attached to only one node at a time. Both prefer the node NODE.
 apiVersion: v1
 kind: PersistentVolume
 metadata: {name: database}
@@ -56,21 +55,3 @@ spec:
           args: [hello, "8080"]
           env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
           readinessProbe: {httpGet: {path: /, port: 8080}, periodSeconds: 1}
----
-apiVersion: kserf.io/v1alpha1
-kind: SerfHealingPolicy
-metadata: {name: failover}
-spec:
-  clusterRef: {namespace: kserf-system, name: fleet}
-  recovery: {stableFor: 5s}
-  steps:
-    - after: 5s
-      fence:
-        methods:
-          - job:
-              template:
-                spec:
-                  restartPolicy: Never
-                  containers: [{name: power, image: "localhost/kserf-e2e:1", imagePullPolicy: Never, args: [wait, 2s]}]
-    - outOfService: {}
-  mode: Enforce

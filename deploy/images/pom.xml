@@ -19,6 +19,8 @@
     <images.registry>ghcr.io/kserf</images.registry>
     <!-- Whether the agent's image has the native executable instead of Java. -->
     <images.native>false</images.native>
+    <!-- Whether the image of the fence agents is built, too. -->
+    <images.fence-agents>false</images.fence-agents>
     <!-- These tests also run with the e2e profile, which skips other modules' tests. -->
     <skipTests>false</skipTests>
   </properties>
@@ -89,6 +91,7 @@
               <executable>${project.basedir}/build</executable>
               <arguments>
                 <argument>--native=${images.native}</argument>
+                <argument>--fence-agents=${images.fence-agents}</argument>
                 <argument>--registry</argument>
                 <argument>${images.registry}</argument>
               </arguments>

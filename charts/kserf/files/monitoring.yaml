@@ -70,3 +70,9 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "A lost node is not healed: {{ $labels.reason }}"
+        - alert: KserfFenceUnusable
+          expr: max by (policy) (serf_operator_fence_preflight_failures) > 0
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: "Policy {{ $labels.policy }} could not fence some nodes: see its condition FencingReady"

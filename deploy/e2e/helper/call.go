@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"log"
 	"net/http"
 	"os"
 	"os/signal"
@@ -12,11 +13,15 @@ import (
 )
 
 // call sends twenty requests per second, each on a new connection. At the end it prints how many there were, and how many got no
-// answer within a second.
-func call(url string) error {
+// answer within the timeout.
+func call(url, timeoutText string) error {
+	timeout, err := time.ParseDuration(timeoutText)
+	if err != nil {
+		return err
+	}
 	ended := make(chan os.Signal, 1)
 	signal.Notify(ended, syscall.SIGINT, syscall.SIGTERM)
-	client := http.Client{Timeout: time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
+	client := http.Client{Timeout: timeout, Transport: &http.Transport{DisableKeepAlives: true}}
 	var sent, lost atomic.Int64
 	var underWay sync.WaitGroup
 	for tick := time.NewTicker(50 * time.Millisecond); ; {
@@ -32,6 +37,7 @@ func call(url string) error {
 			answer, err := client.Get(url)
 			if err != nil {
 				lost.Add(1)
+				log.Println(time.Now().Format(time.StampMilli), err)
 				return
 			}
 			answer.Body.Close()

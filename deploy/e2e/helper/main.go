@@ -25,8 +25,9 @@ const usage = `usage: helper listen NUMBER ADDRESS COMMAND...   listens, and run
        helper pause                       waits for a signal: what holds a pod's namespaces
        helper hello PORT                  says over HTTP on which node it runs
        helper receive PORT FILE           prints the events that are posted to it, and each change of a file
-       helper call URL                    sends 20 requests per second, and counts lost requests until a signal ends it
-       helper write DIRECTORY PORT        adds a numbered line per second to a file; ends if one is missing
+       helper bmc PORT CERTIFICATE CLUSTER NODE UUID   is the Redfish BMC of a node; writes its certificate to a file
+       helper call URL TIMEOUT            sends 20 requests per second, and counts lost requests until a signal ends it
+       helper write DIRECTORY PORT        adds ten numbered lines per second to a file; ends if one is missing
        helper wait DURATION               ends after that time`
 
 func main() {
@@ -53,8 +54,10 @@ func main() {
 		failure = hello(arguments[1])
 	case len(arguments) == 3 && arguments[0] == "receive":
 		failure = receive(arguments[1], arguments[2])
-	case len(arguments) == 2 && arguments[0] == "call":
-		failure = call(arguments[1])
+	case len(arguments) == 3 && arguments[0] == "call":
+		failure = call(arguments[1], arguments[2])
+	case len(arguments) == 6 && arguments[0] == "bmc":
+		failure = bmc(arguments[1], arguments[2], arguments[3], arguments[4], arguments[5])
 	case len(arguments) == 3 && arguments[0] == "write":
 		failure = write(arguments[1], arguments[2])
 	case len(arguments) == 2 && arguments[0] == "wait":

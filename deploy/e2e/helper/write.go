@@ -35,9 +35,9 @@ func write(directory, port string) error {
 	}))
 	ended := make(chan os.Signal, 1)
 	signal.Notify(ended, syscall.SIGINT, syscall.SIGTERM)
-	for tick := time.NewTicker(time.Second); ; {
+	for tick := time.NewTicker(100 * time.Millisecond); ; {
 		count++
-		line := fmt.Sprint(count, " ", os.Getenv("NODE_NAME"), " ", time.Now().UTC().Format("15:04:05.000"))
+		line := fmt.Sprint(count, " ", os.Getenv("NODE_NAME"), " ", time.Now().UTC().Format(time.RFC3339Nano))
 		if _, err := fmt.Fprintln(file, line); err != nil {
 			return err
 		}

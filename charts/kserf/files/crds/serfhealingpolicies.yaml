@@ -390,17 +390,60 @@ spec:
                       type: "object"
                     fence:
                       description: "Turns the machine off. Only this step counts as\
-                        \ proof that the machine is off."
+                        \ proof that the machine is off. If it fails, all later steps\
+                        \ are skipped."
                       properties:
                         methods:
                           description: "The methods, which are tried in this order\
-                            \ until one succeeds. A method must succeed only if the\
-                            \ machine is off."
+                            \ until one proves that the machine is off."
                           items:
                             properties:
+                              agent:
+                                description: "A Job runs one of the ClusterLabs fence\
+                                  \ agents, for IPMI, power distribution units, hypervisors\
+                                  \ or clouds."
+                                properties:
+                                  image:
+                                    description: "The image with the fence agents.\
+                                      \ Default: kserf-fence-agents, from the registry\
+                                      \ and with the tag of the operator's default\
+                                      \ agent image."
+                                    maxLength: 1024
+                                    minLength: 1
+                                    type: "string"
+                                  name:
+                                    description: "The name of the fence agent, such\
+                                      \ as fence_ipmilan."
+                                    maxLength: 64
+                                    pattern: "^fence_[a-z0-9_]+$"
+                                    type: "string"
+                                  secretRef:
+                                    description: "The node's Secret. Each key is a\
+                                      \ parameter of the fence agent, such as ip,\
+                                      \ username and password."
+                                    properties:
+                                      name:
+                                        description: "The name of the Secret, in which\
+                                          \ $(KSERF_NODE) stands for the node's name,\
+                                          \ such as bmc-$(KSERF_NODE)."
+                                        maxLength: 253
+                                        type: "string"
+                                        x-kubernetes-validations:
+                                        - message: "the Secret's name must contain\
+                                            \ $(KSERF_NODE), such as bmc-$(KSERF_NODE):\
+                                            \ otherwise every node would be fenced\
+                                            \ by turning off the same machine"
+                                          rule: "self.contains('$(KSERF_NODE)')"
+                                    required:
+                                    - "name"
+                                    type: "object"
+                                required:
+                                - "name"
+                                - "secretRef"
+                                type: "object"
                               job:
-                                description: "A Job that succeeds when the machine\
-                                  \ is off."
+                                description: "A Job of your own, which must succeed\
+                                  \ only if the machine is off."
                                 properties:
                                   template:
                                     description: "The Job's pod template, as in spec.template\
@@ -453,9 +496,45 @@ spec:
                                 required:
                                 - "template"
                                 type: "object"
+                              manual:
+                                description: "Waits, without a timeout, until a person\
+                                  \ confirms that the machine is off by annotating\
+                                  \ the SerfHealing with kserf.io/off=BOOT_ID."
+                                type: "object"
+                              redfish:
+                                description: "The operator itself turns the machine\
+                                  \ off through its BMC, and waits until the BMC reports\
+                                  \ PowerState Off."
+                                properties:
+                                  secretRef:
+                                    description: "The node's Secret, with the keys\
+                                      \ url, username and password. Optional keys:\
+                                      \ tls.crt pins the BMC's certificate, ca.crt\
+                                      \ replaces the public CAs, system names the\
+                                      \ Redfish system instead of finding it by its\
+                                      \ UUID, and uuid replaces the Node's systemUUID."
+                                    properties:
+                                      name:
+                                        description: "The name of the Secret, in which\
+                                          \ $(KSERF_NODE) stands for the node's name,\
+                                          \ such as bmc-$(KSERF_NODE)."
+                                        maxLength: 253
+                                        type: "string"
+                                        x-kubernetes-validations:
+                                        - message: "the Secret's name must contain\
+                                            \ $(KSERF_NODE), such as bmc-$(KSERF_NODE):\
+                                            \ otherwise every node would be fenced\
+                                            \ by turning off the same machine"
+                                          rule: "self.contains('$(KSERF_NODE)')"
+                                    required:
+                                    - "name"
+                                    type: "object"
+                                required:
+                                - "secretRef"
+                                type: "object"
                               webhook:
-                                description: "A webhook that responds with a success\
-                                  \ when the machine is off."
+                                description: "A webhook of your own, which must respond\
+                                  \ with a success only if the machine is off."
                                 properties:
                                   secretRef:
                                     description: "A Secret whose key hmac, of at least\
@@ -496,9 +575,12 @@ spec:
                                 type: "object"
                             type: "object"
                             x-kubernetes-validations:
-                            - message: "a method of a fence is either a job or a webhook:\
-                                \ make a method of each"
-                              rule: "has(self.job) != has(self.webhook)"
+                            - message: "a method of a fence is exactly one of redfish,\
+                                \ agent, job, webhook and manual: use a separate entry\
+                                \ for each"
+                              rule: "[has(self.redfish), has(self.agent), has(self.job),\
+                                \ has(self.webhook), has(self.manual)].filter(given,\
+                                \ given).size() == 1"
                           maxItems: 4
                           minItems: 1
                           type: "array"
@@ -562,22 +644,43 @@ spec:
                       type: "object"
                     machine:
                       description: "Deletes the node's Machine of Cluster API, if\
-                        \ a MachineSet will replace it. Skipped if a fence before\
-                        \ it has failed. Without a fence, it waits until the node's\
-                        \ Lease is overdue."
+                        \ a MachineSet will replace it.  Without a fence, it waits\
+                        \ until the node's Lease is overdue."
                       type: "object"
                     outOfService:
                       description: "Releases the node's pods and volumes: adds the\
                         \ taint node.kubernetes.io/out-of-service, and deletes the\
                         \ pods that do not tolerate it without waiting for their kubelet.\
-                        \ Skipped if a fence before it has failed. Without a fence,\
-                        \ it waits until the node's Lease is overdue."
+                        \  Without a fence, it waits until the node's Lease is overdue."
                       properties:
                         acceptDataLoss:
                           description: "Must be true if no fence comes before this\
                             \ step, to accept this risk: if the machine still runs,\
                             \ two machines may write to the same volume."
                           type: "boolean"
+                      type: "object"
+                    powerOn:
+                      description: "Turns the machine on again with the redfish or\
+                        \ agent method that fenced it. Must be the last step, and\
+                        \ is skipped if a step since the fence has failed."
+                      type: "object"
+                    releaseLeases:
+                      description: "Releases the listed Leases if the node held them,\
+                        \ so that new leaders are elected at once. Needs a fence before\
+                        \ it."
+                      properties:
+                        leases:
+                          description: "The Leases, as NAMESPACE/NAME, in the order\
+                            \ in which they are released. Default: those of kube-controller-manager\
+                            \ and kube-scheduler."
+                          items:
+                            maxLength: 317
+                            pattern: "^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$"
+                            type: "string"
+                          maxItems: 32
+                          minItems: 1
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
                       type: "object"
                     taint:
                       description: "Adds a taint to the node."
@@ -670,7 +773,8 @@ spec:
                       \ use a separate step for each action"
                     rule: "[has(self.taint), has(self.cordon), has(self.event), has(self.outOfService),\
                       \ has(self.evict), has(self.job), has(self.webhook), has(self.fence),\
-                      \ has(self.machine)].filter(given, given).size() == 1"
+                      \ has(self.releaseLeases), has(self.powerOn), has(self.machine)].filter(given,\
+                      \ given).size() == 1"
                 maxItems: 8
                 type: "array"
                 x-kubernetes-list-type: "atomic"
@@ -679,6 +783,9 @@ spec:
                   markPodsNotReady:
                     enabled: true
                     otherPodsAfter: "30s"
+                  resetConnections:
+                    enabled: false
+                    port: 9748
                 description: "How traffic is kept away from a node that is unreachable."
                 properties:
                   markPodsNotReady:
@@ -708,6 +815,31 @@ spec:
                             \ 2m, at most 24h"
                           rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
                             \ && duration(self) <= duration('24h')"
+                    type: "object"
+                  resetConnections:
+                    default:
+                      enabled: false
+                      port: 9748
+                    description: "Makes every living node avoid the pods of an unreachable\
+                      \ node, and reset its TCP connections to them once the node\
+                      \ is down. The limits do not apply."
+                    properties:
+                      enabled:
+                        default: false
+                        description: "Whether the operator runs a DaemonSet for this,\
+                          \ whose pods have the capabilities NET_ADMIN and NET_RAW.\
+                          \ In Observe mode they only count connections. Default:\
+                          \ false."
+                        type: "boolean"
+                      port:
+                        default: 9748
+                        description: "The TCP port of each node on which these pods\
+                          \ listen for the operator. Two policies need different ports.\
+                          \ Default: 9748."
+                        format: "int32"
+                        maximum: 65535
+                        minimum: 1024
+                        type: "integer"
                     type: "object"
                 type: "object"
             required:
@@ -739,6 +871,17 @@ spec:
                 \ && self.steps.map(step, has(step.cordon) || (has(step.taint) &&\
                 \ step.taint.effect != 'PreferNoSchedule')).indexOf(true) < self.steps.map(step,\
                 \ has(step.evict)).indexOf(true))"
+            - message: "releaseLeases and powerOn need a fence before them: the holder\
+                \ of a Lease keeps working for several seconds after it has lost the\
+                \ Lease"
+              rule: "!self.steps.exists(step, has(step.releaseLeases) || has(step.powerOn))\
+                \ || (self.steps.exists(step, has(step.fence)) && self.steps.map(step,\
+                \ has(step.fence)).indexOf(true) < self.steps.map(step, has(step.releaseLeases)\
+                \ || has(step.powerOn)).indexOf(true))"
+            - message: "powerOn must be the last step, because the other steps rely\
+                \ on the machine being off"
+              rule: "self.steps.map(step, has(step.powerOn)).indexOf(true) in [-1,\
+                \ size(self.steps) - 1]"
           status:
             default:
               observedGeneration: -1
@@ -750,9 +893,11 @@ spec:
                   \ than limits.maxUnhealthy allows, so no healing starts or continues.\
                   \ StepsUsable: a preflight check of the steps found no problem.\
                   \ NodesReported: the condition of nodes and the readiness of their\
-                  \ pods could be written. Reconciling: the operator is still working\
-                  \ or waiting. Stalled: the operator cannot finish until you change\
-                  \ something."
+                  \ pods could be written. FencingReady: the power state of every\
+                  \ healthy node could be read, and is On. ConnectionResetReady: every\
+                  \ node can reset connections. Reconciling: the operator is still\
+                  \ working or waiting. Stalled: the operator cannot finish until\
+                  \ you change something."
                 items:
                   properties:
                     lastTransitionTime:
@@ -880,6 +1025,15 @@ spec:
                       type: "string"
                   type: "object"
                 maxItems: 20
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+              unfenceableNodes:
+                description: "Nodes that a fence method reported as off while they\
+                  \ were running. Their redfish and agent methods fail until a preflight\
+                  \ check no longer finds that, because they would confirm that a\
+                  \ running machine is off."
+                items:
+                  type: "string"
                 type: "array"
                 x-kubernetes-list-type: "atomic"
             type: "object"

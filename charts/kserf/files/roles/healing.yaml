@@ -29,6 +29,22 @@ rules:
   - apiGroups: [""]
     resources: [services]
     verbs: [get]
+  # resetConnections: find the addresses of pods.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  # resetConnections: run a DaemonSet with NET_ADMIN and NET_RAW, and delete it when the feature is turned off.
+  - apiGroups: [apps]
+    resources: [daemonsets]
+    verbs: [delete, add-capabilities]
+  # Step releaseLeases: find the pods of a fenced node.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  # Step releaseLeases: release the listed Leases that the node held.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [get, patch]
   # Step evict: list the pods of a node.
   - apiGroups: [""]
     resources: [pods]

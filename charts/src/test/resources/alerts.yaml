@@ -16,6 +16,7 @@ tests:
       - {series: 'serf_operator_agents{state="silent"}', values: "0x9 2x30"}
       - {series: 'serf_operator_reconcile_seconds_count{kind="serfcluster", outcome="failed"}', values: "0x9 1+1x30"}
       - {series: 'serf_operator_healing_total{result="held", reason="Storm"}', values: "0x9 1x30"}
+      - {series: 'serf_operator_fence_preflight_failures{policy="failover"}', values: "0x9 1x30"}
     alert_rule_test:
       - {eval_time: 9m, alertname: SerfMembersFailed}
       - eval_time: 25m
@@ -71,3 +72,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, reason: Storm}
             exp_annotations: {summary: "A lost node is not healed: Storm"}
+      - {eval_time: 20m, alertname: KserfFenceUnusable}
+      - eval_time: 30m
+        alertname: KserfFenceUnusable
+        exp_alerts:
+          - exp_labels: {severity: warning, policy: failover}
+            exp_annotations: {summary: "Policy failover could not fence some nodes: see its condition FencingReady"}

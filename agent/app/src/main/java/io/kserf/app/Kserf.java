@@ -1,6 +1,7 @@
 package io.kserf.app;
 
 import io.kserf.cli.CliMain;
+import io.kserf.connections.ResetConnectionsMain;
 import io.kserf.daemon.AgentMain;
 import io.quarkus.runtime.ImageMode;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -24,6 +25,8 @@ public final class Kserf {
     }
     if (runsAgent(List.of(args))) {
       AgentMain.main(args);
+    } else if (args.length > 0 && args[0].equals(ResetConnectionsMain.COMMAND)) {
+      ResetConnectionsMain.main(args);
     } else {
       CliMain.main(args);
     }

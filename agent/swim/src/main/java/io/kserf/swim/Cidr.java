@@ -65,6 +65,17 @@ public final class Cidr {
     return bits;
   }
 
+  /** Two ranges are equal if they were parsed from the same text. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Cidr range && text.equals(range.text);
+  }
+
+  @Override
+  public int hashCode() {
+    return text.hashCode();
+  }
+
   /** Returns the text that was parsed. */
   @Override
   public String toString() {

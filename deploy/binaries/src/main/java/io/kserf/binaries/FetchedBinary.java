@@ -30,6 +30,11 @@ public enum FetchedBinary {
   HELM("helm"),
   /** Configures the firewall of a network namespace. */
   NFT("nft"),
+  /** The PostgreSQL server. {@code initdb} is in the same directory. */
+  POSTGRES("postgres"),
+
+  /** The directory with fence_ipmilan, fence_redfish, ipmitool and the BMC simulator ipmi_sim. */
+  FENCE_AGENTS("fence-agents"),
   /**
    * The root file system of a fresh Debian installation with curl and systemd. The nginx packages
    * are in {@code var/cache/apt/archives}.

@@ -1,5 +1,6 @@
 package io.kserf.e2e;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.kserf.binaries.MissingPrerequisite;
 import java.nio.file.Path;
 import java.util.List;
@@ -101,8 +102,8 @@ interface Cluster extends AutoCloseable {
     throw cannot("its pod network is out of reach");
   }
 
-  /** Skips the test if pods cannot use disks from the {@code kserf.test/disk} driver. */
-  default void requireDisks() {
+  /** Returns the directory with the files of a disk of the driver {@code kserf.test/disk}. */
+  default Path disk(String name) {
     throw cannot("it has no disks for tests");
   }
 
@@ -127,6 +128,11 @@ interface Cluster extends AutoCloseable {
 
   /** The path of {@code deploy/e2e/helper}, for use with {@link #startOn}. */
   default Path helper() {
+    throw cannot("its network is out of reach");
+  }
+
+  /** Starts a program in the network of a pod. */
+  default Process startIn(Pod pod, Path log, List<String> command) {
     throw cannot("its network is out of reach");
   }
 

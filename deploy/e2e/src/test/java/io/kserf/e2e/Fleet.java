@@ -175,13 +175,18 @@ final class Fleet implements AutoCloseable {
 
   /** Kills the only container of a pod, which its kubelet starts again. */
   void killContainer(Pod pod) {
+    signal(pod, "SIGKILL");
+  }
+
+  /** Sends a signal to the first container of a pod. */
+  void signal(Pod pod, String signal) {
     var id = pod.getStatus().getContainerStatuses().getFirst().getContainerID();
     cluster.ctr(
         pod.getSpec().getNodeName(),
         "tasks",
         "kill",
         "--signal",
-        "SIGKILL",
+        signal,
         id.replaceFirst(".*//", ""));
   }
 
@@ -189,7 +194,7 @@ final class Fleet implements AutoCloseable {
     return pods(OPERATOR);
   }
 
-  private List<Pod> pods(String name) {
+  List<Pod> pods(String name) {
     return api.pods()
         .inNamespace(NAMESPACE)
         .withLabel("app.kubernetes.io/name", name)

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -148,7 +147,7 @@ final class LostRequestsIT {
     fleet.moveLeadersFrom(node);
     try {
       var counts = folder.resolve("counts");
-      var call = List.of(fleet.cluster.helper().toString(), "call", url);
+      var call = List.of(fleet.cluster.helper().toString(), "call", url, "1s");
       var client = fleet.cluster.startOn(clientNode, counts, call);
       try {
         fault.run();
@@ -156,7 +155,7 @@ final class LostRequestsIT {
         client.destroy();
       }
       client.waitFor();
-      var numbers = Files.readString(counts, StandardCharsets.UTF_8).strip().split(" ");
+      var numbers = Files.readAllLines(counts).getLast().split(" ");
       fleet.times.note(what + ": requests lost", "%s of %s".formatted(numbers[1], numbers[0]));
       return Integer.parseInt(numbers[1]);
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.kserf.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.MissingPrerequisite;
 import io.kserf.binaries.Repository;
@@ -156,7 +157,9 @@ final class NamespaceCluster implements Cluster {
   }
 
   @Override
-  public void requireDisks() {}
+  public Path disk(String name) {
+    return STATE.resolve("data").resolve(name);
+  }
 
   @Override
   public boolean hasOutside() {
@@ -179,8 +182,20 @@ final class NamespaceCluster implements Cluster {
     return startIn(node, log, command);
   }
 
+  @Override
+  public Process startIn(Pod pod, Path log, List<String> command) {
+    return start(
+        Stream.of("pod-network", pod.getSpec().getNodeName(), pod.getStatus().getPodIP()),
+        log,
+        command);
+  }
+
   private static Process startIn(String network, Path log, List<String> command) {
-    var words = Stream.concat(Stream.of("network", network), command.stream()).toList();
+    return start(Stream.of("network", network), log, command);
+  }
+
+  private static Process start(Stream<String> where, Path log, List<String> command) {
+    var words = Stream.concat(where, command.stream()).toList();
     try {
       return process(words).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     } catch (IOException e) {

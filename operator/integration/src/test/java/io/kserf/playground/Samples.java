@@ -35,6 +35,14 @@ final class Samples {
         "cd deploy/samples; kubectl delete -f serfhealingpolicy.yaml -f report-lost-nodes.yaml"
             + " -f consul.yaml -f serfservice.yaml");
 
+    // The playground's nodes have no BMCs, so the preflight check can only report what is missing.
+    apply("failover.yaml", "patroni.yaml");
+    await(
+        "serfhealingpolicy/failover",
+        "{.status.conditions[?(@.type=='FencingReady')].reason}",
+        "PreflightFailed");
+    playground.shell("cd deploy/samples; kubectl delete -f failover.yaml -f patroni.yaml");
+
     assertThat(Repository.path("deploy/samples").toFile().list())
         .containsExactlyInAnyOrderElementsOf(applied);
   }

@@ -14,9 +14,11 @@ import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.conditions.Conditions;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.kubernetes.EventRecorder;
 import io.kserf.operator.kubernetes.Json;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -48,6 +50,9 @@ final class HealingEventRecorder {
       if (before.steps().isEmpty()
           || before.steps().get(i).state() != after.steps().get(i).state()) {
         recordStep(healing, after.steps().get(i), client);
+      } else if (!Objects.equals(before.steps().get(i).method(), after.steps().get(i).method())
+          && after.steps().get(i).detail() instanceof String why) {
+        record(healing, spec.node(), "FenceMethodFailed", true, why, client);
       }
     }
     metrics.recordTimes(healing, after, now);
@@ -128,6 +133,20 @@ final class HealingEventRecorder {
         }
       }
     }
+  }
+
+  /** Records how many connections to a node were reset, or would have been. */
+  void recordResets(
+      SerfHealingPolicy policy, NodeHealth node, int connections, KubernetesClient client) {
+    var mode = policy.getSpec().mode();
+    metrics.countResets(node.name(), mode, connections);
+    var text =
+        "%d connections to its pods %s reset"
+            .formatted(
+                connections,
+                mode == SerfHealingPolicySpec.Mode.ENFORCE ? "were" : "would have been");
+    record(
+        policy, SerfHealingSpec.ObjectRef.to(node.node()), "ConnectionsReset", true, text, client);
   }
 
   /** Counts an attempt at a step that has failed and is repeated. */

@@ -4,6 +4,7 @@ import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.kubernetes.Json;
@@ -57,6 +58,16 @@ final class HealingMetrics {
       counter("refused", step.title());
       COUNTED.forEach(state -> counter(Json.nameOf(state), step.title()));
     }
+  }
+
+  /** Unlike the other counters, this one exists only for nodes that have failed. */
+  void countResets(String node, SerfHealingPolicySpec.Mode mode, int connections) {
+    Counter.builder("serf.operator.connections.reset")
+        .description(
+            "TCP connections to the pods of a dead node that were reset, or only counted in Observe mode")
+        .tags("node", node, "mode", Json.nameOf(mode))
+        .register(Metrics.globalRegistry)
+        .increment(connections);
   }
 
   void count(String result, String reason) {

@@ -2,6 +2,7 @@ package io.kserf.operator.healing;
 
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
@@ -39,8 +40,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A step runs only while recent evidence says that the node is down, no limit forbids it, and
  *       the node has been away for the step's {@code after}.
- *   <li>A step that releases the node's volumes or its Machine needs a fence that has succeeded
- *       during the current absence. Without a fence in the policy, it needs an overdue Lease.
+ *   <li>Every step after a fence needs a fence that has succeeded during the current absence.
+ *       Without a fence, a step that releases the node's volumes or its Machine needs an overdue
+ *       Lease.
  *   <li>Steps are undone, the last first, once the node has been back for {@code
  *       recovery.stableFor}. If the node is lost again before that is finished, the undone steps
  *       are due again.
@@ -204,7 +206,13 @@ final class HealingPlanner {
     if (healing.getSpec().mode() == Mode.ENFORCE && verdict.policy().mode() == Mode.OBSERVE) {
       return blocked(new Blocker(BlockedBy.OBSERVING, "the policy is now in Observe mode"));
     }
-    return verdict.blocker().map(this::blocked).orElseGet(() -> advance(next.getAsInt(), verdict));
+    // A machine that stays off would only prolong a storm.
+    boolean ignoresLimits = steps.get(next.getAsInt()).powerOn() != null;
+    return verdict
+        .blocker()
+        .filter(blocker -> !ignoresLimits || blocker.rule() == BlockedBy.EXEMPT)
+        .map(this::blocked)
+        .orElseGet(() -> advance(next.getAsInt(), verdict));
   }
 
   private Decision advance(int index, Diagnosed verdict) {
@@ -238,33 +246,9 @@ final class HealingPlanner {
     if (healing.getSpec().mode() == Mode.OBSERVE) {
       return skip(index, StepState.DRY_RUN, null);
     }
-    if (step.outOfService() != null || step.machine() != null) {
-      var fences =
-          IntStream.range(0, index).filter(i -> steps.get(i).fence() != null).boxed().toList();
-      if (fences.isEmpty() && !node.finding().isLeaseOverdue()) {
-        return waitFor(
-            "Waiting",
-            "step %s has no fence before it, and waits until the node's Lease is overdue"
-                .formatted(step.title()),
-            POLL_INTERVAL);
-      }
-      if (!fences.isEmpty() && fences.stream().noneMatch(i -> isProof(progress.get(i), node))) {
-        return fences.stream()
-            .filter(i -> progress.get(i).state() == StepState.DONE)
-            .findFirst()
-            .map(
-                i ->
-                    skip(
-                        i,
-                        StepState.PENDING,
-                        "the fence is repeated, because the machine may have been turned on since"))
-            .orElseGet(
-                () ->
-                    skip(
-                        index,
-                        StepState.FAILED,
-                        "skipped, because no fence has turned the machine off"));
-      }
+    var unproven = requireFence(index, node);
+    if (unproven.isPresent()) {
+      return unproven.get();
     }
     if (verdict.observedAt().plus(StepRequest.OUTDATED_AFTER).isBefore(now)) {
       return waitFor(
@@ -279,6 +263,42 @@ final class HealingPlanner {
               step.title(), StepState.RUNNING, null, now, step.fence() == null ? null : 0));
     }
     return act(Operation.EXECUTE, index);
+  }
+
+  /** Returns what to do instead of a step that lacks the proof that the machine is off. */
+  private Optional<Decision> requireFence(int index, NodeHealth node) {
+    var step = steps.get(index);
+    var fences =
+        IntStream.range(0, index).filter(i -> steps.get(i).fence() != null).boxed().toList();
+    if (fences.isEmpty() || step.fence() != null) {
+      boolean waits =
+          (step.outOfService() != null || step.machine() != null)
+              && !node.finding().isLeaseOverdue();
+      var why = "step %s has no fence before it, and waits until the node's Lease is overdue";
+      return waits
+          ? Optional.of(waitFor("Waiting", why.formatted(step.title()), POLL_INTERVAL))
+          : Optional.empty();
+    }
+    var done = fences.stream().filter(i -> progress.get(i).state() == StepState.DONE).toList();
+    if (done.isEmpty()) {
+      return Optional.of(
+          skip(index, StepState.FAILED, "skipped, because no fence has turned the machine off"));
+    }
+    if (step.powerOn() == null && done.stream().noneMatch(i -> isProof(progress.get(i), node))) {
+      var why = "the fence is repeated, because the machine may have been turned on since";
+      return Optional.of(skip(done.getFirst(), StepState.PENDING, why));
+    }
+    // A machine that boots before its pods and volumes are released would start them again.
+    boolean isReleased =
+        progress.subList(done.getLast(), index).stream()
+            .noneMatch(other -> other.state() == StepState.FAILED);
+    return step.powerOn() == null || isReleased
+        ? Optional.empty()
+        : Optional.of(
+            skip(
+                index,
+                StepState.FAILED,
+                "the machine stays off, because an earlier step has failed"));
   }
 
   /**
@@ -339,13 +359,7 @@ final class HealingPlanner {
     var step = progress.get(index);
     var elapsed = Duration.between(Objects.requireNonNull(step.startTime()), now);
     var timeout = Durations.parse(steps.get(index).timeout());
-    var detail =
-        switch (outcome) {
-          case StepOutcome.Completed completed -> completed.detail();
-          case StepOutcome.Retry retry -> retry.why();
-          case StepOutcome.Running running -> running.what();
-          case StepOutcome.Postponed postponed -> postponed.what();
-        };
+    var detail = outcome.detail();
     var state =
         outcome instanceof StepOutcome.Completed completed ? completed.state() : step.state();
     if (state == step.state()
@@ -355,7 +369,7 @@ final class HealingPlanner {
       detail = "timed out after %d s: %s".formatted(timeout.toSeconds(), detail);
     }
     if (state == StepState.FAILED
-        && steps.get(index).fence() instanceof HealingStep.Fence fence
+        && steps.get(index).fence() instanceof Fence fence
         && step.method() instanceof Integer method
         && method + 1 < fence.methods().size()) {
       progress.set(
@@ -372,11 +386,7 @@ final class HealingPlanner {
         index,
         new StepStatus(
             step.name(), state, detail.isEmpty() ? null : detail, step.startTime(), step.method()));
-    // The pause grows with the duration of the step, and is longer after a refusal.
-    long pause =
-        outcome instanceof StepOutcome.Retry
-            ? Math.clamp(elapsed.toMillis() / 2, 1000, 30_000)
-            : Math.clamp(elapsed.toMillis() / 10, 100, 5000);
+    long pause = outcome.pauseAfter(elapsed).toMillis();
     var untilTimeout = timeout.minus(elapsed);
     return new Decision(
         act(action.operation(), index).status(),

@@ -6,8 +6,10 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus.NodeCounts;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus.PendingNode;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatusBuilder;
 import io.kserf.operator.conditions.Conditions;
+import io.kserf.operator.conditions.Listing;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.HealingBudget.Blocker;
+import io.kserf.operator.healing.connections.ConnectionResets;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
@@ -18,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Builds the status of a SerfHealingPolicy. Pure. */
 final class PolicyStatusFactory {
@@ -25,15 +28,19 @@ final class PolicyStatusFactory {
   private static final String STORM_ACTIVE = "StormActive";
   private static final String STEPS_USABLE = "StepsUsable";
   private static final String NODES_REPORTED = "NodesReported";
+  private static final String FENCING_READY = "FencingReady";
+  static final String CONNECTION_RESET_READY = "ConnectionResetReady";
 
   private final SerfHealingPolicy policy;
   private final SerfHealingPolicyStatus previous;
   private final Instant now;
   private final Conditions conditions;
+  private List<String> unfenceableNodes;
 
   PolicyStatusFactory(SerfHealingPolicy policy, Instant now) {
     this.policy = policy;
     this.previous = statusOf(policy);
+    unfenceableNodes = previous.unfenceableNodes();
     this.now = now.truncatedTo(ChronoUnit.SECONDS);
     conditions =
         new Conditions(previous.conditions(), policy.getMetadata().getGeneration(), this.now);
@@ -50,11 +57,57 @@ final class PolicyStatusFactory {
         .setFalse(HEALING_ALLOWED, problem.reason(), problem.message())
         .setUnknown(STORM_ACTIVE, problem.reason(), problem.message())
         .keepPrevious(STEPS_USABLE)
-        .keepPrevious(NODES_REPORTED);
+        .keepPrevious(NODES_REPORTED)
+        .keepPrevious(FENCING_READY)
+        .keepPrevious(CONNECTION_RESET_READY);
     return SerfHealingPolicyStatusBuilder.builder(previous)
         .observedGeneration(policy.getMetadata().getGeneration())
         .conditions(conditions.list())
         .build();
+  }
+
+  /** Adds the result of the fences' preflight check, if the policy has one. */
+  PolicyStatusFactory fencing(Optional<FencePreflight.Summary> preflight) {
+    preflight.ifPresent(
+        summary -> {
+          unfenceableNodes = summary.unfenceable();
+          if (!summary.failures().isEmpty()) {
+            conditions.setFalse(
+                FENCING_READY, "PreflightFailed", Listing.ofFirst(3, summary.failures(), "; "));
+          } else if (summary.pending() > 0) {
+            conditions.setUnknown(
+                FENCING_READY, "Checking", "the power states of the nodes are being read");
+          } else {
+            conditions.setTrue(
+                FENCING_READY,
+                "PreflightPassed",
+                "every checked method reports all %d running nodes as on"
+                    .formatted(summary.nodes()));
+          }
+        });
+    return this;
+  }
+
+  /**
+   * Adds the state of {@code traffic.resetConnections}.
+   *
+   * @param readiness empty until this operator knows it
+   */
+  PolicyStatusFactory connectionResets(Optional<ConnectionResets.Readiness> readiness) {
+    var known = readiness.filter(Predicate.not(ConnectionResets.Readiness.DISABLED::equals));
+    boolean isEnabled = policy.getSpec().traffic().resetConnections().enabled();
+    if (known.isPresent()) {
+      conditions.set(
+          CONNECTION_RESET_READY,
+          known.get().isReady(),
+          known.get().reason(),
+          known.get().message());
+    } else if (isEnabled && previous.condition(CONNECTION_RESET_READY).isEmpty()) {
+      conditions.setUnknown(CONNECTION_RESET_READY, "Starting", "the DaemonSet is being created");
+    } else if (isEnabled || readiness.isEmpty()) {
+      conditions.keepPrevious(CONNECTION_RESET_READY);
+    }
+    return this;
   }
 
   /**
@@ -123,6 +176,7 @@ final class PolicyStatusFactory {
         pending,
         drainedNodes,
         notReadyNodes,
+        unfenceableNodes,
         conditions.list());
   }
 

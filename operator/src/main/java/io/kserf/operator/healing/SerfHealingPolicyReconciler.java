@@ -36,12 +36,12 @@ import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.config.OperatorSettings;
+import io.kserf.operator.healing.connections.ConnectionResets;
 import io.kserf.operator.healing.diagnosis.AgentProbes;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
-import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
-import io.kserf.operator.healing.steps.DrainNotifier;
+import io.kserf.operator.healing.steps.StepExecutors;
 import io.kserf.operator.healing.traffic.NodeConditionReporter;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.healing.traffic.PodReadinessMarker;
@@ -94,20 +94,8 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   private final Clock clock;
   private final StatusPatcher<SerfHealingPolicy, SerfHealingPolicyStatus> statusPatcher;
   private final HealingEventRecorder eventRecorder;
+  private final StepExecutors executors;
   private @Nullable Policies policies;
-
-  /**
-   * The operator's in-memory state of one policy.
-   *
-   * @param writeProblems the status lines for which an Event has already been recorded
-   */
-  private record State(
-      NamespacedClusterRef cluster,
-      PolicyController controller,
-      AgentProbes probes,
-      PolicyChecks checks,
-      BackgroundValue<List<String>> drainedNodes,
-      Set<String> writeProblems) {}
 
   public SerfHealingPolicyReconciler(
       OperatorSettings settings,
@@ -120,6 +108,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     this.agents = agents;
     this.nodeWatch = nodeWatch;
     this.verdicts = verdicts;
+    executors = new StepExecutors(settings.agentImage());
     clock = verdicts.clock();
     statusPatcher = new StatusPatcher<>(SerfHealingPolicy::new, clock).urgent();
     eventRecorder = new HealingEventRecorder(settings.instance());
@@ -163,6 +152,9 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
       if (isClusterGone) {
         policies().removeConditionsWithout(policy);
       }
+      if (problem.get().isPermanent() && state.resets().readiness().isPresent()) {
+        state.updateResets(policy, List.of(), nodeWatch.list());
+      }
       return statusPatcher.write(
           policy,
           new PolicyStatusFactory(policy, clock.instant()).notReady(problem.get()),
@@ -176,6 +168,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     var nodes = nodeWatch.list();
     var result = state.controller().run(policy, nodes, healings);
     verdicts.publish(policy, Optional.of(result.verdicts()), healings);
+    state.updateResets(policy, result.findings().nodes(), nodes);
     boolean isWriting = policies().conditions.report(policy, result.findings().nodes());
     policies().conditions.removeOthers(policies().all.list().toList(), nodes);
     for (var healing : result.toCreate()) {
@@ -190,12 +183,14 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
 
     var status =
         new PolicyStatusFactory(policy, clock.instant())
+            .fencing(state.fences().check(policy, result.findings().nodes()))
+            .connectionResets(state.resets().readiness())
             .of(
                 result,
                 state.checks().stepProblems(policy),
                 writeProblems(policy, state, result, context.getClient()),
                 state.checks().missingForEndpoints(policy),
-                drainedNodes(policy, state, result, context.getClient()),
+                state.announceDrains(policy, result, context.getClient()),
                 state.controller().podReadiness().markedNodes());
     var control =
         statusPatcher.write(
@@ -204,7 +199,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     return control;
   }
 
-  private Duration standBy(SerfHealingPolicy policy, State state) {
+  private Duration standBy(SerfHealingPolicy policy, PolicyState state) {
     policies().leases.startWatch();
     state.probes().use(policy.getSpec().evidence());
     return state.controller().standBy(policy, nodeWatch.list(), leadership.nodeOfOtherLeader());
@@ -215,7 +210,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
    * released.
    */
   private Optional<Map<String, HealingPlanner.Diagnosed>> verdictsToRecover(
-      SerfHealingPolicy policy, State state, List<SerfHealing> healings) {
+      SerfHealingPolicy policy, PolicyState state, List<SerfHealing> healings) {
     boolean hasHealings =
         healings.stream()
             .anyMatch(
@@ -247,42 +242,12 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   }
 
   /**
-   * Notifies the cluster of nodes that were cordoned or uncordoned, and returns the nodes that are
-   * announced as drained.
-   */
-  private static List<String> drainedNodes(
-      SerfHealingPolicy policy,
-      State state,
-      PolicyController.Result result,
-      KubernetesClient client) {
-    var known = PolicyStatusFactory.statusOf(policy).drainedNodes();
-    var nodes = result.findings().nodes().stream().map(NodeHealth::node).toList();
-    var drained =
-        nodes.stream().filter(DrainNotifier::isDrained).map(ResourceNames::nameOf).toList();
-    if (drained.equals(known)
-        || policy.getSpec().mode() == SerfHealingPolicySpec.Mode.OBSERVE
-        || NodeExemption.isPaused(policy)) {
-      return known;
-    }
-    var notifier =
-        new DrainNotifier(
-            state.cluster(), RequestTimeout.withTimeout(client, RequestTimeout.LONGEST));
-    return state
-        .drainedNodes()
-        .get(
-            List.of(known, drained, policy.getMetadata().getResourceVersion()),
-            () -> notifier.sendChanges(known, nodes),
-            _ -> Duration.ofSeconds(1))
-        .orElse(known);
-  }
-
-  /**
    * Returns one line for each node whose pods or condition could not be written, and records an
    * Event for each new line.
    */
   private List<String> writeProblems(
       SerfHealingPolicy policy,
-      State state,
+      PolicyState state,
       PolicyController.Result result,
       KubernetesClient client) {
     var lines = new ArrayList<String>();
@@ -352,7 +317,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
   }
 
   /** The watches that all policies share, and the state of each policy until it is deleted. */
-  private final class Policies extends AbstractEventSource<State, SerfHealingPolicy>
+  private final class Policies extends AbstractEventSource<PolicyState, SerfHealingPolicy>
       implements ResourceEventAware<SerfHealingPolicy>, NodeMonitor.Leases {
     final ResourceCache<SerfHealingPolicy> all;
     final InformerEventSource<SerfHealing, SerfHealingPolicy> healings;
@@ -360,10 +325,10 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     final NodeConditionReporter conditions;
     private final KubernetesClient client;
     private final PodReadinessMarker marker;
-    private final Map<String, State> byUid = new ConcurrentHashMap<>();
+    private final Map<String, PolicyState> byUid = new ConcurrentHashMap<>();
 
     Policies(EventSourceContext<SerfHealingPolicy> context) {
-      super(State.class, "policies");
+      super(PolicyState.class, "policies");
       all = context.getPrimaryCache();
       client = context.getClient();
       healings =
@@ -382,7 +347,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
       marker = new PodReadinessMarker(patientClient, this::isControlPlane, clock);
     }
 
-    State stateOf(SerfHealingPolicy policy) {
+    PolicyState stateOf(SerfHealingPolicy policy) {
       var cluster = policy.getSpec().clusterRef();
       return byUid.compute(
           policy.getMetadata().getUid(),
@@ -391,7 +356,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
               return known;
             }
             if (known != null) {
-              known.probes().close();
+              known.close();
             }
             Runnable changed = () -> trigger(policy);
             var probes =
@@ -400,11 +365,18 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
             var controller =
                 new PolicyController(
                     new NodeMonitor(probes, this, leases, clock, changed), podReadiness);
-            return new State(
+            return new PolicyState(
                 cluster,
                 controller,
                 probes,
                 new PolicyChecks(client, clock, changed),
+                new FencePreflight(executors, client, leadership, clock, changed),
+                new ConnectionResets(
+                    client,
+                    clock,
+                    changed,
+                    (current, node, count) ->
+                        eventRecorder.recordResets(current, node, count, client)),
                 new BackgroundValue<>(clock, changed),
                 new HashSet<>());
           });
@@ -449,7 +421,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     @Override
     public void onResourceDeleted(SerfHealingPolicy policy) {
       Optional.ofNullable(byUid.remove(policy.getMetadata().getUid()))
-          .ifPresent(state -> state.probes().close());
+          .ifPresent(PolicyState::close);
       if (isRunning()) {
         verdicts.publish(policy, Optional.empty(), healings.list().toList());
         if (leadership.leads()) {
@@ -476,7 +448,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     }
 
     @Override
-    public Set<State> getSecondaryResources(SerfHealingPolicy policy) {
+    public Set<PolicyState> getSecondaryResources(SerfHealingPolicy policy) {
       return Set.of();
     }
   }

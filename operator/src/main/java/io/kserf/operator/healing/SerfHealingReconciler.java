@@ -15,6 +15,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
+import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
@@ -51,6 +52,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /**
  * Runs the steps of a SerfHealing, one attempt in each reconciliation. The start of a step is
@@ -71,6 +73,11 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   /** How long a finished healing still corrects taints that another client brings back. */
   private static final Duration ARCHIVE_AFTER = Duration.ofSeconds(6);
 
+  private static final StepOutcome DISTRUSTED =
+      new StepOutcome.Completed(
+          StepState.FAILED,
+          "the method proves nothing, because the preflight check found the machine off while the node was running");
+
   /**
    * Limits concurrent attempts, which may hang in a webhook, so that the other reconcilers still
    * get threads.
@@ -82,7 +89,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   private final Leadership leadership;
   private final Clock clock;
   private final StatusPatcher<SerfHealing, SerfHealingStatus> statusPatcher;
-  private final StepExecutors executors = new StepExecutors();
+  private final StepExecutors executors;
   private final HealingEventRecorder eventRecorder;
 
   public SerfHealingReconciler(
@@ -90,6 +97,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
     this.leadership = leadership;
     this.namespaces = settings.namespaces();
     this.verdicts = verdicts;
+    executors = new StepExecutors(settings.agentImage());
     clock = verdicts.clock();
     statusPatcher = new StatusPatcher<>(SerfHealing::new, clock).urgent();
     eventRecorder = new HealingEventRecorder(settings.instance());
@@ -109,6 +117,12 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
         && healing.getSpec().mode() == SerfHealingPolicySpec.Mode.ENFORCE) {
       new NodeMarkExecutor(context.getClient())
           .followChanges(healing, diagnosed.node().node(), clock.instant());
+    }
+    if (hasOutdatedConfirmation(healing)) {
+      var removal =
+          "{\"metadata\": {\"annotations\": {\"%s\": null}}}".formatted(SerfHealing.OFF_ANNOTATION);
+      context.getClient().resource(healing).patch(PatchContext.of(PatchType.JSON_MERGE), removal);
+      return UpdateControl.<SerfHealing>noUpdate().rescheduleAfter(Duration.ofMillis(100));
     }
     var completionTime = HealingPlanner.statusOf(healing).completionTime();
     if (completionTime != null) {
@@ -135,6 +149,19 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
         ? DeleteControl.noFinalizerRemoval()
             .rescheduleAfter(advance(healing, howItEnds(healing, context), context).nextIn())
         : DeleteControl.defaultDelete();
+  }
+
+  /**
+   * Whether a person has confirmed a fence that has to be repeated. The machine may have booted
+   * without its kubelet reporting the new boot ID, so the confirmation must not count again.
+   */
+  private static boolean hasOutdatedConfirmation(SerfHealing healing) {
+    return healing.getMetadata().getAnnotations().containsKey(SerfHealing.OFF_ANNOTATION)
+        && HealingPlanner.statusOf(healing).steps().stream()
+            .anyMatch(
+                step ->
+                    step.state() == StepState.REVERTED && step.method() != null
+                        || (step.state() == StepState.PENDING && step.detail() != null));
   }
 
   private boolean isOfAnotherOperator(SerfHealing healing) {
@@ -248,8 +275,11 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
       Verdict verdict,
       Context<SerfHealing> context) {
     var step = healing.getStatus().steps().get(action.step());
-    var observedAt =
-        verdict instanceof Diagnosed diagnosed ? diagnosed.observedAt() : Instant.EPOCH;
+    Supplier<Instant> observedAt =
+        () ->
+            verdict instanceof Diagnosed diagnosed
+                ? verdicts.confirmedAt(healing, diagnosed)
+                : Instant.EPOCH;
     var request =
         new StepRequest(
             healing,
@@ -264,14 +294,30 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
     var client = RequestTimeout.withTimeout(context.getClient(), RequestTimeout.LONGEST);
     var outcome =
         switch (action.operation()) {
-          case EXECUTE -> executors.execute(request, client);
+          case EXECUTE -> isDistrusted(request) ? DISTRUSTED : executors.execute(request, client);
           case UNDO -> executors.undo(request, client);
           case CANCEL -> executors.cancel(request, client);
         };
     if (outcome instanceof StepOutcome.Retry) {
       eventRecorder.recordRetry(step.name());
     }
-    return new HealingPlanner(healing, clock.instant()).after(action, outcome);
+    var decision = new HealingPlanner(healing, clock.instant()).after(action, outcome);
+    var next = decision.status().steps().get(action.step());
+    boolean isAbandoned =
+        request.step().fence() != null
+            && (next.state() == StepState.FAILED || !Objects.equals(next.method(), step.method()));
+    // A Job's deadline runs only while a controller-manager leads, so the Job could still start
+    // much later.
+    if (isAbandoned && executors.cancel(request, client) instanceof StepOutcome.Retry) {
+      return new Decision(healing.getStatus(), Optional.empty(), Duration.ofSeconds(1));
+    }
+    return decision;
+  }
+
+  private boolean isDistrusted(StepRequest request) {
+    return request.step().fence() instanceof Fence fence
+        && fence.methods().get(request.method()).method().controlsPower()
+        && verdicts.isUnfenceable(request.healing());
   }
 
   private Decision write(SerfHealing healing, Decision decision, Context<SerfHealing> context) {

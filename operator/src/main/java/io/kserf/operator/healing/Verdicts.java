@@ -1,12 +1,14 @@
 package io.kserf.operator.healing;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.healing.HealingPlanner.Diagnosed;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +101,35 @@ public final class Verdicts {
                   health.node().getSpec());
             })
         .orElse(List.of(verdicts.isPresent()));
+  }
+
+  /** Whether the policy's status lists the healing's node in {@code unfenceableNodes}. */
+  boolean isUnfenceable(SerfHealing healing) {
+    return policies.stream()
+        .flatMap(Supplier::get)
+        .filter(policy -> HealingPlanner.belongsTo(healing, policy))
+        .anyMatch(
+            policy ->
+                PolicyStatusFactory.statusOf(policy)
+                    .unfenceableNodes()
+                    .contains(healing.getSpec().node().name()));
+  }
+
+  /**
+   * Returns when a verdict was last confirmed, so that a step which waits for a slow BMC or API
+   * server can still act. If the verdict has changed since, the result is {@link Instant#EPOCH}.
+   */
+  Instant confirmedAt(SerfHealing healing, Diagnosed verdict) {
+    return of(healing) instanceof Diagnosed latest
+            && latest.policy().equals(verdict.policy())
+            && latest
+                .blocker()
+                .map(HealingBudget.Blocker::rule)
+                .equals(verdict.blocker().map(HealingBudget.Blocker::rule))
+            && latest.node().diagnosis() == Diagnosis.NODE_DOWN
+            && latest.node().awaySince().equals(verdict.node().awaySince())
+        ? latest.observedAt()
+        : Instant.EPOCH;
   }
 
   /**

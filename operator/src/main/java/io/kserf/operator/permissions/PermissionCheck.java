@@ -44,6 +44,9 @@ public final class PermissionCheck {
    */
   public List<String> missingForHealing(SerfHealingPolicySpec policy) {
     var rules = new LinkedHashSet<RbacRule>();
+    if (policy.traffic().resetConnections().enabled()) {
+      rules.addAll(RbacRules.connectionResets());
+    }
     if (policy.mode() == SerfHealingPolicySpec.Mode.ENFORCE) {
       rules.addAll(RbacRules.healing());
       if (policy.traffic().markPodsNotReady().enabled()) {

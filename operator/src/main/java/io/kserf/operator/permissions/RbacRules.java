@@ -1,5 +1,6 @@
 package io.kserf.operator.permissions;
 
+import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
@@ -188,14 +189,16 @@ final class RbacRules {
       case HealingStep.OutOfService _ -> healingByOutOfService();
       case HealingJob _ -> healingByJobs();
       case HealingStep.Machine _ -> healingByMachines();
-      case HealingStep.Fence fence ->
+      case HealingStep.ReleaseLeases _ -> healingByLeases();
+      case Fence fence ->
           fence.methods().stream()
-              .flatMap(method -> healing(method.action()).stream())
-              .distinct()
-              .toList();
+                  .anyMatch(choice -> choice.job() != null || choice.agent() != null)
+              ? healingByJobs()
+              : List.of();
       case HealingStep.NodeTaint _,
           HealingStep.Cordon _,
           HealingStep.UserEventStep _,
+          HealingStep.PowerOn _,
           HealingWebhook _ ->
           List.of();
     };
@@ -257,6 +260,30 @@ final class RbacRules {
             "",
             List.of("pods/status"),
             "patch"));
+  }
+
+  static List<RbacRule> healingByLeases() {
+    return List.of(
+        RbacRule.to(
+            "Step releaseLeases: find the pods of a fenced node.", "", List.of("pods"), "list"),
+        RbacRule.to(
+            "Step releaseLeases: release the listed Leases that the node held.",
+            "coordination.k8s.io",
+            List.of("leases"),
+            "get",
+            "patch"));
+  }
+
+  /** For {@code resetConnections}. The operator's admission policy checks the last verb. */
+  static List<RbacRule> connectionResets() {
+    return List.of(
+        RbacRule.to("resetConnections: find the addresses of pods.", "", List.of("pods"), "list"),
+        RbacRule.to(
+            "resetConnections: run a DaemonSet with NET_ADMIN and NET_RAW, and delete it when the feature is turned off.",
+            "apps",
+            List.of("daemonsets"),
+            "delete",
+            "add-capabilities"));
   }
 
   static List<RbacRule> healingByJobs() {

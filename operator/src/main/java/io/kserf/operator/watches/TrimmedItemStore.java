@@ -157,6 +157,7 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
           var spec = new NodeSpec();
           spec.setTaints(List.copyOf(node.getSpec().getTaints()));
           spec.setUnschedulable(node.getSpec().getUnschedulable());
+          spec.setPodCIDRs(List.copyOf(node.getSpec().getPodCIDRs()));
           node.setSpec(spec);
           var status = new NodeStatus();
           status.setAddresses(

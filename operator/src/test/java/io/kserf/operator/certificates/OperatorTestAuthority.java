@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
@@ -44,9 +45,17 @@ public final class OperatorTestAuthority {
 
   /** The TLS context of a server with a certificate of this authority. */
   public SSLContext server(String dnsName) {
+    return server(dnsName, _ -> {});
+  }
+
+  /**
+   * Like {@link #server(String)}, and also passes the server's certificate, in PEM, to the caller.
+   */
+  public SSLContext server(String dnsName, Consumer<String> certificate) {
     var issued =
         authority.issue(
             dnsName, dnsName, KeyPurposeId.id_kp_serverAuth, Instant.now(), Duration.ofDays(90));
+    certificate.accept(issued.certificatePem());
     try {
       var none = new char[0];
       var store = KeyStore.getInstance("PKCS12");

@@ -205,6 +205,47 @@ class HealingPlannerTest {
   }
 
   @Test
+  void everyStepAfterAFailedFenceIsSkipped() {
+    use(
+        "steps: [{after: 0s, fence: {methods: [%1$s]}}, {releaseLeases: {}}, %1$s, {powerOn: {}}]"
+            .formatted(HOOK));
+    outcomes.add(StepOutcome.completed(StepState.FAILED));
+
+    assertThat(run(down(true, true))).containsExactly("EXECUTE fence");
+    assertThat(states()).containsOnly(StepState.FAILED);
+  }
+
+  @Test
+  void aMachineIsTurnedOnOnlyIfEverythingWasReleased() {
+    var spec =
+        "steps: [{after: 0s, fence: {methods: [%s]}}, {outOfService: {}}, {powerOn: {}}]"
+            .formatted(HOOK);
+    use(spec);
+    assertThat(run(downSince(START))).endsWith("EXECUTE outOfService", "EXECUTE powerOn");
+
+    use(spec);
+    outcomes.addAll(
+        List.of(StepOutcome.completed(StepState.DONE), StepOutcome.completed(StepState.FAILED)));
+    assertThat(run(downSince(START))).endsWith("EXECUTE outOfService");
+  }
+
+  @Test
+  void aReleasedMachineIsTurnedOnDuringAStormAndIsNotFencedAgainForThat() {
+    use("steps: [{after: 0s, fence: {methods: [%s]}}, {powerOn: {}}]".formatted(HOOK));
+    outcomes.addAll(
+        List.of(StepOutcome.completed(StepState.DONE), new StepOutcome.Running("waiting")));
+    run(downSince(START));
+    now = START.plusSeconds(20);
+    var storm = Optional.of(new HealingBudget.Blocker(BlockedBy.STORM, ""));
+
+    assertThat(
+            run(
+                new Diagnosed(
+                    policy.getSpec(), Healings.lost("n1", Diagnosis.NODE_DOWN, now), storm, now)))
+        .containsExactly("EXECUTE powerOn");
+  }
+
+  @Test
   void aFenceIsRepeatedIfTheNodeHasShownASignOfLifeSince() {
     use(FENCE);
     outcomes.addAll(

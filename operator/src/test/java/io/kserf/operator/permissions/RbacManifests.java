@@ -19,7 +19,7 @@ final class RbacManifests {
    */
   private static final String WRITE_POLICY =
       """
-      # Limits these rights, so that an attacker with the operator's token does not gain all others.
+      # Limits these permissions, so that an attacker with the operator's token cannot gain more.
       apiVersion: admissionregistration.k8s.io/v1
       kind: ValidatingAdmissionPolicy
       metadata:
@@ -59,14 +59,15 @@ final class RbacManifests {
             expression: request.kind.kind != "Secret" || dyn(object).type == "Opaque"
           - message: the operator may run only pods without privileges, tokens and files of the host
             expression: >-
-              request.kind.kind != "DaemonSet"
+              request.kind.kind != "DaemonSet" || request.operation == "DELETE"
               || !variables.pod.automountServiceAccountToken
               && variables.pod.volumes.all(volume, has(volume.configMap) || has(volume.secret) || has(volume.emptyDir))
               && !has(variables.pod.initContainers) && !has(variables.pod.hostPID) && !has(variables.pod.hostIPC)
               && !has(variables.pod.securityContext.windowsOptions)
               && variables.pod.containers.map(container, container.securityContext).all(context,
               !context.allowPrivilegeEscalation && !has(context.windowsOptions)
-              && context.capabilities.drop == ["ALL"] && !has(context.capabilities.add))
+              && context.capabilities.drop == ["ALL"] && (!has(context.capabilities.add)
+              || context.capabilities.add == ["NET_ADMIN", "NET_RAW"] && authorizer.requestResource.check("add-capabilities").allowed()))
       ---
       apiVersion: admissionregistration.k8s.io/v1
       kind: ValidatingAdmissionPolicyBinding
@@ -148,6 +149,8 @@ final class RbacManifests {
                 RbacRules.healing(),
                 RbacRules.podReadiness(),
                 RbacRules.endpointReadiness(),
+                RbacRules.connectionResets(),
+                RbacRules.healingByLeases(),
                 RbacRules.healingByEviction(),
                 RbacRules.healingByOutOfService(),
                 RbacRules.healingByJobs(),

@@ -28,7 +28,7 @@ public record HealingJob(
         @SchemaFrom(type = Template.class)
         @JsonDeserialize(converter = TemplateReader.class)
         PodTemplateSpec template)
-    implements HealingStep.Action {
+    implements HealingStep.Action, Fence.Method {
 
   @Override
   public String title() {

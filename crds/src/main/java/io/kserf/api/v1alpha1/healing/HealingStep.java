@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.kserf.api.v1alpha1.common.CelRules;
-import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import io.kserf.api.v1alpha1.common.Toleration;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
     value =
         "[has(self.taint), has(self.cordon), has(self.event),"
             + " has(self.outOfService), has(self.evict), has(self.job),"
-            + " has(self.webhook), has(self.fence), has(self.machine)]"
+            + " has(self.webhook), has(self.fence), has(self.releaseLeases), has(self.powerOn), has(self.machine)]"
             + ".filter(given, given).size() == 1",
     message =
         "a step does exactly one thing, such as cordon or taint: use a separate step for each action")
@@ -46,7 +46,7 @@ public record HealingStep(
     @JsonPropertyDescription(
             "Releases the node's pods and volumes: adds the taint"
                 + " node.kubernetes.io/out-of-service, and deletes the pods that do not tolerate"
-                + " it without waiting for their kubelet. Skipped if a fence before it has failed. Without a fence, it waits until the node's Lease is overdue.")
+                + " it without waiting for their kubelet.  Without a fence, it waits until the node's Lease is overdue.")
         @Nullable OutOfService outOfService,
     @JsonPropertyDescription(
             "Evicts the node's pods, as kubectl drain does: within their"
@@ -62,11 +62,17 @@ public record HealingStep(
                 + " back, another request reports that.")
         @Nullable HealingWebhook webhook,
     @JsonPropertyDescription(
-            "Turns the machine off. Only this step counts as proof that the machine is off.")
+            "Turns the machine off. Only this step counts as proof that the machine is off. If it fails, all later steps are skipped.")
         @Nullable Fence fence,
     @JsonPropertyDescription(
+            "Releases the listed Leases if the node held them, so that new leaders are elected at once. Needs a fence before it.")
+        @Nullable ReleaseLeases releaseLeases,
+    @JsonPropertyDescription(
+            "Turns the machine on again with the redfish or agent method that fenced it. Must be the last step, and is skipped if a step since the fence has failed.")
+        @Nullable PowerOn powerOn,
+    @JsonPropertyDescription(
             "Deletes the node's Machine of Cluster API, if a MachineSet will replace it."
-                + " Skipped if a fence before it has failed. Without a fence, it waits until the node's Lease is overdue.")
+                + "  Without a fence, it waits until the node's Lease is overdue.")
         @Nullable Machine machine,
     @JsonPropertyDescription(
             "How long the operator tries the step, or each method of a fence. After that the step has failed, and"
@@ -96,6 +102,8 @@ public record HealingStep(
       case HealingJob job -> step.job(job).build();
       case HealingWebhook webhook -> step.webhook(webhook).build();
       case Fence fence -> step.fence(fence).build();
+      case ReleaseLeases release -> step.releaseLeases(release).build();
+      case PowerOn powerOn -> step.powerOn(powerOn).build();
       case Machine machine -> step.machine(machine).build();
     };
   }
@@ -104,7 +112,17 @@ public record HealingStep(
   @JsonIgnore
   public Action action() {
     return Stream.<@Nullable Action>of(
-            taint, cordon, event, outOfService, evict, job, webhook, fence, machine)
+            taint,
+            cordon,
+            event,
+            outOfService,
+            evict,
+            job,
+            webhook,
+            fence,
+            releaseLeases,
+            powerOn,
+            machine)
         .flatMap(Stream::ofNullable)
         .findFirst()
         .orElseThrow(
@@ -122,7 +140,7 @@ public record HealingStep(
   public boolean isIrreversible() {
     return switch (action()) {
       case NodeTaint added -> added.effect() == Toleration.Effect.NO_EXECUTE;
-      case Eviction _, Fence _, OutOfService _, Machine _ -> true;
+      case Eviction _, Fence _, ReleaseLeases _, PowerOn _, OutOfService _, Machine _ -> true;
       case Cordon _, UserEventStep _, HealingJob _, HealingWebhook _ -> false;
     };
   }
@@ -137,6 +155,8 @@ public record HealingStep(
           HealingJob,
           HealingWebhook,
           Fence,
+          ReleaseLeases,
+          PowerOn,
           Machine {
     /** See {@link HealingStep#title()}. */
     String title();
@@ -236,42 +256,34 @@ public record HealingStep(
     }
   }
 
-  /** Turns a machine off. */
+  /** Releases the Leases that a fenced node held. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Fence(
+  public record ReleaseLeases(
       @JsonPropertyDescription(
-              "The methods, which are tried in this order until one succeeds. A method must succeed only if the machine is off.")
-          @Required
-          @Size(min = 1, max = 4)
-          List<FenceMethod> methods)
+              "The Leases, as NAMESPACE/NAME, in the order in which they are released. Default: those of kube-controller-manager and kube-scheduler.")
+          @Size(min = 1, max = 32)
+          List<@Size(max = 317) @Pattern("^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$") String> leases)
       implements Action {
-    public Fence {
-      methods = ImmutableCopies.of(methods);
+    public ReleaseLeases {
+      // With a default in the CRD, every kubectl apply would report a change of the list of steps.
+      leases =
+          leases == null
+              ? List.of("kube-system/kube-controller-manager", "kube-system/kube-scheduler")
+              : List.copyOf(leases);
     }
 
     @Override
     public String title() {
-      return "fence";
+      return "releaseLeases";
     }
   }
 
-  /** One way to turn a machine off: exactly one field is set. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
+  /** Turns a fenced machine on again. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  @ValidationRule(
-      value = "has(self.job) != has(self.webhook)",
-      message = "a method of a fence is either a job or a webhook: make a method of each")
-  public record FenceMethod(
-      @JsonPropertyDescription("A Job that succeeds when the machine is off.")
-          @Nullable HealingJob job,
-      @JsonPropertyDescription("A webhook that responds with a success when the machine is off.")
-          @Nullable HealingWebhook webhook) {
-
-    @JsonIgnore
-    public Action action() {
-      return job != null
-          ? job
-          : Objects.requireNonNull(webhook, "admission accepted an empty method");
+  public record PowerOn() implements Action {
+    @Override
+    public String title() {
+      return "powerOn";
     }
   }
 

@@ -3,6 +3,8 @@ package io.kserf.api.v1alpha1.healing;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.kserf.api.v1alpha1.common.CelRules;
@@ -14,11 +16,38 @@ public record HealingTraffic(
     @JsonPropertyDescription(
             "Marks the pods of a lost node not ready, so that Services send them no requests. The limits do not apply.")
         @Default("{}")
-        MarkPodsNotReady markPodsNotReady) {
-  public static final HealingTraffic DEFAULT = new HealingTraffic(MarkPodsNotReady.DEFAULT);
+        MarkPodsNotReady markPodsNotReady,
+    @JsonPropertyDescription(
+            "Makes every living node avoid the pods of an unreachable node, and reset its TCP connections to them once the node is down. The limits do not apply.")
+        @Default("{}")
+        ResetConnections resetConnections) {
+  public static final HealingTraffic DEFAULT =
+      new HealingTraffic(MarkPodsNotReady.DEFAULT, ResetConnections.DEFAULT);
 
   public HealingTraffic {
     markPodsNotReady = Objects.requireNonNullElse(markPodsNotReady, MarkPodsNotReady.DEFAULT);
+    resetConnections = Objects.requireNonNullElse(resetConnections, ResetConnections.DEFAULT);
+  }
+
+  /** Whether connections to a dead node are reset. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record ResetConnections(
+      @JsonPropertyDescription(
+              "Whether the operator runs a DaemonSet for this, whose pods have the capabilities NET_ADMIN and NET_RAW. In Observe mode they only count connections. Default: false.")
+          @Default("false")
+          Boolean enabled,
+      @JsonPropertyDescription(
+              "The TCP port of each node on which these pods listen for the operator. Two policies need different ports. Default: 9748.")
+          @Default("9748")
+          @Min(1024)
+          @Max(65535)
+          Integer port) {
+    public static final ResetConnections DEFAULT = new ResetConnections(false, 9748);
+
+    public ResetConnections {
+      enabled = Objects.requireNonNullElse(enabled, false);
+      port = Objects.requireNonNullElse(port, 9748);
+    }
   }
 
   /** Defines which pods are marked not ready, and when. */

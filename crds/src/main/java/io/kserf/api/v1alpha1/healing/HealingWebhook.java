@@ -31,7 +31,7 @@ public record HealingWebhook(
                 + " the public CAs.")
         @Required
         SecretRef secretRef)
-    implements HealingStep.Action {
+    implements HealingStep.Action, Fence.Method {
   private static final Pattern HOST =
       Pattern.compile("^[^:]*://(?:[^/?#]*@)?(\\[[^\\]]*]|[^/?#:]*).*$");
 

@@ -54,6 +54,20 @@ import java.util.Objects;
             + ").indexOf(true) < self.steps.map(step, has(step.evict)).indexOf(true))",
     message =
         "a step evict needs a step cordon before it, or a taint NoSchedule or NoExecute: otherwise the pods may be scheduled to the node again")
+@ValidationRule(
+    value =
+        "!self.steps.exists(step, "
+            + SerfHealingPolicySpec.NEEDS_FENCE
+            + ") || (self.steps.exists(step, has(step.fence))"
+            + " && self.steps.map(step, has(step.fence)).indexOf(true) < self.steps.map(step, "
+            + SerfHealingPolicySpec.NEEDS_FENCE
+            + ").indexOf(true))",
+    message =
+        "releaseLeases and powerOn need a fence before them: the holder of a Lease keeps working for several seconds after it has lost the Lease")
+@ValidationRule(
+    value = "self.steps.map(step, has(step.powerOn)).indexOf(true) in [-1, size(self.steps) - 1]",
+    message =
+        "powerOn must be the last step, because the other steps rely on the machine being off")
 @RecordBuilder
 public record SerfHealingPolicySpec(
     @JsonPropertyDescription("The cluster whose agents observe the nodes.") @Required
@@ -104,6 +118,9 @@ public record SerfHealingPolicySpec(
    */
   static final String RELEASES_VOLUMES =
       "has(step.outOfService) && !(has(step.outOfService.acceptDataLoss) && step.outOfService.acceptDataLoss)";
+
+  /** A CEL expression for a step that must follow a fence. */
+  static final String NEEDS_FENCE = "has(step.releaseLeases) || has(step.powerOn)";
 
   /** A CEL expression for a step that keeps new pods off the node. */
   static final String KEEPS_PODS_AWAY =

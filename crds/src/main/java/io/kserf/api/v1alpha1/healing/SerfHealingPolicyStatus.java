@@ -32,11 +32,14 @@ public record SerfHealingPolicyStatus(
                 + " Observe: nodes whose pods would be marked.")
         List<String> notReadyNodes,
     @JsonPropertyDescription(
+            "Nodes that a fence method reported as off while they were running. Their redfish and agent methods fail until a preflight check no longer finds that, because they would confirm that a running machine is off.")
+        List<String> unfenceableNodes,
+    @JsonPropertyDescription(
             "Ready: the policy is active. HealingAllowed: a node that is down would be"
                 + " healed. StormActive: more nodes are unhealthy than limits.maxUnhealthy"
                 + " allows, so no healing starts or continues. StepsUsable: a preflight check of"
                 + " the steps found no problem. NodesReported: the condition of nodes and the"
-                + " readiness of their pods could be written."
+                + " readiness of their pods could be written. FencingReady: the power state of every healthy node could be read, and is On. ConnectionResetReady: every node can reset connections."
                 + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)
@@ -51,6 +54,7 @@ public record SerfHealingPolicyStatus(
 
     drainedNodes = ImmutableCopies.of(drainedNodes);
     notReadyNodes = ImmutableCopies.of(notReadyNodes);
+    unfenceableNodes = ImmutableCopies.of(unfenceableNodes);
     conditions = ImmutableCopies.of(conditions);
   }
 

@@ -94,6 +94,12 @@ final class PodWorker implements Runnable {
     if (pod.getSpec().getContainers().size() != 1 || !pod.getSpec().getInitContainers().isEmpty()) {
       throw new UnsupportedPod("the pod must have exactly one container and no init containers");
     }
+    var security = container.getSecurityContext();
+    if (security != null
+        && security.getCapabilities() != null
+        && !security.getCapabilities().getAdd().isEmpty()) {
+      throw new UnsupportedPod("it adds capabilities, which would apply to this whole machine");
+    }
     if (container.getCommand().isEmpty()) {
       throw new UnsupportedPod(
           "the container needs a command, because the playground has no images");

@@ -240,12 +240,15 @@ class AdmissionIT {
             "ConfigMap",
             "Deployment",
             "Namespace",
+            "Role",
+            "RoleBinding",
             "SerfCluster",
             "SerfEvent",
             "SerfHandler",
             "SerfHealingPolicy",
             "SerfQuery",
-            "SerfService");
+            "SerfService",
+            "ServiceAccount");
   }
 
   @Test

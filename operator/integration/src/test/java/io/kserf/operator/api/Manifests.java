@@ -24,23 +24,23 @@ final class Manifests {
       SerfCluster {encryption: {mode: Disabled}}                 | set encryption.allowUnencrypted: true
       SerfCluster {encryption: {mode: Disabled, allowUnencrypted: false}} | set encryption.allowUnencrypted: true
       SerfCluster {encryption: {mode: Secret}}                   | needs encryption.secretRef.name: a Secret whose key keyring.json
-      SerfCluster {encryption: {secretRef: {name: keys}}}        | encryption.secretRef goes with mode Secret only
+      SerfCluster {encryption: {secretRef: {name: keys}}}        | encryption.secretRef requires mode Secret
       SerfCluster {encryption: {rotation: {}}}                   | spec.encryption.rotation.interval
       SerfCluster {encryption: {rotation: {interval: 59m}}}         | rotation.interval takes a duration of at least 1h, such as 24h or 720h
       SerfCluster {encryption: {rotation: {interval: 30d}}}         | rotation.interval takes a duration of at least 1h
-      SerfCluster {encryption: {mode: Secret, secretRef: {name: k}, rotation: {interval: 24h}}} | rotation goes with mode Managed only
+      SerfCluster {encryption: {mode: Secret, secretRef: {name: k}, rotation: {interval: 24h}}} | rotation requires mode Managed
       SerfCluster {seeds: {external: ['http://vm:7946']}}        | seeds.external takes HOST or HOST:PORT
       SerfCluster {seeds: {external: ['vm:79460']}}              | seeds.external takes HOST or HOST:PORT
       SerfCluster {seeds: {external: [vm, vm]}}                  | Duplicate value
       SerfCluster {nodes: {tolerations: [{operator: Equal}]}}    | must say operator: Exists
       SerfCluster {nodes: {tolerations: [{key: a, operator: Exists, value: b}]}} | leave value out, or use operator: Equal
-      SerfCluster {nodes: {tolerations: [{key: a, effect: NoSchedule, tolerationSeconds: 5}]}} | goes with effect: NoExecute only
+      SerfCluster {nodes: {tolerations: [{key: a, effect: NoSchedule, tolerationSeconds: 5}]}} | requires effect: NoExecute
       SerfCluster {nodes: {selector: {matchExpressions: [{key: zone, operator: In}]}}} | operators In and NotIn need values
       SerfCluster {nodes: {selector: {matchLabels: {'my rack': a}}}} | this label is not valid: keys are like topology.kubernetes.io/zone
       SerfCluster {nodes: {selector: {matchLabels: {rack: 'a b'}}}} | values have letters, digits
       SerfCluster {nodes: {selector: {matchExpressions: [{key: rack, operator: In, values: ['a b']}]}}} | this label is not valid
       SerfCluster {nodes: {tolerations: [{key: 'my taint', operator: Exists}]}} | nodes have no such taint
-      SerfCluster {agent: {image: 'agent:1 '}}                   | agent.image has blanks
+      SerfCluster {agent: {image: 'agent:1 '}}                   | agent.image must not contain spaces
       SerfCluster {tags: {role: %u}}                             | under 500 bytes together
       SerfCluster {agent: {resources: {limits: {memory: lots}}}} | resources are Kubernetes quantities
       SerfCluster {agent: {resources: {requests: {memory: lots}, limits: {}}}} | resources are Kubernetes quantities
@@ -58,7 +58,7 @@ final class Manifests {
       SerfCluster {external: {seeds: ['http://consul:8301']}}    | external.seeds takes HOST or HOST:PORT
       SerfCluster {failureTimeout: 0s}                           | failureTimeout takes a duration
       SerfCluster {external: {seeds: [consul]}, tags: {role: a}} | has no agents: leave out spec.agent, failureTimeout, packetSize, tags and nodeLabelsAsTags
-      SerfCluster {external: {seeds: [consul]}, seeds: {external: [vm]}} | stand in external.seeds
+      SerfCluster {external: {seeds: [consul]}, seeds: {external: [vm]}} | are listed in external.seeds
       SerfCluster {external: {seeds: [consul]}, encryption: {mode: Secret, secretRef: {name: k}}} | come from external.secretRef
       SerfCluster/inside {} => {external: {seeds: [consul]}}     | create another SerfCluster
       SerfCluster/outside {external: {seeds: [consul]}} => {}    | create another SerfCluster
@@ -93,7 +93,7 @@ final class Manifests {
       SerfQuery {clusterRef: {name: f}, name: x, target: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
       SerfQuery {clusterRef: {name: f}, name: x, target: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
       SerfQuery {clusterRef: {name: f}, name: x, target: {nodes: %n}} | name members by a tag and not one by one
-      SerfQuery/asked {clusterRef: {name: f}, name: x, target: {tags: {env: prod}}} => {clusterRef: {name: f}, name: x, target: {tags: {env: test}}} | create a copy to ask again
+      SerfQuery/asked {clusterRef: {name: f}, name: x, target: {tags: {env: prod}}} => {clusterRef: {name: f}, name: x, target: {tags: {env: test}}} | create a copy to send it again
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{}]} | use a separate step for each action
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}, evict: {}}]} | a step does exactly one thing, such as cordon
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{reboot: {}}]} | unknown field
@@ -129,7 +129,13 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: soon, cordon: {}}]} | after takes a duration
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, webhook: {url: 'https://example.org', secretRef: {name: s}}}, {outOfService: {}}]} | put a step fence before it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: []}}]} | at least 1
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{}]}}]} | either a job or a webhook
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{}]}}]} | exactly one of redfish, agent, job, webhook and manual
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{redfish: {secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{agent: {name: fence_ipmilan, secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{agent: {name: /bin/sh, secretRef: {name: $(KSERF_NODE)}}}]}}]} | ^fence_
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{releaseLeases: {}}, {after: 1m, fence: {methods: [{manual: {}}]}}]} | need a fence before them
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{manual: {}}]}}, {releaseLeases: {leases: [no-namespace]}}]} | should match
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{manual: {}}]}}, {powerOn: {}}, {outOfService: {}}]} | powerOn must be the last step
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{webhook: {url: 'http://example.org', secretRef: {name: s}}}]}}]} | webhook.url takes https
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{job: {template: {spec: {containers: [{name: a, image: a}]}}}}]}}]} | needs restartPolicy
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, evidence: {addressTags: [storage], probePort: 0}} | no node could ever be healed
@@ -213,6 +219,7 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: node-lost, payload: 'gone: $(KSERF_NODE)', undoName: node-back}, timeout: 30s}], drain: {delay: 0s}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {acceptDataLoss: true}}], evidence: {nodeLease: Stale}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{webhook: {url: 'https://example.org', secretRef: {name: s}}}, {job: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}]}}, {outOfService: {}}], evidence: {nodeLease: Ignore, probePort: 10250}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{redfish: {secretRef: {name: $(KSERF_NODE)}}}, {agent: {name: fence_pve, secretRef: {name: $(KSERF_NODE)}}}, {manual: {}}]}}, {releaseLeases: {leases: [a/b]}}, {powerOn: {}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: x}}, {cordon: {}}, {after: 1m, evict: {}, timeout: 10m}], evidence: {rebootTimeout: 10m, addressTags: [storage]}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {metadata: {labels: {a: b}}, spec: {restartPolicy: OnFailure, serviceAccountName: x, containers: [{name: a, image: a, args: [b]}]}}}}, {after: 5m, machine: {}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org:8443/x?y=z', secretRef: {name: s}}}, {webhook: {url: 'http://127.0.0.1:8080', secretRef: {name: s}}}]}

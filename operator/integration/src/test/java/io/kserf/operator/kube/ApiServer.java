@@ -201,6 +201,11 @@ public final class ApiServer implements AutoCloseable {
     }
   }
 
+  /** The file with the server's certificate and its CA. */
+  public Path certificate() {
+    return folder.resolve("certs/apiserver.crt");
+  }
+
   /** Output and errors of a kubectl that succeeds. */
   public String kubectl(String... args) {
     var result = run("", args);

@@ -133,6 +133,7 @@ class OperatorWritesIT {
           hostNetwork: true                   | hostPID: true
           allowPrivilegeEscalation: false     | allowPrivilegeEscalation: true
           drop: [ALL]                         | 'drop: [ALL], add: [SYS_ADMIN]'
+          drop: [ALL]                         | 'drop: [ALL], add: [NET_ADMIN, NET_RAW, SYS_ADMIN]'
           """)
   void podsWithPrivilegesCannotBeRun(String harmless, String dangerous) {
     assertThat(DAEMON_SET).contains(harmless);

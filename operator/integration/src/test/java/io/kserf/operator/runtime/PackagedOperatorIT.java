@@ -216,7 +216,7 @@ class PackagedOperatorIT {
                               "{.status.conditions}"))
                       .contains(
                           "step 1: the API server refuses",
-                          "step 2: this API server does not know Cluster API"));
+                          "step 2: this API server does not serve Cluster API"));
 
       await()
           .atMost(SOON)

@@ -1,30 +1,34 @@
 package io.kserf.operator.healing.steps;
 
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.StepState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Runs a Job and waits for it to finish. The Job's name is derived from the step and its start
  * time, so a repeated attempt never creates a second Job.
  */
 final class JobExecutor implements StepExecutor {
+
+  private final Function<StepRequest, Job> jobFactory;
   private final KubernetesClient client;
 
-  JobExecutor(KubernetesClient client) {
+  JobExecutor(Function<StepRequest, Job> jobFactory, KubernetesClient client) {
+    this.jobFactory = jobFactory;
     this.client = client;
   }
 
   @Override
   public StepOutcome execute(StepRequest request) {
-    var desired = JobFactory.of((HealingJob) request.action(), request);
+    var desired = jobFactory.apply(request);
     var existing = Optional.ofNullable(client.resource(desired).get());
     if (existing.isEmpty()) {
       if (request.isOutdated()) {
@@ -70,6 +74,22 @@ final class JobExecutor implements StepExecutor {
             && containers.stream()
                 .map(container -> container.getState().getTerminated())
                 .allMatch(end -> end != null && end.getExitCode() == 0);
+  }
+
+  /** Returns the state of a container that has failed with a termination message. */
+  Optional<ContainerStateTerminated> failedContainer(StepRequest request) {
+    return client
+        .pods()
+        .inNamespace(request.namespace())
+        .withLabel(
+            "batch.kubernetes.io/job-name", jobFactory.apply(request).getMetadata().getName())
+        .list()
+        .getItems()
+        .stream()
+        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+        .map(container -> container.getState().getTerminated())
+        .filter(end -> end != null && end.getExitCode() != 0 && end.getMessage() != null)
+        .findFirst();
   }
 
   private static String describeRunning(Job job) {

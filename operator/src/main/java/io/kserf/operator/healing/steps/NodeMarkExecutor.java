@@ -332,7 +332,7 @@ public final class NodeMarkExecutor implements StepExecutor {
   }
 
   /** Returns the kernel's random ID of the current boot; empty if it is unknown. */
-  private static String bootId(Node node) {
+  static String bootId(Node node) {
     return Optional.ofNullable(node.getStatus().getNodeInfo())
         .map(NodeSystemInfo::getBootID)
         .orElse("");

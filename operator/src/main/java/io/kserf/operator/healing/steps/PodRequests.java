@@ -41,7 +41,7 @@ public final class PodRequests {
   }
 
   /** Lists the pods of a node as they are now, not from a cache. */
-  static List<Pod> podsOn(String node, KubernetesClient client) {
+  public static List<Pod> podsOn(String node, KubernetesClient client) {
     return UrgentRequests.send(
         () -> client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems());
   }

@@ -2,6 +2,7 @@ package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
@@ -39,9 +40,15 @@ public final class PreflightCheck {
     var steps = example.getSpec().steps();
     for (int i = 0; i < steps.size(); i++) {
       int lastMethod =
-          steps.get(i).action() instanceof HealingStep.Fence fence ? fence.methods().size() - 1 : 0;
+          steps.get(i).action() instanceof Fence fence ? fence.methods().size() - 1 : 0;
       new StepRequest(
-              example, i, 0, Instant.EPOCH, Instant.EPOCH, Leadership.SOLE, InstantSource.system())
+              example,
+              i,
+              0,
+              Instant.EPOCH,
+              () -> Instant.EPOCH,
+              Leadership.SOLE,
+              InstantSource.system())
           .methodsUpTo(lastMethod)
           .forEach(
               request -> {
@@ -57,7 +64,9 @@ public final class PreflightCheck {
 
   private static void check(StepRequest request, KubernetesClient client) {
     try {
-      switch (request.action()) {
+      switch (request.step().action() instanceof Fence fence
+          ? fence.methods().get(request.method()).method()
+          : request.step().action()) {
         case HealingJob job -> client.resource(JobFactory.of(job, request)).dryRun().create();
         case HealingWebhook webhook ->
             new WebhookExecutor(webhook, new HttpClients(), client).check(request);

@@ -2,10 +2,13 @@ package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.Digest;
+import io.kserf.operator.kubernetes.Secrets;
 import io.kserf.operator.leadership.Leadership;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +16,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,7 +26,7 @@ import java.util.stream.Stream;
  * @param index the index of the step in its healing
  * @param method the index of the current method if the step is a fence, otherwise 0
  * @param startTime when the step or its method started, as recorded in the status
- * @param observedAt when the evidence for the step was collected
+ * @param observedAt supplies when the latest evidence that allows the step was collected
  * @param leadership the leadership of the operator that runs the step
  * @param clock the source of both times
  */
@@ -31,7 +35,7 @@ public record StepRequest(
     int index,
     int method,
     Instant startTime,
-    Instant observedAt,
+    Supplier<Instant> observedAt,
     Leadership leadership,
     InstantSource clock) {
   /** Evidence expires after this time, because the node may be back by then. */
@@ -58,11 +62,29 @@ public record StepRequest(
     return healing.getSpec().clusterRef().namespace();
   }
 
-  /** The action of the step, or of the current method of a fence. */
-  HealingStep.Action action() {
-    return step().action() instanceof HealingStep.Fence fence
-        ? fence.methods().get(method).action()
-        : step().action();
+  /** Returns the method of the last fence before this step that has succeeded. */
+  Optional<Fence.Method> provenFenceMethod() {
+    for (int i = index - 1; i >= 0; i--) {
+      var progress = healing.getStatus().steps().get(i);
+      if (healing.getSpec().steps().get(i).fence() instanceof Fence fence
+          && progress.state() == StepState.DONE
+          && progress.method() instanceof Integer used) {
+        return Optional.of(fence.methods().get(used).method());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Reads a Secret in {@link #namespace}; empty if it does not exist. */
+  Optional<Map<String, String>> readSecret(String name, KubernetesClient client) {
+    return Optional.ofNullable(
+            UrgentRequests.send(client.secrets().inNamespace(namespace()).withName(name)::get))
+        .map(Secrets::texts);
+  }
+
+  StepOutcome missingSecret(String name) {
+    return new StepOutcome.Completed(
+        StepState.FAILED, "Secret %s does not exist in namespace %s".formatted(name, namespace()));
   }
 
   /**
@@ -88,7 +110,8 @@ public record StepRequest(
    * a step needs no evidence.
    */
   public boolean isOutdated() {
-    return observedAt.plus(OUTDATED_AFTER).isBefore(clock.instant()) || !leadership.isExclusive();
+    return observedAt.get().plus(OUTDATED_AFTER).isBefore(clock.instant())
+        || !leadership.isExclusive();
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -47,7 +48,8 @@ class JobFactoryTest {
         SerfHealingSpecBuilder.builder(healing.getSpec())
             .steps(List.of(HealingStep.of(job)))
             .build());
-    return new StepRequest(healing, 0, 0, begun, now, Leadership.SOLE, () -> now);
+    var observedAt = now;
+    return new StepRequest(healing, 0, 0, begun, () -> observedAt, Leadership.SOLE, () -> now);
   }
 
   @Test
@@ -122,11 +124,12 @@ class JobFactoryTest {
                           return null; // There is none yet.
                         }));
 
-    var late = new JobExecutor(answeringAfter.apply(Duration.ofSeconds(6)));
+    var late = new JobExecutor(JobFactoryTest::jobOf, answeringAfter.apply(Duration.ofSeconds(6)));
     assertThat(late.execute(request("n1", now))).isEqualTo(StepRequest.OUTDATED);
     assertThat(made).containsExactly("get");
 
-    var inTime = new JobExecutor(answeringAfter.apply(Duration.ofSeconds(1)));
+    var inTime =
+        new JobExecutor(JobFactoryTest::jobOf, answeringAfter.apply(Duration.ofSeconds(1)));
     assertThat(inTime.execute(request("n1", now))).isInstanceOf(StepOutcome.Running.class);
     assertThat(made).containsExactly("get", "get", "create");
   }
@@ -137,5 +140,9 @@ class JobFactoryTest {
             type.getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> answer.apply(method.getName())));
+  }
+
+  private static Job jobOf(StepRequest request) {
+    return JobFactory.of(request.step().job(), request);
   }
 }

@@ -20,7 +20,7 @@ class OutOfServiceExecutorTest {
             0,
             0,
             now,
-            now,
+            () -> now,
             Leadership.SOLE,
             () -> now);
     var unreachable =

@@ -1,0 +1,20 @@
+# Moves a database off a node that is down: turns the machine off, releases its Leases, pods and volumes, and turns it on again.
+# Each node needs a Secret bmc-NODE in kserf-system, with the keys url, username and password. The policy only records what it would do until
+# mode is Enforce, which needs the permissions of kubectl apply -k deploy/healing. docs/fail-over-a-database.md explains each step.
+apiVersion: kserf.io/v1alpha1
+kind: SerfHealingPolicy
+metadata:
+  name: failover
+spec:
+  clusterRef: {namespace: kserf-system, name: fleet}
+  steps:
+    - after: 30s  # longer than your nodes can pause or disconnect, because a node that is silent for this long is turned off
+      fence:
+        methods:
+          - redfish: {secretRef: {name: bmc-$(KSERF_NODE)}}
+          - manual: {}  # if the BMC cannot prove that the machine is off, wait until a person confirms it
+      timeout: 1m
+    - releaseLeases: {}
+    - outOfService: {}
+    - powerOn: {}
+  mode: Observe

@@ -1,0 +1,231 @@
+package io.kserf.operator.healing;
+
+import static io.kserf.operator.healing.HealingFixture.QUICK;
+import static io.kserf.operator.healing.HealingFixture.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.fixtures.OwnOperator;
+import io.kserf.operator.healing.steps.StubBmc;
+import java.io.IOException;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The built-in fence methods and the steps that follow a fence, with a real API server. */
+@Order(1)
+class FencingIT {
+  private static final String REDFISH = "{redfish: {secretRef: {name: bmc-$(KSERF_NODE)}}}";
+
+  @RegisterExtension final HealingFixture healing = new HealingFixture();
+
+  @Test
+  void aWrongPasswordIsFoundInAdvanceAndAFencedNodeIsReleasedAndTurnedOn() throws IOException {
+    try (var bmc = new StubBmc("localhost")) {
+      for (var node : List.of("a", "b", "c", "d")) {
+        bmc.uuids.put(node, "");
+        saveSecret(
+            "bmc-",
+            node,
+            bmc.secret(),
+            Map.of(
+                "system", node, "password", node.equals("d") ? "wrong-horse" : StubBmc.PASSWORD));
+      }
+      var namespace = healing.fixture.namespace;
+      healing.policy(
+          "heal",
+          QUICK
+              + ", steps: [{after: 0s, fence: {methods: [%s]}}, {releaseLeases: {leases: [%2$s/lost, %2$s/kept, %2$s/none]}}, {outOfService: {}}, {powerOn: {}}]"
+                  .formatted(REDFISH, namespace));
+      assertThat(
+              healing
+                  .awaitCondition("heal", "FencingReady", "PreflightFailed")
+                  .condition("FencingReady")
+                  .orElseThrow()
+                  .message())
+          .startsWith("node " + healing.full("d"))
+          .contains("status 401")
+          .doesNotContain("horse");
+      saveSecret("bmc-", "d", bmc.secret(), Map.of("system", "d"));
+      lease("lost", healing.full("d") + "_1234");
+      lease("kept", healing.full("a") + "_1234");
+
+      healing.die("d");
+
+      healing.awaitSteps("heal", StepState.DONE, StepState.DONE, StepState.DONE, StepState.DONE);
+      assertThat(bmc.resets).containsExactly("d ForceOff", "d On");
+      assertThat(holderOf("lost")).isEmpty();
+      assertThat(holderOf("kept")).startsWith(healing.full("a"));
+      healing.comeBack("d");
+      healing.awaitEnd("heal", HealingOutcome.RECOVERED);
+      healing.awaitCondition("heal", "FencingReady", "PreflightPassed");
+    }
+  }
+
+  @Test
+  @OwnOperator
+  void aBmcThatReportsARunningNodeAsOffIsNotTrustedLater() throws IOException {
+    try (var bmc = new StubBmc("localhost")) {
+      bmc.uuids.put("spare", "");
+      bmc.power.put("spare", "Off");
+      saveSecret("bmc-", "d", bmc.secret(), Map.of("system", "spare"));
+      healing.policy(
+          "heal",
+          QUICK
+              + ", steps: [{after: 0s, fence: {methods: [%s]}}, {outOfService: {}}]"
+                  .formatted(REDFISH));
+      healing.awaitPolicy(
+          "heal", status -> status.unfenceableNodes().equals(List.of(healing.full("d"))));
+
+      healing.stopOperator();
+      healing.die("d");
+      healing.startOperator();
+
+      assertThat(
+              healing
+                  .awaitSteps("heal", StepState.FAILED, StepState.FAILED)
+                  .steps()
+                  .getFirst()
+                  .detail())
+          .contains("proves nothing");
+    }
+  }
+
+  @Test
+  void methodsThatFailAreReportedAndNothingIsReleasedUntilAPersonConfirmsThisBoot() {
+    healing.patchStatus(
+        "node/" + healing.full("d"),
+        """
+        {nodeInfo: {bootID: this-boot, architecture: "", containerRuntimeVersion: "", kernelVersion: "", kubeProxyVersion: "", \
+        kubeletVersion: "", machineID: "", operatingSystem: "", osImage: "", systemUUID: ""}}\
+        """);
+    healing.fixture.api.kubectl(
+        "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
+    saveSecret("outlet-", "d", Map.of("password", "correct-horse"), Map.of());
+    var agent = "{agent: {name: fence_apc_snmp, secretRef: {name: outlet-$(KSERF_NODE)}}}";
+    healing.policy(
+        "heal",
+        QUICK
+            + ", steps: [{after: 0s, fence: {methods: [%s, %s, {manual: {}}]}}, {outOfService: {}}]"
+                .formatted(REDFISH, agent));
+
+    healing.die("d");
+
+    var job = await().atMost(SOON).until(this::jobThatTurnsOff, Optional::isPresent).orElseThrow();
+    assertThat(job.toString()).contains("kserf-fence-agents").doesNotContain("horse");
+    failPod(job, "fence_apc_snmp: the outlet does not answer");
+    healing.awaitStepDetail("heal", "kserf.io/off=this-boot");
+    confirm("an-earlier-boot");
+    healing.awaitStepDetail("heal", "the annotation names another boot");
+    assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
+    assertThat(healing.eventNotes("FenceMethodFailed"))
+        .anyMatch(
+            note ->
+                note.contains(
+                    "method 1 failed: Secret bmc-" + healing.full("d") + " does not exist"))
+        .anyMatch(
+            note -> note.contains("method 2 failed: fence_apc_snmp: the outlet does not answer"));
+
+    confirm("this-boot");
+
+    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+  }
+
+  private Optional<Job> jobThatTurnsOff() {
+    return healing
+        .fixture
+        .client
+        .batch()
+        .v1()
+        .jobs()
+        .inNamespace(healing.fixture.namespace)
+        .list()
+        .getItems()
+        .stream()
+        .filter(
+            job ->
+                job.getSpec()
+                    .getTemplate()
+                    .getSpec()
+                    .getContainers()
+                    .getFirst()
+                    .getArgs()
+                    .equals(List.of("fence_apc_snmp", "off")))
+        .findFirst();
+  }
+
+  /** Does what the Job controller and a kubelet would do. */
+  private void failPod(Job job, String message) {
+    healing.fixture.api.apply(
+        """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: fence, namespace: %s, labels: {batch.kubernetes.io/job-name: %s}}
+        spec: {containers: [{name: a, image: a}], restartPolicy: Never}
+        """
+            .formatted(healing.fixture.namespace, job.getMetadata().getName()));
+    healing.patchStatus(
+        "pod/fence",
+        """
+        {containerStatuses: [{name: a, image: a, imageID: "", ready: false, restartCount: 0, state: {terminated: {exitCode: 1, message: "%s"}}}]}\
+        """
+            .formatted(message));
+  }
+
+  private void confirm(String bootId) {
+    var name = healing.healing("heal").orElseThrow().getMetadata().getName();
+    healing.fixture.api.kubectl(
+        "annotate", "--overwrite", "serfhealing", name, "kserf.io/off=" + bootId);
+  }
+
+  private void saveSecret(
+      String prefix, String node, Map<String, String> data, Map<String, String> overrides) {
+    var secret =
+        new SecretBuilder()
+            .withNewMetadata()
+            .withName(prefix + healing.full(node))
+            .withNamespace(healing.fixture.namespace)
+            .endMetadata()
+            .withStringData(data)
+            .addToStringData(overrides)
+            .build();
+    healing.fixture.client.resource(secret).createOr(NonDeletingOperation::update);
+  }
+
+  private void lease(String name, String holder) {
+    var lease =
+        new LeaseBuilder()
+            .withNewMetadata()
+            .withName(name)
+            .withNamespace(healing.fixture.namespace)
+            .endMetadata()
+            .withNewSpec()
+            .withHolderIdentity(holder)
+            .withRenewTime(ZonedDateTime.now().minusSeconds(2))
+            .endSpec()
+            .build();
+    healing.fixture.client.resource(lease).create();
+  }
+
+  private String holderOf(String lease) {
+    return healing
+        .fixture
+        .client
+        .leases()
+        .inNamespace(healing.fixture.namespace)
+        .withName(lease)
+        .get()
+        .getSpec()
+        .getHolderIdentity();
+  }
+}

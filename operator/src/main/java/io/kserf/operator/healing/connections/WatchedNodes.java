@@ -1,0 +1,155 @@
+package io.kserf.operator.healing.connections;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.HealingEvidence;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.connections.sync.WatchedNode;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.swim.Address;
+import io.kserf.swim.Cidr;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides to which nodes connections may be reset, and which addresses belong to them. Pure.
+ *
+ * <ul>
+ *   <li>A node that is paused or exempt is not listed, nor is one that the operator knows to be
+ *       alive although its member has failed.
+ *   <li>If the network plugin follows {@code spec.podCIDRs}, the ranges are listed in advance, and
+ *       a failure needs neither the operator nor the API server.
+ *   <li>Otherwise the addresses of a node's pods are listed only while the node is silent.
+ * </ul>
+ */
+final class WatchedNodes {
+  /** The nodes have removed their rules by then. */
+  private static final Duration SUPPLY_ADDRESSES_FOR = Duration.ofMinutes(3);
+
+  private WatchedNodes() {}
+
+  /**
+   * Whether these pods show that the network plugin follows {@code spec.podCIDRs}. With plugins
+   * such as Calico, a Node has a range that may contain the pods of other nodes.
+   *
+   * @param nodes all Nodes, by name
+   */
+  static boolean followsPodCidrs(List<Pod> pods, Map<String, Node> nodes) {
+    var known =
+        pods.stream()
+            .filter(
+                pod ->
+                    nodes.containsKey(pod.getSpec().getNodeName())
+                        && addressesOf(pod).findAny().isPresent())
+            .toList();
+    return !known.isEmpty()
+        && known.stream()
+            .allMatch(
+                pod -> {
+                  var ranges =
+                      podCidrs(Objects.requireNonNull(nodes.get(pod.getSpec().getNodeName())));
+                  return addressesOf(pod)
+                      .allMatch(
+                          address -> ranges.stream().anyMatch(range -> range.contains(address)));
+                });
+  }
+
+  /**
+   * Returns the nodes to watch, by name.
+   *
+   * @param podsOn lists the pods of a node; null if the network plugin follows {@code
+   *     spec.podCIDRs}
+   */
+  static Map<String, WatchedNode> of(
+      SerfHealingPolicy policy,
+      List<NodeHealth> nodes,
+      int gossipPort,
+      @Nullable Function<String, List<Pod>> podsOn,
+      Instant now) {
+    var watched = new HashMap<String, WatchedNode>();
+    for (var node : NodeExemption.isPaused(policy) ? List.<NodeHealth>of() : nodes) {
+      var probes = probes(node.node(), policy.getSpec().evidence(), gossipPort);
+      if (probes.isEmpty() || isSpared(node, now)) {
+        continue;
+      }
+      List<Cidr> pods = List.of();
+      if (podsOn == null) {
+        pods = podCidrs(node.node());
+      } else if (node.finding().isSilent() && !node.isAwayFor(SUPPLY_ADDRESSES_FOR, now)) {
+        pods = podsOn.apply(node.name()).stream().flatMap(WatchedNodes::addressesOf).toList();
+      }
+      watched.put(node.name(), new WatchedNode(node.name(), probes, pods));
+    }
+    return watched;
+  }
+
+  private static boolean isSpared(NodeHealth node, Instant now) {
+    return node.diagnosis() == Diagnosis.AGENT_DOWN
+        || node.diagnosis() == Diagnosis.PARTITIONED
+        || NodeExemption.isPaused(node.node())
+        || NodeExemption.of(node.node(), Duration.between(node.awaySince().orElse(now), now))
+            .isPresent();
+  }
+
+  /**
+   * Returns nothing if the node lacks one of {@code addressTags}, because it can then never be
+   * proven silent.
+   */
+  private static List<Address> probes(Node node, HealingEvidence evidence, int gossipPort) {
+    var tagged =
+        evidence.addressTags().stream()
+            .flatMap(tag -> range(node.getMetadata().getLabels().getOrDefault(tag, "")))
+            .toList();
+    var internal =
+        node.getStatus().getAddresses().stream()
+            .filter(address -> address.getType().equals("InternalIP"))
+            .flatMap(address -> range(address.getAddress()))
+            .toList();
+    if (internal.isEmpty() || tagged.size() < evidence.addressTags().size()) {
+      return List.of();
+    }
+    return Stream.concat(internal.stream(), tagged.stream())
+        .flatMap(
+            host ->
+                IntStream.of(gossipPort, evidence.probePort())
+                    .filter(port -> port != 0)
+                    .mapToObj(host.address()::withPort))
+        .distinct()
+        .toList();
+  }
+
+  private static List<Cidr> podCidrs(Node node) {
+    return node.getSpec().getPodCIDRs().stream().flatMap(WatchedNodes::range).toList();
+  }
+
+  /**
+   * A pod that has finished keeps its address in its status, although another pod may have it by
+   * now.
+   */
+  private static Stream<Cidr> addressesOf(Pod pod) {
+    boolean hasOwnAddress =
+        !Boolean.TRUE.equals(pod.getSpec().getHostNetwork())
+            && "Running".equals(pod.getStatus().getPhase());
+    return hasOwnAddress
+        ? pod.getStatus().getPodIPs().stream().flatMap(ip -> range(ip.getIp()))
+        : Stream.empty();
+  }
+
+  private static Stream<Cidr> range(String text) {
+    try {
+      return Stream.of(Cidr.parse(text));
+    } catch (IllegalArgumentException e) {
+      return Stream.empty();
+    }
+  }
+}

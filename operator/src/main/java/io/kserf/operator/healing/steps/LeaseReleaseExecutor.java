@@ -1,0 +1,102 @@
+package io.kserf.operator.healing.steps;
+
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.kubernetes.Json;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Releases the listed Leases that a fenced node held, so that their successors need not wait for
+ * them to expire. A holder that is alive keeps working for several seconds after it has lost its
+ * Lease, so a Lease is released only if both of these hold:
+ *
+ * <ul>
+ *   <li>Its holder, up to the first {@code _}, is the node's name, with or without its domain, or
+ *       the name of a pod on the node in the Lease's namespace.
+ *   <li>It has not been renewed since the node failed.
+ * </ul>
+ */
+final class LeaseReleaseExecutor implements StepExecutor {
+  private final List<String> leases;
+  private final KubernetesClient client;
+
+  LeaseReleaseExecutor(HealingStep.ReleaseLeases step, KubernetesClient client) {
+    this.leases = step.leases();
+    this.client = client;
+  }
+
+  @Override
+  public StepOutcome execute(StepRequest request) {
+    var pods =
+        PodRequests.podsOn(request.node(), client).stream()
+            .map(ResourceNames::pathOf)
+            .collect(Collectors.toSet());
+    var released = new ArrayList<String>();
+    for (var path : leases) {
+      var parts = path.split("/", 2);
+      var lease =
+          UrgentRequests.send(client.leases().inNamespace(parts[0]).withName(parts[1])::get);
+      if (lease != null
+          && isAbandoned(lease, request.node(), pods, request.healing().getSpec().failureTime())) {
+        if (request.isOutdated()) {
+          return StepRequest.OUTDATED;
+        }
+        release(lease);
+        released.add(path);
+      }
+    }
+    return new StepOutcome.Completed(
+        StepState.DONE,
+        released.isEmpty()
+            ? "no Lease is held by the node and has gone without renewal since the node failed"
+            : "released " + String.join(", ", released));
+  }
+
+  /**
+   * @param pods the node's pods, as {@code namespace/name}
+   */
+  static boolean isAbandoned(Lease lease, String node, Set<String> pods, Instant failureTime) {
+    var spec = lease.getSpec();
+    if (spec == null || spec.getHolderIdentity() == null || spec.getRenewTime() == null) {
+      return false;
+    }
+    var holder = spec.getHolderIdentity().replaceFirst("_.*", "");
+    return (holder.equals(node)
+            || node.startsWith(holder + ".")
+            || pods.contains(lease.getMetadata().getNamespace() + "/" + holder))
+        && spec.getRenewTime().toInstant().isBefore(failureTime);
+  }
+
+  /**
+   * The patch fails if the Lease has changed since it was read, and the next attempt reads it
+   * again.
+   */
+  private void release(Lease lease) {
+    var patch =
+        Json.write(
+            Map.of(
+                "metadata",
+                Map.of("resourceVersion", lease.getMetadata().getResourceVersion()),
+                "spec",
+                Map.of("holderIdentity", "")));
+    UrgentRequests.send(
+        () -> client.resource(lease).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+  }
+
+  @Override
+  public StepOutcome undo(StepRequest request) {
+    return new StepOutcome.Completed(
+        StepState.REVERTED, "released Leases stay with their new holders");
+  }
+}

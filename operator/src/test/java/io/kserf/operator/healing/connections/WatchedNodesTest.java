@@ -1,0 +1,133 @@
+package io.kserf.operator.healing.connections;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.connections.sync.WatchedNode;
+import io.kserf.operator.healing.Healings;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.swim.Address;
+import io.kserf.swim.Cidr;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class WatchedNodesTest {
+  private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+  private static final SerfHealingPolicy POLICY = Healings.policy("{}");
+
+  private static NodeHealth withAddresses(NodeHealth health, int number) {
+    health.node().getSpec().setPodCIDRs(List.of("10.244.%d.0/24".formatted(number)));
+    health
+        .node()
+        .getStatus()
+        .setAddresses(
+            List.of(
+                new NodeAddress("10.0.0." + number, "InternalIP"),
+                new NodeAddress("192.0.2.1", "ExternalIP")));
+    return health;
+  }
+
+  private static NodeHealth alive(int number) {
+    return withAddresses(Healings.alive("n" + number, NOW), number);
+  }
+
+  private static NodeHealth lost(int number, Diagnosis diagnosis) {
+    return withAddresses(Healings.lost("n" + number, diagnosis, NOW), number);
+  }
+
+  private static Pod pod(String node, String ip, String phase, boolean hostNetwork) {
+    return new PodBuilder()
+        .withNewSpec()
+        .withNodeName(node)
+        .withHostNetwork(hostNetwork)
+        .endSpec()
+        .withNewStatus()
+        .withPhase(phase)
+        .addNewPodIP(ip)
+        .endStatus()
+        .build();
+  }
+
+  @Test
+  void aNodeIsListedInAdvanceWithItsPortsAndRanges() {
+    assertThat(WatchedNodes.of(POLICY, List.of(alive(1)), 7946, null, NOW).values())
+        .containsExactly(
+            new WatchedNode(
+                "n1",
+                List.of(Address.parse("10.0.0.1:7946"), Address.parse("10.0.0.1:10250")),
+                List.of(Cidr.parse("10.244.1.0/24"))));
+  }
+
+  @Test
+  void nodesThatArePausedExemptOrKnownToBeAliveAreNotListed() {
+    var paused = alive(1);
+    paused.node().getMetadata().setAnnotations(Map.of("kserf.io/paused", "true"));
+    var exempt = alive(2);
+    exempt
+        .node()
+        .getMetadata()
+        .setLabels(Map.of("remediation.medik8s.io/exclude-from-remediation", "true"));
+    var nodes =
+        List.of(
+            paused,
+            exempt,
+            lost(3, Diagnosis.AGENT_DOWN),
+            lost(4, Diagnosis.PARTITIONED),
+            lost(5, Diagnosis.NODE_DOWN));
+    var pausedPolicy = Healings.policy("{}");
+    pausedPolicy.getMetadata().setAnnotations(Map.of("kserf.io/paused", "true"));
+
+    assertThat(WatchedNodes.of(POLICY, nodes, 7946, null, NOW)).containsOnlyKeys("n5");
+    assertThat(WatchedNodes.of(pausedPolicy, nodes, 7946, null, NOW)).isEmpty();
+  }
+
+  @Test
+  void withAddressTagsANodeIsProbedOnEveryNetworkOrNotListed() {
+    var policy = Healings.policy("evidence: {addressTags: [storage]}");
+    var labelled = alive(1);
+    labelled.node().getMetadata().setLabels(Map.of("storage", "172.16.0.1"));
+
+    var watched = WatchedNodes.of(policy, List.of(labelled, alive(2)), 7946, null, NOW);
+
+    assertThat(watched).containsOnlyKeys("n1");
+    assertThat(watched.get("n1").probes()).contains(Address.parse("172.16.0.1:10250"));
+  }
+
+  @Test
+  void withoutRangesOnlyTheRunningPodsOfASilentNodeAreListed() {
+    var pods =
+        List.of(
+            pod("n", "10.9.0.1", "Running", false),
+            pod("n", "10.9.0.2", "Succeeded", false),
+            pod("n", "10.0.0.2", "Running", true));
+
+    var watched =
+        WatchedNodes.of(
+            POLICY, List.of(alive(1), lost(2, Diagnosis.UNREACHABLE)), 7946, _ -> pods, NOW);
+
+    assertThat(watched.get("n1").pods()).isEmpty();
+    assertThat(watched.get("n2").pods()).containsExactly(Cidr.parse("10.9.0.1"));
+  }
+
+  @Test
+  void rangesAreTrustedOnlyIfEveryPodIsInTheRangeOfItsOwnNode() {
+    var nodes = Map.of("n1", alive(1).node(), "n2", alive(2).node());
+    var inRange = pod("n1", "10.244.1.7", "Running", false);
+
+    assertThat(
+            WatchedNodes.followsPodCidrs(
+                List.of(inRange, pod("n2", "10.0.0.2", "Running", true)), nodes))
+        .isTrue();
+    assertThat(
+            WatchedNodes.followsPodCidrs(
+                List.of(inRange, pod("n2", "10.244.1.8", "Running", false)), nodes))
+        .isFalse();
+    assertThat(WatchedNodes.followsPodCidrs(List.of(), nodes)).isFalse();
+  }
+}
