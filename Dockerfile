@@ -1,4 +1,4 @@
-# Builds Kserf's images from a clean checkout, for the architecture of the builder. See docs/images.md.
+# Builds Kserf's images from a clean checkout, for the architecture of the builder. See docs/reference/images.md.
 #
 #   docker build --target agent-jvm --tag ghcr.io/kserf/kserf:VERSION .
 #   docker build --target operator --tag ghcr.io/kserf/kserf-operator:VERSION .

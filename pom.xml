@@ -433,7 +433,7 @@
       </build>
     </profile>
     <!--
-      Builds the container images from the Dockerfile into deploy/images/target and tests them; see docs/images.md:
+      Builds the container images from the Dockerfile into deploy/images/target and tests them; see docs/reference/images.md:
       ./mvnw -Pimages -pl deploy/images -am verify
     -->
     <profile>
@@ -443,7 +443,7 @@
       </modules>
     </profile>
     <!--
-      Builds Debian and Fedora packages of the agent, with a Java runtime, into deploy/packages/target; see docs/packages.md:
+      Builds Debian and Fedora packages of the agent, with a Java runtime, into deploy/packages/target; see docs/reference/images.md:
       ./mvnw -Ppackages -pl deploy/packages -am package
       With verify, the package is tested on a fresh Debian system. The tests of other modules are skipped.
     -->

@@ -39,7 +39,7 @@ operator:
     pullPolicy: IfNotPresent
   # Names of Secrets in the release's namespace for pulling the image.
   imagePullSecrets: []
-  # Extra environment variables. Each value is a string, or a `valueFrom` as in a Pod. docs/operating.md lists the settings.
+  # Extra environment variables. Each value is a string, or a `valueFrom` as in a Pod. docs/concepts/operator.md lists the settings.
   env:
     # Whether the log is written as JSON, one object per line.
     KSERF_LOG_JSON: "true"

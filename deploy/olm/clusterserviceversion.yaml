@@ -30,7 +30,7 @@ spec:
     - name: Documentation
       url: https://github.com/kserf/kserf/tree/main/docs
     - name: Custom resources
-      url: https://github.com/kserf/kserf/blob/main/docs/custom-resources.md
+      url: https://github.com/kserf/kserf/blob/main/docs/reference/custom-resources.md
   installModes:
     - {type: OwnNamespace, supported: true}
     - {type: SingleNamespace, supported: true}

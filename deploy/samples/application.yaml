@@ -1,4 +1,4 @@
-# The application of docs/send-an-event.md: a plain HTTP server on three nodes. It remembers the last configuration and the last members that
+# The application of docs/guides/send-an-event.md: a plain HTTP server on three nodes. It remembers the last configuration and the last members that
 # failed, and answers every request with them. serfhandler.yaml sends events and queries to it.
 apiVersion: v1
 kind: Namespace

@@ -1,6 +1,6 @@
 # Moves a database off a node that is down: turns the machine off, releases its Leases, pods and volumes, and turns it on again.
 # Each node needs a Secret bmc-NODE in kserf-system, with the keys url, username and password. The policy only records what it would do until
-# mode is Enforce, which needs the permissions of kubectl apply -k deploy/healing. docs/fail-over-a-database.md explains each step.
+# mode is Enforce, which needs the permissions of kubectl apply -k deploy/healing. docs/guides/fail-over-a-database.md explains each step.
 apiVersion: kserf.io/v1alpha1
 kind: SerfHealingPolicy
 metadata:

@@ -1,5 +1,5 @@
 # Like failover.yaml, and also releases Patroni's leader lock if the leader ran on the fenced node, so that a replica need not wait for the lock
-# to expire. Use it instead of failover.yaml: only one policy may fence a node. docs/fail-over-a-database.md explains each step.
+# to expire. Use it instead of failover.yaml: only one policy may fence a node. docs/guides/fail-over-a-database.md explains each step.
 # The release saves time only if "after" and the fence together take less than Patroni's ttl, which is 30 s by default.
 #
 # It assumes a Patroni cluster with the scope "db" in the namespace "default" that keeps its lock in Endpoints. Adapt the lines marked "yours".

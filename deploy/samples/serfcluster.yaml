@@ -1,5 +1,5 @@
 # A cluster of every Linux node, with keys that the operator generates, stores, and rotates every 30 days while the agents run.
-# docs/keys.md explains how to rotate the key on demand.
+# docs/guides/rotate-keys.md explains how to rotate the key on demand.
 apiVersion: kserf.io/v1alpha1
 kind: SerfCluster
 metadata:

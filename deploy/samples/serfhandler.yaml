@@ -1,5 +1,5 @@
 # Posts events and queries to the pods of application.yaml, which also creates the namespace. The SerfCluster must allow that namespace in
-# spec.allowedNamespaces: docs/send-an-event.md shows every step.
+# spec.allowedNamespaces: docs/guides/send-an-event.md shows every step.
 apiVersion: kserf.io/v1alpha1
 kind: SerfHandler
 metadata:

@@ -1,6 +1,6 @@
 # Cordons a node that is down and sends the cluster an event. If the node stays down for a minute, a taint evicts its pods: set "after" to longer
 # than your nodes can pause or disconnect. All steps are undone when the node is back. The policy only records what it would do until mode is
-# Enforce, which needs the permissions of kubectl apply -k deploy/healing. docs/healing.md explains the decisions.
+# Enforce, which needs the permissions of kubectl apply -k deploy/healing. docs/concepts/healing.md explains the decisions.
 apiVersion: kserf.io/v1alpha1
 kind: SerfHealingPolicy
 metadata:

@@ -1,4 +1,4 @@
-# Resources for the Prometheus Operator. AlertsTest tests the rules, and docs/metrics.md explains how to respond to each alert.
+# Resources for the Prometheus Operator. AlertsTest tests the rules, and docs/reference/metrics.md explains how to respond to each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

@@ -49,7 +49,7 @@ class AlertsTest {
 
     assertThat(alerts).isNotEmpty();
     assertThat(Files.readString(CASES)).contains(alerts);
-    assertThat(Files.readString(Repository.path("docs/metrics.md"))).contains(alerts);
+    assertThat(Files.readString(Repository.path("docs/reference/metrics.md"))).contains(alerts);
   }
 
   /** Other tests compare that page with the metrics that agents and operators serve. */
@@ -63,6 +63,6 @@ class AlertsTest {
             .toList();
 
     assertThat(metrics).isNotEmpty();
-    assertThat(Files.readString(Repository.path("docs/metrics.md"))).contains(metrics);
+    assertThat(Files.readString(Repository.path("docs/reference/metrics.md"))).contains(metrics);
   }
 }

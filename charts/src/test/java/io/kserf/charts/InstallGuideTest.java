@@ -11,11 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that the commands in docs/install.md use valid chart values and existing files. */
+/**
+ * Checks that the commands in docs/get-started/install.md use valid chart values and existing
+ * files.
+ */
 class InstallGuideTest {
   private static final Pattern VALUE = Pattern.compile("--set '?([A-Za-z.]+)=([^ '`]+)");
   private static final Pattern FILE =
-      Pattern.compile("\\b(?:charts|deploy)/[a-z0-9/]+(?:\\.yaml)?");
+      Pattern.compile("\\b(?:charts|deploy)/[a-z0-9/-]+(?:\\.yaml)?");
 
   @ParameterizedTest
   @MethodSource("linesWithValues")
@@ -51,6 +54,6 @@ class InstallGuideTest {
   }
 
   private static String guide() {
-    return Repository.read(Repository.path("docs/install.md"));
+    return Repository.read(Repository.path("docs/get-started/install.md"));
   }
 }

@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Validates the samples in docs/works-with.md against the CRDs of the tools that they are for. */
+/**
+ * Validates the samples in docs/guides/other-healers.md against the CRDs of the tools that they are
+ * for.
+ */
 class OtherToolsIT {
   @TempDir private Path folder;
 
@@ -41,7 +44,7 @@ class OtherToolsIT {
   }
 
   private static String sample(String kind) {
-    var page = Repository.read(Repository.path("docs/works-with.md"));
+    var page = Repository.read(Repository.path("docs/guides/other-healers.md"));
     var sample =
         Pattern.compile(
             "```yaml\n(apiVersion: [^\n]+\nkind: " + kind + "\n.*?)```", Pattern.DOTALL);

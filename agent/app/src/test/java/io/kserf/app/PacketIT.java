@@ -23,7 +23,7 @@ class PacketIT {
 
   @Test
   void theExampleOfTheGuidePrintsWhatTheGuideSays() throws IOException, InterruptedException {
-    String guide = Files.readString(Repository.path("docs/agent.md"));
+    String guide = Files.readString(Repository.path("docs/reference/agent.md"));
     MatchResult example =
         Pattern.compile("(echo \\w+ \\| agent/bin/kserf packet decode)\n```\n\n```json\n(.+)\n```")
             .matcher(guide)

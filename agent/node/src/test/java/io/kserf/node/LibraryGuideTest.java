@@ -102,7 +102,7 @@ class LibraryGuideTest {
 
   static Stream<String> examples() throws IOException {
     return Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
-        .matcher(Files.readString(ROOT.resolve("docs/library.md")))
+        .matcher(Files.readString(ROOT.resolve("docs/guides/library.md")))
         .results()
         .map(block -> block.group(1))
         .filter(code -> !code.startsWith("import "));

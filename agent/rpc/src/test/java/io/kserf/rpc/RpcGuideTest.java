@@ -168,7 +168,7 @@ class RpcGuideTest {
 
   static Stream<String> examples() throws IOException {
     return Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
-        .matcher(Files.readString(ROOT.resolve("docs/rpc-client.md")))
+        .matcher(Files.readString(ROOT.resolve("docs/guides/rpc-client.md")))
         .results()
         .map(block -> block.group(1).replaceAll("\\s*// \\.\\.\\.\\s*}\\s*$", ""));
   }

@@ -28,7 +28,7 @@ public record SpectatorConfig(
     GossipCredentials credentials,
     Duration interval,
     Log log) {
-  /** Members take turns, so the load on each is small. See docs/spectator.md. */
+  /** Members take turns, so the load on each is small. See docs/guides/spectator.md. */
   private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(2);
 
   public SpectatorConfig {

@@ -44,9 +44,9 @@ final class ReferencePage {
 
         <!-- Generated from the Java types in crds: see ReferencePageTest. -->
 
-        Group `kserf.io`, version `v1alpha1`. `kubectl get kserf` lists all that is in a namespace; SerfHealingPolicies are in none, and are
-        listed by `kubectl get shp`. `kubectl explain` prints the same texts. The API server refuses a wrong manifest and says what to change;
-        what it cannot see becomes a condition.
+        Group `kserf.io`, version `v1alpha1`. `kubectl get kserf` lists the resources in a namespace, and `kubectl get shp` lists the
+        cluster-scoped SerfHealingPolicies. `kubectl explain` prints the same descriptions as this page. The API server rejects an invalid
+        manifest and says what to change; other problems are reported in conditions.
 
         """);
     kinds.forEach(
@@ -210,7 +210,7 @@ final class ReferencePage {
     return messages.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "%nRules:%n".formatted()
+            "%nRules:%n%n".formatted()
                 + messages.stream()
                     .map(message -> "- %s.%n".formatted(message))
                     .collect(Collectors.joining()));

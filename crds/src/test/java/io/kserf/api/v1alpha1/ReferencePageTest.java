@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares docs/custom-resources.md with the Java types. After a change of the types, write it
- * again: {@code ./mvnw -pl crds test -Dtest=ReferencePageTest -Dkserf.crds.write=true}.
+ * Compares docs/reference/custom-resources.md with the Java types. After a change of the types,
+ * write it again: {@code ./mvnw -pl crds test -Dtest=ReferencePageTest -Dkserf.crds.write=true}.
  */
 class ReferencePageTest {
-  private static final Path PAGE = Path.of("../docs/custom-resources.md");
+  private static final Path PAGE = Path.of("../docs/reference/custom-resources.md");
 
   @Test
   void thePageSaysWhatTheTypesSay() throws IOException {

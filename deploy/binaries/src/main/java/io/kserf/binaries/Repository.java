@@ -21,7 +21,7 @@ public final class Repository {
     return Path.of(directory).toAbsolutePath();
   }
 
-  /** The absolute path of a file or directory, such as {@code docs/metrics.md}. */
+  /** The absolute path of a file or directory, such as {@code docs/reference/metrics.md}. */
   public static Path path(String file) {
     return root().resolve(file);
   }

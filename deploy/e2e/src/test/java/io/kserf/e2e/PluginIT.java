@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Users control the cluster through the API server if they have the Role of docs/kubectl.md. */
+/**
+ * Users control the cluster through the API server if they have the Role of docs/guides/kubectl.md.
+ */
 @ExtendWith(OnCluster.class)
 @Order(9)
 final class PluginIT {
@@ -43,7 +45,7 @@ final class PluginIT {
   @BeforeEach
   void aGroupWithTheRole() throws IOException {
     await().atMost(Duration.ofMinutes(2)).until(fleet::isWhole);
-    var manifest = MANIFEST.matcher(Files.readString(Repository.path("docs/kubectl.md")));
+    var manifest = MANIFEST.matcher(Files.readString(Repository.path("docs/guides/kubectl.md")));
     assertThat(manifest.find()).isTrue();
     var file = Files.writeString(folder.resolve("role.yaml"), manifest.group(1));
     fleet.kubectl("apply", "-f", file.toString());

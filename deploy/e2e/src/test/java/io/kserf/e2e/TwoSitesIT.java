@@ -20,11 +20,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs all commands in docs/two-data-centres.md, and checks their output against the page. */
+/**
+ * Runs all commands in docs/guides/two-data-centres.md, and checks their output against the page.
+ */
 @ExtendWith(OnCluster.class)
 @Order(11)
 final class TwoSitesIT {
-  private static final Path PAGE = Repository.path("docs/two-data-centres.md");
+  private static final Path PAGE = Repository.path("docs/guides/two-data-centres.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w+\\n(.*?)^```");
   private static final Pattern AGE = Pattern.compile(" (\\d+[hms])+$");
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A user removes Kserf as docs/install.md says. */
+/** A user removes Kserf as docs/get-started/install.md says. */
 @ExtendWith(OnCluster.class)
 @Order(14)
 final class UninstallIT {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Follows docs/first-cluster.md on three machines, with all its commands. */
+/** Follows docs/get-started/first-cluster.md on three machines, with all its commands. */
 class FirstClusterIT {
   /** Requests a page 20 times per second. */
   private static final String CLIENT =
@@ -30,7 +30,7 @@ class FirstClusterIT {
 
   @BeforeEach
   void start() throws IOException, InterruptedException {
-    commands.addAll(GuideCommands.of("first-cluster.md"));
+    commands.addAll(GuideCommands.of("get-started/first-cluster.md"));
     balancer = DebianMachine.start("balancer", "10.0.0.1");
     web1 = balancer.startNeighbour("web1", "10.0.0.2");
     web2 = balancer.startNeighbour("web2", "10.0.0.3");

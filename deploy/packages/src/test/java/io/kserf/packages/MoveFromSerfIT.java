@@ -14,7 +14,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Moves a cluster of HashiCorp's serf to Kserf, with the commands of docs/packages.md. */
+/**
+ * Moves a cluster of HashiCorp's serf to Kserf, with the commands of docs/guides/replace-serf.md.
+ */
 class MoveFromSerfIT {
   /** The agent can find its cluster only through the snapshot. */
   private static final String CONFIGURATION =
@@ -53,7 +55,7 @@ class MoveFromSerfIT {
   @Test
   void noMemberFailsWhileTheAgentsAreReplacedOneAfterTheOther() throws Exception {
     String commands =
-        GuideCommands.of("packages.md").stream()
+        GuideCommands.of("guides/replace-serf.md").stream()
             .filter(script -> script.contains("sudo kserf-replace-serf"))
             .findFirst()
             .orElseThrow();

@@ -6,9 +6,11 @@ import io.kserf.binaries.Repository;
 import io.kserf.operator.fixtures.DocumentedCommands;
 import java.util.List;
 
-/** Runs the commands of docs/send-an-event.md, and expects the output that the page shows. */
+/**
+ * Runs the commands of docs/guides/send-an-event.md, and expects the output that the page shows.
+ */
 final class EventGuide {
-  private static final String PAGE = "send-an-event.md";
+  private static final String PAGE = "guides/send-an-event.md";
 
   private final Playground playground;
 

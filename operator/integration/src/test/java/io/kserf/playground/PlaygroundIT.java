@@ -136,7 +136,7 @@ class PlaygroundIT {
       assertThat(playground.kubectl("get", "serfcluster", "fleet", "-o", "yaml"))
           .contains("vm-1", playground.address(9));
 
-      playground.shell(DocumentedCommands.of("keys.md", "rotate-keys"));
+      playground.shell(DocumentedCommands.of("guides/rotate-keys.md", "rotate-keys"));
 
       String fresh = playground.key();
       assertThat(fresh).isNotEqualTo(old);
@@ -156,7 +156,7 @@ class PlaygroundIT {
   void aCopyOfTheReaderSecretAllowsReadingButNeitherSendingNorLearningTheKey(@TempDir Path files)
       throws IOException {
     playground.kubectl("create", "namespace", "shop");
-    playground.shell(DocumentedCommands.of("rpc-client.md", "fleet-reader"));
+    playground.shell(DocumentedCommands.of("guides/rpc-client.md", "fleet-reader"));
     var options = playground.rpcOptions("shop", "fleet-reader", files);
     var fullOptions = playground.rpcOptions("kserf-system", "fleet-client", files);
     var key = playground.key();
@@ -317,9 +317,10 @@ class PlaygroundIT {
   @Execution(ExecutionMode.SAME_THREAD)
   @Order(9)
   void aFailureDuringAnOutageOfApiServerAndOperatorIsReportedAndHealedAfterwards() {
-    String firstPolicy = DocumentedCommands.block("healing.md", "yaml", "SerfHealingPolicy");
+    String firstPolicy =
+        DocumentedCommands.block("guides/heal-nodes.md", "yaml", "SerfHealingPolicy");
     playground.shell(
-        DocumentedCommands.of("healing.md", "policy.yaml")
+        DocumentedCommands.of("guides/heal-nodes.md", "policy.yaml")
             .replace("policy.yaml", "- <<'END'\n" + firstPolicy + "END"));
     playground.killComponent("kube-apiserver");
     playground.killComponent("operator");
@@ -328,7 +329,7 @@ class PlaygroundIT {
     awaitThat("one member failed", () -> members("failed") == 1);
 
     // The page's commands wait until the node is cordoned, and then turn it on.
-    playground.shell(DocumentedCommands.of("healing.md", "deploy/local/node off node-1"));
+    playground.shell(DocumentedCommands.of("guides/heal-nodes.md", "deploy/local/node off node-1"));
     playground.shell("kubectl delete serfhealingpolicy/heal; kubectl delete serfhealings --all");
     awaitThat("it is back", () -> members("alive") == 3 && members("failed") == 0);
     awaitThat("Kubernetes calls the node ready", () -> isReady("node-1"));

@@ -7,7 +7,7 @@ import io.kserf.binaries.Repository;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Applies the files of deploy/samples as docs/use-cases.md says, and checks their effects. */
+/** Applies the files of deploy/samples, and checks their effects. */
 final class Samples {
   private final Playground playground;
 

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The healing metrics, which docs/metrics.md describes. Every counter is registered before its
- * first increment, because Prometheus sees no increase if the first sample is 1.
+ * The healing metrics, which docs/reference/metrics.md describes. Every counter is registered
+ * before its first increment, because Prometheus sees no increase if the first sample is 1.
  */
 final class HealingMetrics {
 

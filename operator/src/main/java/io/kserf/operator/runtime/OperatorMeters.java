@@ -11,7 +11,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
 
-/** The operator's metrics, which docs/metrics.md describes. */
+/** The operator's metrics, which docs/reference/metrics.md describes. */
 @Singleton
 @Typed(OperatorMeters.class)
 final class OperatorMeters implements Metrics {

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the page shows at one point in time. docs/ui.md describes its JSON form.
+ * What the page shows at one point in time. docs/guides/ui.md describes its JSON form.
  *
  * @param agent the agent that reported the members
  * @param outage present while the agent does not respond, in which case the members are the last

@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Serves the page and its data over HTTP, as described in docs/ui.md. It only answers GET requests.
+ * Serves the page and its data over HTTP, as described in docs/guides/ui.md. It only answers GET
+ * requests.
  */
 final class UiServer implements AutoCloseable {
   /**

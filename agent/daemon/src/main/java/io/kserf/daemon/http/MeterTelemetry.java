@@ -21,9 +21,9 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports Serf's metrics to Prometheus with the prefix {@code serf_agent_}; docs/metrics.md lists
- * them. The set of metrics is fixed. Metrics that Serf names after events, queries and scripts are
- * omitted, because their number is unbounded. Thread-safe.
+ * Exports Serf's metrics to Prometheus with the prefix {@code serf_agent_};
+ * docs/reference/metrics.md lists them. The set of metrics is fixed. Metrics that Serf names after
+ * events, queries and scripts are omitted, because their number is unbounded. Thread-safe.
  */
 public final class MeterTelemetry implements Telemetry {
   private static final String PREFIX = "serf.agent.";

@@ -279,8 +279,8 @@ class HandlerExamplesTest {
   @Test
   void theGuidesShowTheScriptsAsTheyAre() throws IOException {
     String guide =
-        Files.readString(Repository.path("docs/agent.md"))
-            + Files.readString(Repository.path("docs/spectator.md"));
+        Files.readString(Repository.path("docs/guides/run-scripts.md"))
+            + Files.readString(Repository.path("docs/guides/spectator.md"));
     try (Stream<Path> scripts = Files.list(SCRIPTS)) {
       assertThat(scripts)
           .hasSize(4)

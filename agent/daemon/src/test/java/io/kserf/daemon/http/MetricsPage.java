@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Parses docs/metrics.md and an agent's metrics into the same form. */
+/** Parses docs/reference/metrics.md and an agent's metrics into the same form. */
 public final class MetricsPage {
-  private static final Path FILE = Repository.path("docs/metrics.md");
+  private static final Path FILE = Repository.path("docs/reference/metrics.md");
   private static final Pattern ROW =
       Pattern.compile("\\| `(serf_agent_[^`]+)` \\| (\\w+) \\| (.*) \\| (.*) \\|");
   private static final Pattern COMMENT = Pattern.compile("# (HELP|TYPE) (serf_agent_\\S+) (.*)");

@@ -18,7 +18,7 @@ class DiscoveryGuideTest {
 
   static Stream<String> examples() {
     return Pattern.compile("```(java|properties)\n(.*?)```", Pattern.DOTALL)
-        .matcher(read(ROOT.resolve("docs/discovery.md")))
+        .matcher(read(ROOT.resolve("docs/guides/discovery.md")))
         .results()
         .map(block -> block.group(2));
   }

@@ -27,7 +27,7 @@ class MetricsIT {
   private static final Pattern BY_CHANCE =
       Pattern.compile(".*\\.(runtime\\..*|memberlist\\.(degraded\\..*|health\\.score))");
 
-  /** Metrics that only Kserf has. See docs/metrics.md. */
+  /** Metrics that only Kserf has. See docs/reference/metrics.md. */
   private static final Pattern KSERFS_OWN =
       Pattern.compile(".*\\.memberlist\\.(detection|dropped\\..*)");
 

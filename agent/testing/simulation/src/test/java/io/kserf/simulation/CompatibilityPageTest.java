@@ -17,16 +17,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks docs/serf-compatibility.md, which lists the tests of each of Serf's rules. If one of those
- * tests is renamed or removed, this test fails until the page is updated.
+ * Checks docs/reference/serf-compatibility.md, which lists the tests of each of Serf's rules. If
+ * one of those tests is renamed or removed, this test fails until the page is updated.
  */
 class CompatibilityPageTest {
   private static final Path ROOT = Path.of(System.getProperty("kserf.root"));
-  private static final Path PAGE = ROOT.resolve("docs/serf-compatibility.md");
+  private static final Path PAGE = ROOT.resolve("docs/reference/serf-compatibility.md");
   private static final Path DEVIATIONS = ROOT.resolve("agent/DEVIATIONS.md");
 
   private static final Pattern TEST = Pattern.compile("`([A-Z]\\w*(?:Test|IT))\\.(\\w+)`");
-  private static final Pattern LINK = Pattern.compile("\\(\\.\\./agent/DEVIATIONS\\.md#([^)]+)\\)");
+  private static final Pattern LINK =
+      Pattern.compile("\\(\\.\\./\\.\\./agent/DEVIATIONS\\.md#([^)]+)\\)");
 
   private static String read(Path file) {
     try {
@@ -65,7 +66,7 @@ class CompatibilityPageTest {
             named.stream()
                 .filter(test -> !hasTest(sources.getOrDefault(test.group(1), ""), test.group(2)))
                 .map(test -> test.group() + whereItIsNow(sources, test.group(2))))
-        .as("tests that docs/serf-compatibility.md names and that do not exist")
+        .as("tests that docs/reference/serf-compatibility.md names and that do not exist")
         .isEmpty();
   }
 
@@ -89,7 +90,7 @@ class CompatibilityPageTest {
 
     assertThat(rows).hasSizeGreaterThan(200);
     assertThat(rows)
-        .as("rows of docs/serf-compatibility.md that name neither a test nor a reason")
+        .as("rows of docs/reference/serf-compatibility.md that name neither a test nor a reason")
         .filteredOn(
             row ->
                 !TEST.matcher(row).find()

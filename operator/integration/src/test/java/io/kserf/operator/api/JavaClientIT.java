@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A Java program that uses the custom resources; docs/custom-resources.md shows its middle part.
+ * A Java program that uses the custom resources; docs/reference/custom-resources.md shows its
+ * middle part.
  */
 class JavaClientIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What other tools conclude from our resources: Flux and Helm by their library kstatus, Argo CD by
- * the script in deploy/argocd, and {@code kubectl wait} by the conditions that docs/works-with.md
- * names.
+ * the script in deploy/argocd, and {@code kubectl wait} by the conditions that
+ * docs/get-started/install.md names.
  */
 class ResourceHealthIT {
   private static final Duration SOON = Duration.ofSeconds(90);
@@ -231,7 +231,7 @@ class ResourceHealthIT {
             .formatted(fixture.namespace));
 
     var commands =
-        DocumentedCommands.of("works-with.md", "event.yaml")
+        DocumentedCommands.of("get-started/install.md", "event.yaml")
             .replace("kserf-system", fixture.namespace);
 
     assertThat(fixture.api.tryScript(commands, folder)).isPresent();

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * a cold start and after the leader's machine has died, how soon a member's change is in the API
  * server, and its CPU time and memory. With {@code membership.baseline}, another build is measured
  * in the same cluster. No result is asserted: run it on a quiet machine with the profile {@code
- * operator-benchmark}, see docs/performance.md.
+ * operator-benchmark}, see docs/reference/performance.md.
  */
 @Isolated("ManyNodesBenchmark uses the same addresses, and would change the times")
 public class MembershipBenchmark {

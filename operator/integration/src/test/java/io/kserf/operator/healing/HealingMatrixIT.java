@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Every {@link Fault} in virtual time, with the real Serf engine and the operator's healing, judged
  * by the {@link HealingOracle}. Each build runs one seed of each fault. {@code kserf-bench
- * healing-matrix} runs many, and prints the table of docs/healing-matrix.md.
+ * healing-matrix} runs many, and prints the table of docs/reference/healing-matrix.md.
  */
 @Order(Integer.MAX_VALUE) // It only computes, while the last other tests wait.
 class HealingMatrixIT {

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Judges the operator by the true state of a {@link SimulatedCluster}, which the operator cannot
- * see. It never relies on the operator's diagnoses. docs/healing-matrix.md lists the rules.
+ * see. It never relies on the operator's diagnoses. docs/reference/healing-matrix.md lists the
+ * rules.
  */
 final class HealingOracle {
   /** What is counted in a run. */

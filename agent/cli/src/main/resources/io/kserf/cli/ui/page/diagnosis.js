@@ -1,7 +1,7 @@
 import {stepText} from './steps.js';
 import {statusSince} from './transitions.js';
 
-// Why a node is healed or not, in words. docs/healing.md explains the rules.
+// Why a node is healed or not, in words. docs/concepts/healing.md explains the rules.
 
 /** What prevents the healing of a node that is down, by `blockedBy`. */
 const BLOCKERS = {

@@ -1,4 +1,4 @@
-// Reads what the page knows about Kubernetes. docs/custom-resources.md describes the resources.
+// Reads what the page knows about Kubernetes. docs/reference/custom-resources.md describes the resources.
 
 /** The SerfCluster of the page; undefined if there is none, or if it cannot be read. */
 export function thisCluster(kubernetes) {

@@ -2,7 +2,7 @@ package io.kserf.simulation.scenario;
 
 /** Checks in advance whether a cluster fits into the JVM's heap. */
 final class HeapCheck {
-  /** Each pair of members costs two table entries and one view entry. See docs/performance.md. */
+  /** Each pair of members costs two table entries and one view entry. */
   private static final long BYTES_OF_A_PAIR = 57;
 
   private static final long BYTES_OF_A_MEMBER = 60_000;

@@ -3,7 +3,7 @@ package io.kserf.simulation.scenario;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Runs the simulations whose results are published in docs/performance.md. */
+/** Runs the simulations whose results are published in docs/reference/performance.md. */
 final class PerformanceFigures {
   /** Large clusters come last, since they take longest. */
   private static final List<String> COMMANDS =

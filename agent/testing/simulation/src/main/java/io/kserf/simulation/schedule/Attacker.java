@@ -27,7 +27,8 @@ final class Attacker implements HostProcess {
 
   /**
    * The most that a member may allocate and send for one input: a few times the maximum
-   * decompressed size, and one reply to each message that fits into a packet. See docs/security.md.
+   * decompressed size, and one reply to each message that fits into a packet. See
+   * docs/concepts/security.md.
    */
   private static final long MAX_BYTES_ALLOCATED = 16 << 20;
 
