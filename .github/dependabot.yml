@@ -10,3 +10,8 @@ updates:
     schedule: {interval: monthly}
     groups:
       libraries: {patterns: ["*"]}
+  - package-ecosystem: pip
+    directory: /docs/tools
+    schedule: {interval: monthly}
+    groups:
+      documentation: {patterns: ["*"]}
