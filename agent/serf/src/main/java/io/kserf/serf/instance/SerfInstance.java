@@ -219,9 +219,7 @@ public final class SerfInstance {
     reconnector.start(snapshot.recoveredState().alive());
   }
 
-  /**
-   * Restores the clocks of an earlier run, so that its events and queries are not delivered again.
-   */
+  /** Restores the clocks of an earlier run, so that no event or query is delivered twice. */
   private void resume(RecoveredState recoveredState) {
     memberClock.witness(recoveredState.clock());
     userEvents.clock().witness(recoveredState.eventClock());
@@ -259,8 +257,7 @@ public final class SerfInstance {
     CompletionHandler<Integer> operation = operations.register(done);
     Consumer<Integer> announce =
         contacts -> {
-          // The intent is created only now, so that its Lamport time is later than all received
-          // times.
+          // Only now is the Lamport time of the intent later than all received times.
           if (contacts > 0) {
             intents.announceJoin();
           }
@@ -276,13 +273,6 @@ public final class SerfInstance {
    * Replaces the seeds. This member then contacts a seed whenever no member is alive at the seed's
    * address, starting immediately if it is alone. Without {@link SerfEngineConfig#rejoinForever()},
    * it stops once it knows another member.
-   */
-  public void setSeeds(SeedResolver seeds) {
-    setSeeds(seeds, true);
-  }
-
-  /**
-   * Replaces the seeds, like {@link #setSeeds(SeedResolver)}.
    *
    * @param ignoreOld whether to drop user events from before the first contact
    */
@@ -290,10 +280,7 @@ public final class SerfInstance {
     reconnector.setSeeds(seeds, ignoreOld);
   }
 
-  /**
-   * Leaves gracefully, and succeeds once the leave has had time to spread. The instance keeps
-   * responding.
-   */
+  /** Leaves gracefully, and succeeds once that has spread. The instance keeps responding. */
   public void leave(CompletionHandler<Void> done) {
     gracefulLeave.leave(done);
   }
@@ -501,9 +488,7 @@ public final class SerfInstance {
     return broadcastQueues.depths(swim.queueDepth());
   }
 
-  /**
-   * Returns whether this member is alone and is still trying to reach members that it knew before.
-   */
+  /** Returns whether this member is alone and still tries to reach members that it knew. */
   public boolean isRejoining() {
     return reconnector.isRejoining();
   }

@@ -17,7 +17,7 @@ class DepartedSeedsTest {
   private final SerfTestCluster cluster = new SerfTestCluster();
 
   private static void seed(Node node, Address address) {
-    node.serf.setSeeds(found -> found.accept(List.of(new JoinTarget("", address))));
+    node.serf.setSeeds(found -> found.accept(List.of(new JoinTarget("", address))), true);
   }
 
   @Test

@@ -38,7 +38,8 @@ class SeedsInAClusterTest {
         found -> {
           lookUps++;
           found.accept(seeds);
-        });
+        },
+        true);
   }
 
   private static long connects(Node node) {
@@ -218,7 +219,7 @@ class SeedsInAClusterTest {
   void theAddressesOfSeedsAreLookedUpAgain() {
     Node a = cluster.start("a");
     var addresses = new ArrayList<JoinTarget>(List.of(new JoinTarget("", NOT_A_MEMBER)));
-    a.serf.setSeeds(found -> found.accept(addresses));
+    a.serf.setSeeds(found -> found.accept(addresses), true);
     cluster.advance(Duration.ofHours(1));
     Node moved = cluster.start("moved");
 
@@ -235,7 +236,7 @@ class SeedsInAClusterTest {
     List<Node> nodes = List.of(cluster.start("a"), cluster.start("b"), cluster.start("c"));
     for (Node node : nodes) {
       node.serf.join(node.targets(node), true, new SerfOutcome<>());
-      node.serf.setSeeds(found -> found.accept(name.isEmpty() ? node.targets(node) : name));
+      node.serf.setSeeds(found -> found.accept(name.isEmpty() ? node.targets(node) : name), true);
     }
     cluster.advance(Duration.ofSeconds(5));
     assertThat(nodes.getFirst().view()).containsOnlyKeys("a");
@@ -253,7 +254,7 @@ class SeedsInAClusterTest {
     List<Node> other = cluster.startJoined("c", "d");
     Node a = one.getFirst();
     var name = new ArrayList<JoinTarget>(a.targets(a, one.getLast()));
-    a.serf.setSeeds(found -> found.accept(name));
+    a.serf.setSeeds(found -> found.accept(name), true);
     cluster.advance(Duration.ofHours(1));
     assertThat(a.view()).containsOnlyKeys("a", "b");
 
@@ -286,7 +287,7 @@ class SeedsInAClusterTest {
     Node a = cluster.start("a");
     Address seed = Address.ipv4(10, 0, 0, 2, 7946);
     var known = new ArrayList<JoinTarget>(List.of(new JoinTarget("", seed)));
-    a.serf.setSeeds(found -> found.accept(known));
+    a.serf.setSeeds(found -> found.accept(known), true);
     cluster.advance(Duration.ofMinutes(1));
     known.clear();
     cluster.advance(Duration.ofHours(1));
@@ -302,7 +303,7 @@ class SeedsInAClusterTest {
     Node a = cluster.start("a", TestSettings::silent);
     var late = new ArrayList<Runnable>();
     a.serf.setSeeds(
-        found -> late.add(() -> found.accept(List.of(new JoinTarget("", NOT_A_MEMBER)))));
+        found -> late.add(() -> found.accept(List.of(new JoinTarget("", NOT_A_MEMBER)))), true);
     cluster.advance(Duration.ofSeconds(1));
 
     Node seed = cluster.start("seed", TestSettings::silent);

@@ -36,7 +36,7 @@ class PartitionTest {
 
   private void startWithSeeds(VirtualHost<SerfProcess> host) {
     host.start();
-    host.process().serf().setSeeds(found -> found.accept(addresses()));
+    host.process().serf().setSeeds(found -> found.accept(addresses()), true);
   }
 
   /** The addresses that a name service would return now. */
@@ -151,7 +151,7 @@ class PartitionTest {
     assertThat(cluster.process(1).view()).hasSize(4);
     seeds.addAll(List.of(cluster.host(0), cluster.host(4)));
 
-    cluster.process(1).serf().setSeeds(found -> found.accept(addresses()));
+    cluster.process(1).serf().setSeeds(found -> found.accept(addresses()), true);
 
     assertComesTogether(cluster);
   }

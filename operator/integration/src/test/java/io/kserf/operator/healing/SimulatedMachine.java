@@ -159,7 +159,7 @@ final class SimulatedMachine {
       hasLeft = false;
       agentFrozenUntil = Instant.MIN;
       lateAnswers.clear();
-      hosts.agent.start().serf().setSeeds(found -> found.accept(seeds()));
+      hosts.agent.start().serf().setSeeds(found -> found.accept(seeds()), true);
     } else if (isFrozen()) {
       cluster.in(Duration.between(cluster.now(), frozenUntil), this::startAgent);
     }

@@ -46,7 +46,7 @@ final class Agents {
               @Override
               public void succeeded(Integer contacts) {
                 if (process.serf().members().size() > 1) {
-                  process.serf().setSeeds(found -> found.accept(targets));
+                  process.serf().setSeeds(found -> found.accept(targets), true);
                 } else {
                   retry();
                 }

@@ -87,7 +87,7 @@ final class Partition {
     private void start(VirtualHost<SerfProcess> host) {
       host.start();
       // The current seeds, as a name service would return them.
-      host.process().serf().setSeeds(found -> found.accept(List.copyOf(seeds)));
+      host.process().serf().setSeeds(found -> found.accept(List.copyOf(seeds)), true);
     }
 
     /** Returns the milliseconds from the end of the fault until the views converge. */

@@ -116,6 +116,6 @@ public final class ScheduleRunner {
             .map(seed -> new JoinTarget("", seed.address()))
             .toList();
     host.start();
-    host.process().serf().setSeeds(found -> found.accept(seeds));
+    host.process().serf().setSeeds(found -> found.accept(seeds), true);
   }
 }
