@@ -292,13 +292,12 @@ final class ResetController {
       boolean resets = incident.phase == Phase.RESETTING;
       int count = 0;
       for (var connection : own) {
-        if (isEnforced && connection.isConnecting() && connection.isTranslated()) {
+        if (isEnforced && !connection.isOpen() && connection.isTranslated()) {
           dataPath.rebalance(connection);
-        } else if (isEnforced && resets) {
+        } else if (isEnforced && resets && connection.state() != Connection.State.CLOSED) {
           dataPath.provoke(connection);
         }
-        count +=
-            resets && !connection.isConnecting() && incident.counted.add(connection.id()) ? 1 : 0;
+        count += resets && connection.isOpen() && incident.counted.add(connection.id()) ? 1 : 0;
       }
       if (count > 0) {
         unreported.merge(incident.node.name(), count, Integer::sum);
@@ -356,7 +355,7 @@ final class ResetController {
       incident.needsSample = false;
       incident.sampledPods =
           connections.stream()
-              .filter(connection -> connection.leadsTo(incident.node) && !connection.isConnecting())
+              .filter(connection -> connection.leadsTo(incident.node) && connection.isOpen())
               .map(Connection::server)
               .distinct()
               .limit(SAMPLED_PODS)

@@ -15,8 +15,10 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -117,7 +119,7 @@ final class KernelScenario {
         .forEach(netfilter::rebalance);
     // The Service chooses the dead pod once more, and that SYN is dropped without leaving an entry.
     assertThat(balanced.get().isConnected()).isTrue();
-    assertThat(netfilter.connections(it -> it.leadsTo(node) && !it.isConnecting())).hasSize(4);
+    assertThat(netfilter.connections(it -> it.leadsTo(node) && it.isOpen())).hasSize(4);
 
     netfilter.setRules(List.of(node), List.of(node));
     netfilter.connections(it -> it.leadsTo(node)).forEach(netfilter::provoke);
@@ -127,6 +129,21 @@ final class KernelScenario {
           .hasMessageContaining("reset");
     }
     assertThatThrownBy(direct::get).hasMessageContaining("reset");
+    // A new connection from the port of a reset one meets its entry, and must wait instead of being
+    // refused.
+    int port = inFlight.getLocalPort();
+    inFlight.close();
+    run(
+        nft,
+        "insert rule inet proxy out %1$s daddr %2$s dnat %1$s to %3$s"
+            .formatted(family, podService, livingPod));
+    var reused = SocketChannel.open().bind(new InetSocketAddress(address(0, 1), port));
+    reused.configureBlocking(false);
+    assertThat(reused.connect(new InetSocketAddress(podService, PORT)) || reused.finishConnect())
+        .isFalse();
+    netfilter.connections(it -> it.leadsTo(node) && !it.isOpen()).forEach(netfilter::rebalance);
+    await().atMost(Duration.ofMillis(TIMEOUT_MILLIS)).until(reused::finishConnect);
+
     run(nft, "delete table inet cut");
     for (var socket : spared) {
       socket.getOutputStream().write(7);

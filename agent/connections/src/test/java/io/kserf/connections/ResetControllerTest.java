@@ -72,6 +72,14 @@ class ResetControllerTest {
       assertThat(rejected).anyMatch(connection::leadsTo);
       reset.add(connection.id());
       open.remove(connection);
+      open.add(
+          new Connection(
+              connection.id(),
+              connection.server(),
+              connection.client(),
+              connection.isTranslated(),
+              Connection.State.CLOSED,
+              new byte[0]));
     }
   }
 
@@ -111,7 +119,12 @@ class ResetControllerTest {
   private void connect(int id, Address server, boolean isTranslated, boolean isConnecting) {
     kernel.open.add(
         new Connection(
-            id, server, Address.parse("10.0.0.1:40000"), isTranslated, isConnecting, new byte[0]));
+            id,
+            server,
+            Address.parse("10.0.0.1:40000"),
+            isTranslated,
+            isConnecting ? Connection.State.CONNECTING : Connection.State.OPEN,
+            new byte[0]));
   }
 
   private void cutPower(int number) {
@@ -152,6 +165,16 @@ class ResetControllerTest {
     assertThat(kernel.reset).containsExactly(1);
     assertThat(sync(true, NODE)).containsExactly(Map.entry("n2", 1));
     assertThat(sync(true, NODE)).isEmpty();
+  }
+
+  @Test
+  void theEntryOfAResetConnectionIsDeletedSoThatItsPortCanReachAnotherPod() {
+    cutPower(2);
+    gossip(2, State.FAILED);
+
+    run(4);
+
+    assertThat(kernel.open).isEmpty();
   }
 
   @Test

@@ -56,7 +56,7 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
   private final Predicate<SerfEvent> isSent;
   private final Clock clock;
 
-  /** UIDs of events whose reconciliation failed. They are stuck, too. */
+  /** UIDs of events that count as stuck because their reconciliation failed. */
   private final Set<String> failedEvents = ConcurrentHashMap.newKeySet();
 
   /**

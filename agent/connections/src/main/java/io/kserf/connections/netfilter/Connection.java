@@ -11,7 +11,7 @@ import io.kserf.swim.Address;
  * @param server the server's real address, after any DNAT
  * @param client the address to which the server sends, after any SNAT
  * @param isTranslated whether the client connected to a Service rather than to the server's address
- * @param isConnecting whether the server has not answered the SYN yet
+ * @param state the connection's state according to conntrack
  * @param originalTuple the entry's key, as the kernel encodes it
  */
 public record Connection(
@@ -19,8 +19,28 @@ public record Connection(
     Address server,
     Address client,
     boolean isTranslated,
-    boolean isConnecting,
+    State state,
     byte[] originalTuple) {
+  /** The states that are treated differently. */
+  public enum State {
+    /** The server has not answered the SYN yet. */
+    CONNECTING,
+    OPEN,
+    /**
+     * The connection was reset. Its entry remains for 10 s, and a new connection from the same port
+     * would inherit its server.
+     */
+    CLOSED
+  }
+
+  public boolean isConnecting() {
+    return state == State.CONNECTING;
+  }
+
+  public boolean isOpen() {
+    return state == State.OPEN;
+  }
+
   /**
    * Whether the server is a pod of this node. Direct connections to the node's own addresses are
    * excluded, because gossip, routing and storage have their own timeouts.

@@ -44,7 +44,7 @@ final class Conntrack implements AutoCloseable {
 
   private final Netlink netlink = new Netlink();
 
-  /** Lists the open TCP connections of both address families that match a filter. */
+  /** Lists the TCP connections of both address families that match a filter. */
   List<Connection> list(Predicate<Connection> filter) {
     var connections = new ArrayList<Connection>();
     netlink.request(
@@ -58,10 +58,7 @@ final class Conntrack implements AutoCloseable {
     var state = find(entry, PROTOINFO, PROTOINFO_TCP, TCP_STATE);
     // Entries in other zones belong to Open vSwitch or a service mesh, and our packets would miss
     // them.
-    if (!state.hasRemaining()
-        || state.get(0) == TIME_WAIT
-        || state.get(0) == CLOSE
-        || find(entry, ZONE).hasRemaining()) {
+    if (!state.hasRemaining() || state.get(0) == TIME_WAIT || find(entry, ZONE).hasRemaining()) {
       return Optional.empty();
     }
     var reply = find(entry, TUPLE_REPLY);
@@ -71,7 +68,11 @@ final class Conntrack implements AutoCloseable {
             endpoint(reply, 0),
             endpoint(reply, 1),
             (find(entry, STATUS).getInt(0) & DNAT) != 0,
-            state.get(0) == SYN_SENT,
+            switch (state.get(0)) {
+              case SYN_SENT -> Connection.State.CONNECTING;
+              case CLOSE -> Connection.State.CLOSED;
+              default -> Connection.State.OPEN;
+            },
             bytes(find(entry, TUPLE_ORIGINAL))));
   }
 

@@ -14,7 +14,7 @@ public interface DataPath {
    */
   void setRules(List<WatchedNode> avoided, List<WatchedNode> rejected);
 
-  /** Lists the open connections that match a filter. */
+  /** Lists the connections that match a filter. */
   List<Connection> connections(Predicate<Connection> filter);
 
   /** Forgets which pod a Service chose, so that the client's next SYN may go to another pod. */

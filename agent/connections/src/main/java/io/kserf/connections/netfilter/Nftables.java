@@ -11,6 +11,7 @@ import io.kserf.swim.Cidr;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * An nftables table that belongs to this process. The kernel removes the table when its netlink
@@ -18,9 +19,11 @@ import java.util.Locale;
  * are those of {@code linux/netfilter/nf_tables.h}. Not thread-safe.
  *
  * <pre>
- * prerouting, output: meta l4proto tcp ct direction original ct reply ip saddr RANGE reject with tcp reset
- * postrouting:        meta l4proto tcp ct direction original ct reply ip saddr RANGE
- *                     ct status &amp; (dnat|confirmed) == dnat drop
+ * meta l4proto tcp ct direction original ct reply ip saddr RANGE, followed by:
+ *
+ * postrouting:        ct status &amp; (dnat|confirmed) == dnat drop
+ * prerouting, output: ct status dnat tcp flags &amp; (syn|ack) == syn drop
+ * prerouting, output: reject with tcp reset
  * </pre>
  */
 final class Nftables implements AutoCloseable {
@@ -39,6 +42,10 @@ final class Nftables implements AutoCloseable {
   private static final int CT_STATUS = 2;
   private static final int CT_SRC_IP = 19;
   private static final int CT_SRC_IP6 = 21;
+  private static final int PAYLOAD_TRANSPORT_HEADER = 2;
+  private static final int TCP_FLAGS_OFFSET = 13;
+  private static final byte SYN = 0x02;
+  private static final byte ACK = 0x10;
   private static final byte ORIGINAL = 0;
   private static final byte REPLY = 1;
   private static final int REJECT_TCP_RST = 1;
@@ -94,9 +101,21 @@ final class Nftables implements AutoCloseable {
       node.hosts().forEach(host -> batch.writeBytes(rule(Chain.POSTROUTING, host, dropNew)));
     }
     var reject = expression("reject", number(1, REJECT_TCP_RST));
+    // A SYN that meets the entry of an earlier connection is not refused, so that the client
+    // repeats it
+    // after the entry has been deleted.
+    var dropSyn =
+        concat(
+            status(Conntrack.DNAT, Conntrack.DNAT),
+            tcpFlags(),
+            and(new byte[] {SYN | ACK}),
+            equalTo(SYN),
+            drop());
     var rejectIfTranslated = concat(status(Conntrack.DNAT, Conntrack.DNAT), reject);
     for (var node : rejected) {
       for (var chain : List.of(Chain.PREROUTING, Chain.OUTPUT)) {
+        Stream.concat(node.pods().stream(), node.hosts().stream())
+            .forEach(range -> batch.writeBytes(rule(chain, range, dropSyn)));
         node.pods().forEach(range -> batch.writeBytes(rule(chain, range, reject)));
         node.hosts().forEach(host -> batch.writeBytes(rule(chain, host, rejectIfTranslated)));
       }
@@ -144,6 +163,15 @@ final class Nftables implements AutoCloseable {
         load("ct", CT_STATUS),
         and(Netlink.hostOrder(Integer.BYTES).putInt(mask).array()),
         equalTo(Netlink.hostOrder(Integer.BYTES).putInt(value).array()));
+  }
+
+  private static byte[] tcpFlags() {
+    return expression(
+        "payload",
+        number(1, REGISTER),
+        number(2, PAYLOAD_TRANSPORT_HEADER),
+        number(3, TCP_FLAGS_OFFSET),
+        number(4, 1));
   }
 
   private static byte[] load(String source, int key) {

@@ -14,7 +14,10 @@ import java.util.Optional;
  * how long each machine has been silent. Thread-safe.
  */
 final class PortProbes {
-  /** The time between the starts of two probes. A probe of a silent port takes equally long. */
+  /**
+   * The time between the starts of two probes, which is also how long a probe of a silent port
+   * takes.
+   */
   private static final Duration INTERVAL = Duration.ofMillis(800);
 
   private static final Duration VALID_FOR = Duration.ofSeconds(3);
