@@ -47,9 +47,8 @@ class UiIT {
       ui.awaitLine("http://");
       browser.get(ui.text().replaceAll("(?s).*(http://\\S+).*", "$1"));
       await().until(() -> Browser.texts(browser, ROW).size() == 3);
-      await().until(() -> Browser.texts(browser, "#points > [data-status=alive]").size() == 3);
+      await().until(() -> Browser.texts(browser, "#tiles button[data-status=alive]").size() == 3);
       assertThat(Browser.texts(browser, ROW)).last().asString().contains("zone=" + SCRIPT);
-      assertThatTheMapKeepsDistances(browser);
       browser.findElement(By.id("compare")).click();
       await()
           .until(
@@ -58,9 +57,9 @@ class UiIT {
                       .equals(List.of("a, b, c see 3 members alive")));
 
       b.signal("KILL");
-      await().until(() -> Browser.texts(browser, "#points > [data-status=failed]").size() == 1);
-      assertThat(Browser.texts(browser, ROW).get(1)).startsWith("b failed");
-      await().until(() -> Browser.texts(browser, "#timeline li").getFirst().endsWith("b failed"));
+      await().until(() -> Browser.texts(browser, "#tiles button[data-status=failed]").size() == 1);
+      assertThat(Browser.texts(browser, ROW).getFirst()).startsWith("b failed");
+      await().until(() -> Browser.texts(browser, "#timeline li span").contains("b failed"));
 
       By failed = By.cssSelector("[data-choice='status=failed']");
       browser.findElement(failed).click();
@@ -79,22 +78,6 @@ class UiIT {
       assertThat(browser.manage().logs().get("browser")).isEmpty();
       assertThat(ui.signal("INT").exit()).isZero();
     }
-  }
-
-  /** Uses a triangle that spans three of the eight dimensions. */
-  private static void assertThatTheMapKeepsDistances(ChromeDriver browser) {
-    String script =
-        """
-        const done = arguments[0];
-        const members = [[0, 0, 0], [0, 3, 0], [0, 3, 4]].map(
-          (place, i) => ({name: String(i), coordinate: {vec: [...place, 0, 0, 0, 0, 0]}}));
-        import('/layout.js').then(({place}) => {
-          const [a, b, c] = place(members, new Map()).values();
-          const distance = (p, q) => Math.round(1000 * Math.hypot(p[0] - q[0], p[1] - q[1]));
-          done([distance(a, b), distance(b, c), distance(a, c)]);
-        });
-        """;
-    assertThat(browser.executeAsyncScript(script)).isEqualTo(List.of(3000L, 4000L, 5000L));
   }
 
   private AgentProcess agent(String name, String ip, String tag) throws IOException {

@@ -1,12 +1,5 @@
 package io.kserf.playground;
 
-import static io.kserf.binaries.Browser.texts;
-import static io.kserf.playground.Playground.awaitThat;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
-import static org.awaitility.Awaitility.await;
-
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.binaries.Browser;
 import io.kserf.binaries.Repository;
@@ -39,6 +32,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.chrome.ChromeDriver;
+import static io.kserf.binaries.Browser.texts;
+import static io.kserf.playground.Playground.awaitThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * The playground after {@code deploy/local/up}: {@code kubectl get serfclusters}, key rotations,
@@ -100,10 +99,13 @@ class PlaygroundIT {
     browser.get(playground.webPage().toString());
 
     awaitThat(
-        "all members are alive", () -> texts(browser, "#points > [data-status=alive]").size() == 3);
+        "all members are alive",
+        () -> texts(browser, "#tiles button[data-status=alive]").size() == 3);
     awaitThat(
         "the joins from before are shown",
-        () -> texts(browser, "#timeline li").toString().contains("node-1 joined"));
+        () ->
+            texts(browser, "#timeline li").stream()
+                .anyMatch(text -> text.matches(".*node-1.* joined")));
   }
 
   @Test
@@ -260,19 +262,16 @@ class PlaygroundIT {
         .isEmpty();
   }
 
-  /** To update the screenshot in README.md, set {@code -Dkserf.ui.write=true}. */
   private static void watchHealing(ChromeDriver browser) {
     awaitThat(
-        "the node's point changes",
-        () -> texts(browser, "#points > [data-status=failed]").size() == 1);
+        "the node's tile changes",
+        () -> texts(browser, "#tiles button[data-status=failed]").size() == 1);
     awaitThat(
-        "all steps are shown as done",
-        () -> texts(browser, "#healing #nodes [data-state=Done]").size() == 3);
+        "all steps are shown as done", () -> texts(browser, "#open [data-state=Done]").size() == 3);
     awaitThat(
         "the timeline has the healing's Events",
         () -> texts(browser, "#timeline li").toString().contains("HealingStarted"));
-    Browser.writePicture(browser, "playground.webp");
-    var failed = texts(browser, "#healing #nodes strong").getFirst();
+    var failed = texts(browser, "#open strong").getFirst();
     browser.findElement(By.id("filter")).sendKeys(failed);
     assertThat(texts(browser, "#members tbody th")).containsExactly(failed);
   }

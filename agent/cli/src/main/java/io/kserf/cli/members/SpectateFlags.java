@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The flags of the commands that can read a cluster directly, without an agent. */
-final class SpectateFlags {
-  static final String HELP =
+public final class SpectateFlags {
+  public static final String HELP =
       """
       -spectate=HOST[:PORT]     Reads the cluster from this member, without an agent and without
                                 joining; may be repeated. Default port: 7946. Consul uses 8301 or
@@ -35,7 +35,7 @@ final class SpectateFlags {
   private String keyringFile = "";
   private String label = "";
 
-  GoFlags addTo(GoFlags flags) {
+  public GoFlags addTo(GoFlags flags) {
     return flags
         .value("spectate", seeds::add)
         .value("as", SYSTEMS, value -> system = value)
@@ -45,7 +45,7 @@ final class SpectateFlags {
   }
 
   /** Whether the command should read a cluster directly instead of connecting to an agent. */
-  boolean areGiven() {
+  public boolean areGiven() {
     return !seeds.isEmpty();
   }
 

@@ -19,14 +19,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Presents a spectated cluster to commands in the form that an agent's RPC would. */
-record SpectatorClient(Spectator spectator) implements AutoCloseable {
+public record SpectatorClient(Spectator spectator) implements AutoCloseable {
   private static final String READ_FAILED = "Error reading the cluster: ";
 
   /**
    * @param log receives the reason whenever a member does not respond
    * @throws CommandException if no member responds
    */
-  static SpectatorClient start(SpectateFlags flags, Log log) {
+  public static SpectatorClient start(SpectateFlags flags, Log log) {
     try {
       return new SpectatorClient(Spectator.start(flags.config(log)));
     } catch (SerfException | SwimException e) {
@@ -39,7 +39,7 @@ record SpectatorClient(Spectator spectator) implements AutoCloseable {
    *
    * @throws CommandException if no member responds
    */
-  static RpcComparison compare(SpectateFlags flags) {
+  public static RpcComparison compare(SpectateFlags flags) {
     try {
       return RpcMembers.comparison(new ViewCollector(flags.config(Log.silent())).compare());
     } catch (SerfException | SwimException e) {
@@ -61,8 +61,20 @@ record SpectatorClient(Spectator spectator) implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns all members.
+   *
+   * @throws CommandException if the list may be outdated
+   */
+  public List<RpcMember> currentMembers() {
+    if (spectator.outage().isPresent()) {
+      throw new CommandException(outage());
+    }
+    return RpcMembers.of(spectator.members());
+  }
+
   /** Passes all future events to the receiver, on a separate thread. */
-  void stream(Consumer<RpcEvent> receiver) {
+  public void stream(Consumer<RpcEvent> receiver) {
     var isFirst = new AtomicBoolean(true); // The first event lists the existing members.
     spectator
         .events()

@@ -44,18 +44,19 @@ public final class AgentFollower implements AutoCloseable {
   /** An RPC client allows about a thousand outstanding requests. */
   private static final int MAX_COORDINATES_PER_POLL = 500;
 
-  private final Supplier<RemoteAgent> connector;
+  private final Supplier<ClusterSource> connector;
   private final ClusterFeed feed;
   private final Semaphore memberEvents = new Semaphore(0);
   private final Thread thread;
-  private volatile RemoteAgent followed;
+  private volatile ClusterSource followed;
 
   // Only the follower's thread uses these fields.
   private final Map<String, RpcCoordinate> coordinates = new TreeMap<>();
   private String lastLocated = "";
   private Instant lastAnswer;
 
-  private AgentFollower(Supplier<RemoteAgent> connector, ClusterFeed feed, Instant firstEventTime) {
+  private AgentFollower(
+      Supplier<ClusterSource> connector, ClusterFeed feed, Instant firstEventTime) {
     this.connector = connector;
     this.feed = feed;
     this.lastAnswer = firstEventTime;
@@ -70,7 +71,7 @@ public final class AgentFollower implements AutoCloseable {
    * @param firstEventTime events before this time are not reported
    */
   public static AgentFollower start(
-      Supplier<RemoteAgent> connector, ClusterFeed feed, Instant firstEventTime) {
+      Supplier<ClusterSource> connector, ClusterFeed feed, Instant firstEventTime) {
     return new AgentFollower(connector, feed, firstEventTime);
   }
 
@@ -79,8 +80,8 @@ public final class AgentFollower implements AutoCloseable {
     return followed.compareViews();
   }
 
-  private RemoteAgent connect() {
-    RemoteAgent agent = connector.get();
+  private ClusterSource connect() {
+    ClusterSource agent = connector.get();
     try {
       for (Map<String, Object> event : agent.onEvent(this::onEvent)) {
         // Older events were already reported before the connection was lost.
@@ -105,7 +106,7 @@ public final class AgentFollower implements AutoCloseable {
   private void run() {
     try {
       while (true) {
-        try (RemoteAgent agent = followed) {
+        try (ClusterSource agent = followed) {
           follow(agent);
         } catch (RuntimeException e) {
           reportOutage(e);
@@ -117,7 +118,7 @@ public final class AgentFollower implements AutoCloseable {
     }
   }
 
-  private RemoteAgent reconnect() throws InterruptedException {
+  private ClusterSource reconnect() throws InterruptedException {
     while (true) {
       Thread.sleep(RECONNECT_PAUSE);
       try {
@@ -129,7 +130,7 @@ public final class AgentFollower implements AutoCloseable {
   }
 
   /** Runs until a request fails or the thread is interrupted. */
-  private void follow(RemoteAgent agent) throws InterruptedException {
+  private void follow(ClusterSource agent) throws InterruptedException {
     while (true) {
       long start = System.nanoTime();
       update(agent);
@@ -141,7 +142,7 @@ public final class AgentFollower implements AutoCloseable {
     }
   }
 
-  private void update(RemoteAgent agent) {
+  private void update(ClusterSource agent) {
     SortedMap<String, Map<String, Object>> members = new TreeMap<>();
     for (RpcMember member : agent.members()) {
       members.put(member.name(), MemberJson.of(member));
@@ -176,7 +177,7 @@ public final class AgentFollower implements AutoCloseable {
         .toList();
   }
 
-  private void locate(RemoteAgent agent, List<String> names) {
+  private void locate(ClusterSource agent, List<String> names) {
     List<Optional<RpcCoordinate>> places = agent.coordinates(names);
     for (int i = 0; i < names.size(); i++) {
       String name = names.get(i);

@@ -5,6 +5,7 @@ import io.kserf.cli.kubectl.ResourceWatch;
 import io.kserf.cli.ui.ClusterState.SerfClusterView;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,8 @@ final class OperatorFollower implements AutoCloseable {
   private static final String OPERATORS_EVENTS =
       "fieldSelector=reportingComponent=kserf.io/operator";
 
+  private static final int MAX_SERF_EVENTS = 20;
+
   private final Kubectl kubectl;
   private final String namespace;
   private final String cluster;
@@ -31,6 +34,7 @@ final class OperatorFollower implements AutoCloseable {
   private final ObjectList clusters = new ObjectList("SerfClusters");
   private final ObjectList policies = new ObjectList("SerfHealingPolicies");
   private final ObjectList healings = new ObjectList("SerfHealings");
+  private final ObjectList serfEvents = new ObjectList("SerfEvents");
   private final SortedMap<String, Map<String, Object>> problems = new TreeMap<>();
 
   private OperatorFollower(Kubectl kubectl, String namespace, String cluster, ClusterFeed feed) {
@@ -53,6 +57,7 @@ final class OperatorFollower implements AutoCloseable {
     follower.watch(follower.clusters, "", API + "serfclusters", API + inNamespace + "serfclusters");
     follower.watch(follower.policies, "", API + "serfhealingpolicies");
     follower.watch(follower.healings, "", API + "serfhealings");
+    follower.watch(follower.serfEvents, "", API + "serfevents", API + inNamespace + "serfevents");
     follower.watch(
         follower.new EventList(),
         OPERATORS_EVENTS,
@@ -78,8 +83,30 @@ final class OperatorFollower implements AutoCloseable {
             List.copyOf(clusters.objects.values()),
             List.copyOf(policies.objects.values()),
             List.copyOf(healings.objects.values()),
+            recentSerfEvents(),
             List.copyOf(problems.values()));
     feed.update(before -> before.withKubernetes(view));
+  }
+
+  private List<Map<String, Object>> recentSerfEvents() {
+    Comparator<Map<String, Object>> byCreation =
+        Comparator.comparing(
+            event ->
+                String.valueOf(
+                    ResourceWatch.object(event.get("metadata")).get("creationTimestamp")));
+    return serfEvents.objects.values().stream()
+        .filter(this::isForThisCluster)
+        .sorted(byCreation.reversed())
+        .limit(MAX_SERF_EVENTS)
+        .toList();
+  }
+
+  private boolean isForThisCluster(Map<String, Object> serfEvent) {
+    var reference =
+        ResourceWatch.object(ResourceWatch.object(serfEvent.get("spec")).get("clusterRef"));
+    Object ownNamespace = ResourceWatch.object(serfEvent.get("metadata")).get("namespace");
+    return cluster.equals(reference.get("name"))
+        && namespace.equals(reference.getOrDefault("namespace", ownNamespace));
   }
 
   private synchronized void setProblem(String resource, String reason) {

@@ -20,9 +20,9 @@ import java.util.function.Consumer;
  * The web page's connection to an agent. Except for the comparison, it uses only RPC commands that
  * HashiCorp's agent supports too.
  */
-public final class RemoteAgent implements AutoCloseable {
-  /** Requests events without coalescing, if the agent supports that. */
-  private static final String ALL_EVENTS = "raw:*";
+public final class RemoteAgent implements ClusterSource {
+  /** Requests uncoalesced events and changes of reachability, if the agent supports them. */
+  private static final String ALL_EVENTS = "raw:*,member-unreachable,member-reachable";
 
   private static final Duration COMPARISON_TIMEOUT = Duration.ofMinutes(1);
 
@@ -51,16 +51,18 @@ public final class RemoteAgent implements AutoCloseable {
     return new RemoteAgent(options, options.address(), () -> {});
   }
 
-  String name() {
+  @Override
+  public String name() {
     return name;
   }
 
-  List<RpcMember> members() {
+  @Override
+  public List<RpcMember> members() {
     return client.members();
   }
 
-  /** Returns one result for each name, in order. It is empty if the member has no coordinate. */
-  List<Optional<RpcCoordinate>> coordinates(List<String> names) {
+  @Override
+  public List<Optional<RpcCoordinate>> coordinates(List<String> names) {
     List<CompletableFuture<Optional<RpcCoordinate>>> answers =
         names.stream().map(name -> client.async(c -> c.coordinate(name))).toList();
     try {
@@ -70,12 +72,8 @@ public final class RemoteAgent implements AutoCloseable {
     }
   }
 
-  /**
-   * Streams events to the handler, which must not block. Key changes are reported as queries.
-   *
-   * @return the earlier events that are still in the agent's log, as JSON objects, oldest first
-   */
-  List<Map<String, Object>> onEvent(Consumer<RpcEvent> handler) {
+  @Override
+  public List<Map<String, Object>> onEvent(Consumer<RpcEvent> handler) {
     Instant now = Instant.now();
     var log = new AgentLog(handler);
     try {
@@ -88,11 +86,9 @@ public final class RemoteAgent implements AutoCloseable {
     return past;
   }
 
-  /**
-   * Compares the members' views, which can take half a minute. This uses a second connection,
-   * because an agent handles the requests of one connection in order.
-   */
-  RpcComparison compareViews() {
+  /** Uses a second connection, because an agent handles the requests of one connection in order. */
+  @Override
+  public RpcComparison compareViews() {
     var patient = options.withTimeouts(options.connectTimeout(), COMPARISON_TIMEOUT);
     try (RpcClient other = RpcClient.connect(patient)) {
       return other.compareViews();

@@ -7,6 +7,7 @@ import io.kserf.cli.command.CommandException;
 import io.kserf.cli.kubectl.AgentAccess;
 import io.kserf.cli.kubectl.Kubectl;
 import io.kserf.cli.kubectl.TargetPod;
+import io.kserf.cli.members.SpectateFlags;
 import io.kserf.daemon.config.ConfigException;
 import io.kserf.daemon.config.Endpoint;
 import io.kserf.daemon.flags.GoFlags;
@@ -34,6 +35,7 @@ public final class UiCommand implements Command {
 
   private final ClusterFeed feed = new ClusterFeed();
   private final AtomicInteger attempts = new AtomicInteger();
+  private final SpectateFlags spectate = new SpectateFlags();
   private String listen = "127.0.0.1:0";
   private String serfCluster = "";
 
@@ -42,9 +44,9 @@ public final class UiCommand implements Command {
     return new Help(
         "ui [options]",
         """
-        Serves a read-only web page that shows the members of the cluster, the round-trip times
-        between them, and live events. Opens the page in a browser if there is a display. Runs until
-        it is interrupted.
+        Serves a read-only web page that shows the members of the cluster by zone, open incidents,
+        and live events. Opens the page in a browser if there is a display. Runs until it is
+        interrupted. With -spectate, the page shows any Serf, Consul or Nomad cluster without an agent.
         """,
         """
         -listen=127.0.0.1:0       Address to listen on; port 0 picks a free port. Every user of this
@@ -55,21 +57,31 @@ public final class UiCommand implements Command {
                                   healing. Requires kubectl. 'kubectl kserf ui' does the same, and
                                   connects to the agents through the API server.
         """
+            + SpectateFlags.HELP
             + AgentFlags.HELP,
-        List.of("kserf ui", "kserf ui -listen=127.0.0.1:8080 -rpc-addr=10.0.0.1:7373"),
+        List.of(
+            "kserf ui",
+            "kserf ui -spectate=consul.example.com:8301",
+            "kserf ui -listen=127.0.0.1:8080 -rpc-addr=10.0.0.1:7373"),
         "0 if it was interrupted, 1 if the agent could not be reached");
   }
 
   @Override
   public GoFlags flags(AgentFlags agent) {
-    return agent
-        .flags()
+    return spectate
+        .addTo(agent.flags())
         .value("listen", value -> listen = value)
         .value("serfcluster", value -> serfCluster = value);
   }
 
   @Override
   public int run(List<String> args, AgentFlags agent, CommandConsole console) {
+    if (spectate.areGiven()) {
+      if (!serfCluster.isEmpty()) {
+        throw new CommandException("-spectate cannot be used with -serfcluster");
+      }
+      return serve(() -> SpectatorSource.start(spectate), Instant.EPOCH, agent, console);
+    }
     RpcOptions options = agent.options(CALL_TIMEOUT);
     if (serfCluster.isEmpty()) {
       return serve(() -> RemoteAgent.connect(options), Instant.EPOCH, agent, console);
@@ -110,9 +122,12 @@ public final class UiCommand implements Command {
    */
   public int runOnKubernetes(
       Kubectl kubectl, String cluster, String node, AgentFlags agent, CommandConsole console) {
+    if (spectate.areGiven()) {
+      throw new CommandException("-spectate does not use Kubernetes", "run kserf ui instead");
+    }
     TargetPod first = TargetPod.choose(cluster, node, kubectl);
     // Each attempt tries another pod, because a pod on a dead node may still be marked ready.
-    Supplier<RemoteAgent> connector =
+    Supplier<ClusterSource> connector =
         () -> connect(next(TargetPod.list(first.cluster(), node, kubectl)), kubectl, console);
     try (var _ = OperatorFollower.start(kubectl, first.namespace(), first.cluster(), feed)) {
       return serve(connector, Instant.now(), agent, console);
@@ -131,7 +146,7 @@ public final class UiCommand implements Command {
   }
 
   private int serve(
-      Supplier<RemoteAgent> connector,
+      Supplier<ClusterSource> connector,
       Instant eventsSince,
       AgentFlags agent,
       CommandConsole console) {

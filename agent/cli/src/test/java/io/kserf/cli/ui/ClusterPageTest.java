@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kserf.binaries.FreePorts;
 import io.kserf.cli.CliRunner;
+import io.kserf.cli.command.AgentFlags;
+import io.kserf.cli.members.SpectateFlags;
 import io.kserf.daemon.rpc.ServedAgent;
 import io.kserf.rpc.RpcOptions;
 import java.io.BufferedReader;
@@ -20,6 +22,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +104,24 @@ class ClusterPageTest {
   }
 
   @Test
+  void aSpectatorShowsTheMembersWithoutAnAgent() throws IOException {
+    var flags = new SpectateFlags();
+    String seed = members().at("/members/0/addr").asText();
+    flags.addTo(new AgentFlags(Map.of()).flags()).parse(List.of("-spectate=" + seed));
+    var feed = new ClusterFeed();
+
+    try (var _ = AgentFollower.start(() -> SpectatorSource.start(flags), feed, Instant.EPOCH)) {
+      assertThat(feed.state().members()).containsOnlyKeys("one");
+      assertThat(feed.state().agent()).isEmpty();
+
+      CliRunner.outputOf(List.of("tags", "-set=zone=a", "-rpc-addr=" + agent.rpcAddress()));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> feed.state().events().toString().contains("member-update"));
+    }
+  }
+
+  @Test
   void theMembersAreComparedOnRequest() throws IOException {
     try (var text = uri("/api/comparison").toURL().openStream()) {
       assertThat(text).asString(UTF_8).isEqualTo("one sees 1 member alive\n");
@@ -167,6 +188,12 @@ class ClusterPageTest {
         .isEqualTo(1);
     assertThat(command.out()).isEqualTo("A page on :0 needs a password, the agent's token\n");
     assertThat(command.err()).contains("-rpc-auth");
+  }
+
+  @Test
+  void theCommandSpectatesInsteadOfConnectingToAnAgent() {
+    String seed = "-spectate=" + ServedAgent.IP + ":" + FreePorts.free();
+    assertThat(CliRunner.outputOf(List.of("ui", seed))).startsWith("Error reading the cluster: ");
   }
 
   @Test

@@ -53,7 +53,7 @@ class OperatorFollowerTest {
   private SerfClusterView view() {
     return feed.state()
         .kubernetes()
-        .orElse(new SerfClusterView("", "", List.of(), List.of(), List.of(), List.of()));
+        .orElse(new SerfClusterView("", "", List.of(), List.of(), List.of(), List.of(), List.of()));
   }
 
   private List<String> clusters() {
@@ -99,6 +99,24 @@ class OperatorFollowerTest {
       assertThat(feed.state().events())
           .singleElement(InstanceOfAssertFactories.map(String.class, Object.class))
           .containsEntry("healing", "web8-1f3a9c");
+    }
+  }
+
+  @Test
+  void onlySerfEventsForThisClusterAreReported() throws IOException {
+    String event =
+        """
+        echo '{"type":"ADDED","object":{"metadata":{"namespace":"%s","name":"%s"},\
+        "spec":{"clusterRef":{%s"name":"fleet"}}}}'""";
+    try (var _ =
+        follow(
+            "*/serfevents*) %s; %s; %s; exec sleep 50 ;;"
+                .formatted(
+                    event.formatted("shop", "foreign", ""),
+                    event.formatted("ns", "local", ""),
+                    event.formatted("shop", "remote", "\"namespace\":\"ns\",")))) {
+      await().until(() -> view().serfEvents().toString().contains("remote"));
+      assertThat(view().serfEvents()).hasSize(2).asString().doesNotContain("foreign");
     }
   }
 

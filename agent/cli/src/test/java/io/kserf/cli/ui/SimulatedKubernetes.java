@@ -23,10 +23,10 @@ final class SimulatedKubernetes {
 
   /** Returns the file with its timestamps shifted to the present. */
   static String json() {
-    long age = Duration.between(WRITTEN, Instant.now()).toSeconds();
+    Duration age = Duration.between(WRITTEN, Instant.now());
     try (var in = SimulatedKubernetes.class.getResourceAsStream("kubernetes.json")) {
       return TIME.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
-          .replaceAll(time -> Instant.parse(time.group()).plusSeconds(age).toString());
+          .replaceAll(time -> Instant.parse(time.group()).plus(age).toString());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 final class SimulatedMembers {
   private static final double[][] ZONES = {{0, 0}, {0.008, 0}, {0.009, 0.012}};
 
+  private final Instant start = Instant.now();
   private final Random drift = new Random(1);
   private final Map<String, Map<String, Object>> members = new TreeMap<>();
   private final ClusterFeed feed = new ClusterFeed();
@@ -81,6 +82,13 @@ final class SimulatedMembers {
                     0.0001)));
   }
 
+  /** Makes an alive member unreachable, as the agent reports it. */
+  void makeUnreachable(int number) {
+    var member = new TreeMap<>(members.get("web" + number));
+    member.put("unreachable", true);
+    members.put("web" + number, member);
+  }
+
   /** Reports a member event immediately. */
   void tell(Duration ago, String event, String member) {
     addEvent(ago, Map.of("event", event, "members", List.of(member)));
@@ -98,7 +106,7 @@ final class SimulatedMembers {
 
   private void addEvent(Duration ago, Map<String, Object> event) {
     var timed = new TreeMap<>(event);
-    timed.put("time", Instant.now().minus(ago).toString());
+    timed.put("time", start.minus(ago).toString());
     feed.update(before -> before.withEvent(timed));
   }
 

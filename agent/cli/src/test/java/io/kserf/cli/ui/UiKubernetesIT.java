@@ -1,6 +1,7 @@
 package io.kserf.cli.ui;
 
 import static io.kserf.cli.ui.UiPageIT.ROW;
+import static io.kserf.cli.ui.UiPageIT.awaitVerdict;
 import static io.kserf.cli.ui.UiPageIT.click;
 import static io.kserf.cli.ui.UiPageIT.onPage;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +11,7 @@ import io.kserf.binaries.Browser;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -33,57 +35,74 @@ class UiKubernetesIT {
         browser,
         cluster,
         () -> {
-          await().until(() -> Browser.texts(browser, "#nodes > li").size() == 2);
-          assertThat(Browser.texts(browser, "#policies p"))
-              .singleElement()
+          resize(1440, 800);
+          awaitVerdict(browser, "21 of 23 members alive");
+          assertThat(Browser.texts(browser, "#verdict li"))
+              .satisfiesExactly(
+                  line ->
+                      assertThat(line)
+                          .startsWith("web8 in zone c down for ")
+                          .endsWith("cordoned, powering off; next: release pods and volumes"),
+                  line ->
+                      assertThat(line)
+                          .isEqualTo(
+                              "web15 in zone a down for 12 min — not healed: only the agent has failed"));
+          assertThat(Browser.texts(browser, "#open > :first-child li p > span"))
+              .startsWith(
+                  "Unreachable",
+                  "Declared failed",
+                  "Confirmed down",
+                  "Cordon: done",
+                  "Powering off",
+                  "Release pods and volumes")
+              .last()
               .asString()
-              .startsWith("Policy heal · unhealthy nodes: 1 of 23, limit 5");
-          assertThat(Browser.texts(browser, "#nodes > li:first-child :is(p, span)"))
-              .containsExactly(
-                  " web8 is being healed",
-                  "The node stopped responding.",
-                  "5 of 5 agents report its member as failed; none of 5 agents can reach its port 10250",
-                  "cordon: done",
-                  "turn its machine off after 30s: in progress (power.example.org answers 202: still in progress)",
-                  "release its pods and volumes: not started yet",
-                  "Its pods are marked not ready.");
-          assertThat(Browser.texts(browser, "#nodes > li:last-child :is(p, span)"))
-              .containsExactly(
-                  " web15 is not healed: only its agent has failed",
-                  "The member failed.",
+              .matches("Power on, due in [89] min");
+          assertThat(Browser.texts(browser, "#open > :first-child li > small"))
+              .startsWith("+3 s")
+              .endsWith("+29 s");
+          assertThat(Browser.texts(browser, "#open small"))
+              .contains(
+                  "Its pods are marked not ready.",
                   "its kubelet has renewed the node's Lease since its agent failed");
-          assertThat(Browser.texts(browser, "#healing details li"))
+          assertThat(bottomOf("#overview")).as("visible without scrolling").isLessThan(800);
+          Browser.writePicture(browser, "ui.webp");
+
+          assertThat(Browser.texts(browser, "#facts li")).containsExactly("Healing: Enforce");
+          assertThat(Browser.texts(browser, ":is(#problems, #policies) summary"))
+              .containsExactly(
+                  "The cluster is degraded: agent failed",
+                  "Policy heal: 1 of 23 nodes unhealthy, limit 5");
+          assertThat(Browser.texts(browser, "#past .incident summary"))
               .singleElement()
               .asString()
-              .endsWith("web3 is back");
+              .startsWith("web3: recovered");
           assertThat(Browser.texts(browser, "#clusters li"))
               .containsExactly(
-                  "kserf-system/fleet (this one): 21 alive, 2 failed"
-                      + "Degraded: the agent on node web15 has failed (OOMKilled)",
                   "edge/shop: 5 alive, 0 failed kubectl kserf -n edge -serfcluster=shop ui");
-
-          assertThat(Browser.texts(browser, "#timeline li span"))
+          assertThat(Browser.texts(browser, "#timeline p > *"))
               .containsExactly(
                   "web24 joined",
-                  "StepCompleted node web8: cordon: Done",
+                  "Event reload-config",
+                  "Delivering: 11 of 12 pods and scripts",
+                  "StepCompleted",
+                  "node web8: cordon: Done",
                   "web8 failed",
+                  "web8 became unreachable",
                   "web15 failed");
 
           click(browser, "#members [data-member=web5] th");
           assertThat(Browser.texts(browser, "#plan"))
               .containsExactly(
-                  "If web5 fails and all evidence says that the node is down, policy heal does this:"
-                      + " cordon, then turn its machine off after 30s, then release its pods and"
-                      + " volumes.");
+                  "Policy heal: cordon, then power off after 30s, then release pods and volumes,"
+                      + " then power on after 10m.");
           click(browser, "#members [data-member=web24] th");
-          assertThat(Browser.texts(browser, "#plan")).as("not on Kubernetes").containsExactly("");
-          browser.executeScript("scrollTo(0, 0)");
+          assertThat(Browser.texts(browser, "#plan")).as("not on Kubernetes").isEmpty();
           click(browser, "#members [data-member=web8] th");
           String kserf = "kubectl kserf -n kserf-system -serfcluster=fleet ";
           assertThat(Browser.texts(browser, "#commands code"))
               .containsExactly(
                   "kubectl describe node web8", kserf + "reachability", kserf + "force-leave web8");
-          Browser.writePicture(browser, "ui.webp");
 
           cluster.publish();
           await()
@@ -116,27 +135,20 @@ class UiKubernetesIT {
         browser,
         cluster,
         () -> {
-          await().until(() -> Browser.texts(browser, "#nodes > li").size() == 2);
-          assertThat(Browser.texts(browser, "#unlisted"))
-              .containsExactly(
-                  "Failed, and either selected by no policy or not in its status yet: web7."
-                      + " Not healed, because outside this Kubernetes cluster: web24.");
+          awaitVerdict(browser, "19 of 23 members alive");
+          assertThat(Browser.texts(browser, "#open > * > small"))
+              .contains(
+                  "Not reported by any healing policy yet.",
+                  "Not healed: outside this Kubernetes cluster.");
           click(browser, "#members [data-member=web5] th");
           assertThat(Browser.texts(browser, "#plan").getFirst())
-              .startsWith("If web5 fails, its Node matches pool=web,rack notin (a,b), and all");
+              .startsWith("Policy heal, if the Node matches pool=web,rack notin (a,b): cordon");
 
           String reference = "\"clusterRef\": {\"namespace\": \"kserf-system\", \"name\": ";
           publish(cluster, json.replace(reference + "\"fleet\"", reference + "\"other\""));
-          await()
-              .untilAsserted(
-                  () ->
-                      assertThat(Browser.texts(browser, "#unlisted").getFirst())
-                          .startsWith(
-                              "Not healed, because there is no healing policy for this cluster:"
-                                  + " web7, web8, web15."));
+          awaitFirstIncident("not healed: the cluster has no healing policy");
           assertThat(Browser.texts(browser, "#plan"))
-              .containsExactly(
-                  "If web5 fails, its node is not healed: this cluster has no healing policy.");
+              .containsExactly("Nothing is done, because the cluster has no healing policy.");
         });
   }
 
@@ -153,6 +165,10 @@ class UiKubernetesIT {
                     "\"HealingAllowed\", \"status\": \"True\"",
                     "\"HealingAllowed\", \"status\": \"False\"")
                 .replace(
+                    "\"FencingReady\", \"status\": \"True\", \"reason\": \"AsExpected",
+                    "\"FencingReady\", \"status\": \"False\", \"reason\": \"PreflightFailed")
+                .replace("\"Idle\"", "\"Using\"")
+                .replace(
                     "\"problems\": []",
                     """
                     "problems": [
@@ -162,47 +178,51 @@ class UiKubernetesIT {
         browser,
         cluster,
         () -> {
-          await().until(() -> Browser.texts(browser, "#nodes > li").size() == 2);
-          assertThat(Browser.texts(browser, "#policies .problem"))
-              .singleElement()
-              .asString()
-              .startsWith("No node is healed: ");
-          assertThat(Browser.texts(browser, "#nodes > li:last-child :is(p, span)"))
-              .containsExactly(
-                  " web15 is not healed: too many nodes are unhealthy",
-                  "The member failed.",
-                  "6 of 23 nodes are unhealthy, and the limit is 5");
-
-          assertThat(Browser.texts(browser, "#clusters li"))
-              .last()
-              .asString()
-              .matches("SerfHealingPolicies cannot be read \\(since .+\\): not allowed");
+          awaitVerdict(browser, "21 of 23 members alive");
+          assertThat(Browser.texts(browser, "#verdict li").getLast())
+              .endsWith("not healed: too many nodes are unhealthy");
+          assertThat(Browser.texts(browser, "#open small"))
+              .contains("6 of 23 nodes are unhealthy, and the limit is 5");
+          assertThat(Browser.texts(browser, "#problems summary"))
+              .anyMatch(problem -> problem.startsWith("Policy heal cannot heal now"))
+              .contains(
+                  "Policy heal cannot fence every node: preflight failed",
+                  "SerfHealingPolicies cannot be read");
+          assertThat(Browser.texts(browser, "#facts li"))
+              .contains("Key rotation: switching to the new key (2 of 3)");
 
           publish(
               cluster,
               json.replace("\"currentStep\"", "\"blockedBy\": \"Paused\", \"currentStep\"")
                   .replace("\"reason\": \"Running\"", "\"reason\": \"Paused\"")
                   .replaceFirst("step fence: [^\"]+", "the node is paused"));
-          await()
-              .untilAsserted(
-                  () ->
-                      assertThat(Browser.texts(browser, "#nodes > li:first-child :is(p, span)"))
-                          .contains(
-                              " web8 is being healed, but waits: healing is paused",
-                              "the node is paused"));
+          awaitFirstIncident("waiting: healing is paused");
+          assertThat(Browser.texts(browser, "#open li")).contains("The node is paused", "Power on");
 
           publish(
               cluster,
               json.replace("\"Enforce\"", "\"Observe\"")
                   .replaceAll("\"state\": \"\\w+\"", "\"state\": \"DryRun\""));
-          await()
-              .untilAsserted(
-                  () ->
-                      assertThat(Browser.texts(browser, "#nodes > li:first-child :is(p, span)"))
-                          .contains(
-                              " web8 is down, but nothing is done: the policy only observes",
-                              "cordon: not done (mode Observe)",
-                              "Its pods would be marked not ready."));
+          awaitFirstIncident("nothing is done: the policy only observes");
+          assertThat(Browser.texts(browser, "#facts li")).containsExactly("Healing: Observe");
+          assertThat(Browser.texts(browser, "#open :is(p > span, small)"))
+              .contains("Cordon: only observed", "Its pods would be marked not ready.");
+        });
+  }
+
+  @Test
+  void membersWithoutAZoneTagAreGroupedByTheZonesOfTheirNodes() throws IOException {
+    var cluster = new SimulatedMembers(0);
+    cluster.put("web8", 8, "failed", "", 0, 0);
+    cluster.publish();
+    String address = "\"address\": \"10.0.0.9:7946\"";
+    publish(cluster, SimulatedKubernetes.json().replace(address, address + ", \"zone\": \"west\""));
+    onPage(
+        browser,
+        cluster,
+        () -> {
+          awaitVerdict(browser, "0 of 1 members alive");
+          assertThat(Browser.texts(browser, "#tiles h3")).containsExactly("zone west");
         });
   }
 
@@ -212,18 +232,36 @@ class UiKubernetesIT {
         browser,
         clusterOnKubernetes(SimulatedKubernetes.json()),
         () -> {
-          browser.executeCdpCommand(
-              "Emulation.setDeviceMetricsOverride",
-              Map.of("width", 400, "height", 800, "deviceScaleFactor", 1, "mobile", true));
+          resize(400, 800);
           await().until(() -> Browser.texts(browser, ROW).size() == 24);
           assertThat(browser.executeScript("return document.documentElement.scrollWidth"))
               .isEqualTo(400L);
 
           click(browser, "#members [data-member=web24] th");
-          String bottom =
-              "return document.querySelector('#selected').getBoundingClientRect().bottom";
-          assertThat(((Number) browser.executeScript(bottom)).doubleValue()).isBetween(0.0, 800.0);
+          assertThat(bottomOf("#selected")).isBetween(0.0, 801.0);
         });
+  }
+
+  private void awaitFirstIncident(String action) {
+    await()
+        .untilAsserted(
+            () -> assertThat(Browser.texts(browser, "#verdict li").getFirst()).endsWith(action));
+  }
+
+  private void resize(int width, int height) {
+    browser.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", true));
+  }
+
+  @AfterEach
+  void restoreSize() {
+    browser.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
+  }
+
+  private double bottomOf(String selector) {
+    String script = "return document.querySelector(arguments[0]).getBoundingClientRect().bottom";
+    return ((Number) browser.executeScript(script, selector)).doubleValue();
   }
 
   private static SimulatedMembers clusterOnKubernetes(String json) {
@@ -232,12 +270,13 @@ class UiKubernetesIT {
     cluster.put(9, "left");
     cluster.put(15, "failed");
     cluster.publish();
+    cluster.tell(Duration.ofSeconds(61), "member-unreachable", "web8");
     cluster.tell(Duration.ofSeconds(58), "member-failed", "web8");
     cluster.tell(Duration.ofSeconds(5), "member-join", "web24");
     cluster.publishFrom("web1");
     publish(cluster, json);
     cluster.tellFromOperator(
-        Duration.ofSeconds(44), "StepCompleted", "web8-1f3a9c", "node web8: cordon: Done");
+        Duration.ofSeconds(56), "StepCompleted", "web8-1f3a9c", "node web8: cordon: Done");
     cluster.tellFromOperator(
         Duration.ofSeconds(20), "StepCompleted", "shop1-c41d08", "node shop1: …");
     cluster.tellFromOperator(

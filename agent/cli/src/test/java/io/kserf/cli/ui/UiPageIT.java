@@ -8,7 +8,6 @@ import io.kserf.binaries.Browser;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -33,26 +32,55 @@ class UiPageIT {
   }
 
   @Test
-  void manyMembersAreFoldedIntoGroupsThatOpenByAClick() throws IOException {
+  void aLostZoneOfALargeClusterIsOneIncident() throws IOException {
+    var cluster = new SimulatedMembers(1000);
     onPage(
-        new SimulatedMembers(1000),
+        cluster,
         () -> {
-          await()
-              .untilAsserted(
-                  () ->
-                      assertThat(Browser.texts(browser, "#labels text"))
-                          .containsExactlyInAnyOrder(
-                              "zone=a (333)", "zone=b (334)", "zone=c (333)"));
+          awaitVerdict(browser, "All 1,000 members alive");
+          for (int i = 3; i <= 1000; i += 3) {
+            cluster.put(i, "failed");
+          }
+          cluster.publish();
+          awaitVerdict(browser, "667 of 1,000 members alive");
+          assertThat(Browser.texts(browser, "#verdict li"))
+              .as("without a time, since none is known")
+              .containsExactly("All 333 members in zone a down");
+          assertThat(Browser.texts(browser, "#tiles small"))
+              .containsExactly("333 of 333 failed", "334 alive", "333 alive");
 
-          click(browser, "#points > [aria-label^='zone=a']");
-          assertThat(Browser.texts(browser, "#matches")).containsExactly("333 of 1000 members");
-          assertThat(Browser.texts(browser, "#labels text"))
-              .allMatch(label -> label.startsWith("near=web"));
+          click(browser, "#tiles [aria-label='zone c'] svg");
+          assertThat(Browser.texts(browser, "#selected .chip")).contains("zone=c");
+          click(browser, "#tiles [data-choice='zone=b']");
+          assertThat(Browser.texts(browser, "#matches")).containsExactly("334 of 1,000 members");
+          assertThat(matches(browser, "near=web1")).isEqualTo("100 of 1,000 members");
+        });
+  }
 
-          click(browser, "#points > [aria-label^='near=']");
-          assertThat(Browser.texts(browser, "#labels text"))
-              .hasSizeBetween(1, 100)
-              .allMatch(label -> label.matches("web\\d+"));
+  @Test
+  void anIncidentFollowsAMemberFromUnreachableToFailed() throws IOException {
+    var cluster = new SimulatedMembers(12);
+    cluster.tell(Duration.ofMinutes(9), "member-unreachable", "web7");
+    cluster.tell(Duration.ofMinutes(8), "member-reachable", "web7");
+    cluster.tell(Duration.ofMinutes(5), "member-unreachable", "web7");
+    cluster.makeUnreachable(7);
+    cluster.publish();
+    onPage(
+        cluster,
+        () -> {
+          awaitVerdict(browser, "11 of 12 members alive");
+          assertThat(Browser.texts(browser, "#verdict li"))
+              .containsExactly("web7 in zone b unreachable for 5 min");
+          assertThat(Browser.texts(browser, ROW).getFirst()).startsWith("web7 unreachable");
+
+          cluster.tell(Duration.ofMinutes(2), "member-failed", "web7");
+          cluster.put(7, "failed");
+          cluster.publish();
+          await().until(() -> browser.getTitle().startsWith("1 failed"));
+          assertThat(Browser.texts(browser, "#verdict li"))
+              .containsExactly("web7 in zone b down for 2 min");
+          assertThat(Browser.texts(browser, "#open li > :is(p, small)"))
+              .containsExactly("Unreachable", "Declared failed", "+3 min");
         });
   }
 
@@ -61,64 +89,20 @@ class UiPageIT {
     onPage(
         new SimulatedMembers(30),
         () -> {
-          await().until(() -> Browser.texts(browser, "#points > *").size() == 30);
-          click(browser, "#grouping option[value=role]");
-          assertThat(Browser.texts(browser, "#labels text"))
-              .containsExactlyInAnyOrder("role=db (7)", "role=web (23)");
-
-          click(browser, "#points > [aria-label^='role=db']");
-          assertThat(Browser.texts(browser, "#matches")).containsExactly("7 of 30 members");
-          assertThat(browser.findElements(By.cssSelector("#points > *"))).hasSize(30);
+          awaitVerdict(browser, "All 30 members alive");
+          assertThat(Browser.texts(browser, "#trips tbody tr"))
+              .satisfiesExactly(
+                  row -> assertThat(row).matches("a[0-9.]+ ms(8|7)[0-9.]* ms1[0-9] ms"),
+                  row -> assertThat(row).startsWith("b"),
+                  row -> assertThat(row).startsWith("c"));
+          click(browser, "#zones option[value=role]");
+          assertThat(Browser.texts(browser, "#tiles :is(h3, small)"))
+              .containsExactly("role db", "7 alive", "role web", "23 alive");
         });
   }
 
   @Test
-  void anAbsurdCoordinateLeavesRoomForTheOthers() throws IOException {
-    var cluster = new SimulatedMembers(30);
-    cluster.locate(7, "alive", 5, -5);
-    cluster.publish();
-    String extent =
-        """
-        const places = [...document.querySelectorAll('#points > :not([aria-label^="web7,"])')]
-          .map((point) => new DOMMatrix(point.style.transform));
-        const width = (values) => Math.max(...values) - Math.min(...values);
-        return Math.hypot(width(places.map(({e}) => e)), width(places.map(({f}) => f)));
-        """;
-    onPage(
-        cluster,
-        () -> {
-          await().until(() -> Browser.texts(browser, "#points > *").size() == 30);
-          assertThat(((Number) browser.executeScript(extent)).doubleValue()).isGreaterThan(150);
-        });
-  }
-
-  @Test
-  void pointsStayWhereTheyAreWhileCoordinatesHardlyChange() throws IOException {
-    var cluster = new SimulatedMembers(120);
-    String farthestMove =
-        """
-        const points = [...document.querySelectorAll('#points > *')];
-        const places = new Map(points.map((point) => [point.dataset.member, new DOMMatrix(point.style.transform)]));
-        const before = window.before ?? places;
-        window.before = places;
-        return Math.max(...[...places].map(([name, {e, f}]) => Math.hypot(e - before.get(name).e, f - before.get(name).f)));
-        """;
-    onPage(
-        cluster,
-        () -> {
-          await().until(() -> Browser.texts(browser, "#points > *").size() == 120);
-          browser.executeScript(farthestMove);
-          for (int i = 1; i <= 120; i++) {
-            cluster.put(i, i == 1 ? "failed" : "alive");
-          }
-          cluster.publish();
-          await().until(() -> browser.getTitle().startsWith("1 failed"));
-          assertThat(((Number) browser.executeScript(farthestMove)).doubleValue()).isLessThan(5);
-        });
-  }
-
-  @Test
-  void aClickOnAMemberShowsTheCommandsForItsStatus() throws IOException {
+  void theDetailsOfAMemberOpenBelowItsRowWithTheCommandsForItsStatus() throws IOException {
     var cluster = new SimulatedMembers(24);
     cluster.put(8, "failed");
     cluster.put(9, "left");
@@ -126,30 +110,25 @@ class UiPageIT {
     onPage(
         cluster,
         () -> {
-          await().until(() -> Browser.texts(browser, ROW).size() == 24);
-          assertThat(Browser.texts(browser, "#trips tbody tr"))
-              .satisfiesExactly(
-                  row -> assertThat(row).matches("a[0-9.]+ ms(8|7)[0-9.]* ms1[0-9] ms"),
-                  row -> assertThat(row).startsWith("b"),
-                  row -> assertThat(row).startsWith("c"));
-          assertThat(Browser.texts(browser, "#trips p").getFirst()).startsWith("Slowest: a – c 1");
-
-          click(browser, "#points [data-member=web9]");
-          assertThat(Browser.texts(browser, "#commands code"))
+          awaitVerdict(browser, "22 of 23 members alive");
+          click(browser, "#tiles [data-member=web9]");
+          assertThat(Browser.texts(browser, "[data-member=web9] + #selected code"))
               .containsExactly("kserf force-leave -prune -rpc-addr=10.0.0.1:7373 web9");
           browser.findElement(By.cssSelector("#commands code")).sendKeys("");
           assertThat(browser.executeScript("return getSelection().toString()"))
               .isEqualTo("kserf force-leave -prune -rpc-addr=10.0.0.1:7373 web9");
+
           browser.findElement(By.cssSelector("[data-member=web8] th span")).sendKeys(Keys.ENTER);
           assertThat(Browser.texts(browser, "#commands code"))
               .containsExactly(
                   "kserf reachability -rpc-addr=10.0.0.1:7373",
                   "kserf force-leave -rpc-addr=10.0.0.1:7373 web8");
-          click(browser, "[data-choice='status=failed']");
-          assertThat(Browser.texts(browser, "#commands code"))
-              .containsExactly(
-                  "kserf reachability -rpc-addr=10.0.0.1:7373",
-                  "kserf members -status=failed -rpc-addr=10.0.0.1:7373");
+          browser.switchTo().activeElement().sendKeys(Keys.ENTER);
+          assertThat(Browser.texts(browser, "#selected")).isEmpty();
+
+          browser.findElement(By.cssSelector("#tiles [data-member=web3]")).sendKeys(Keys.RIGHT);
+          assertThat(browser.switchTo().activeElement().getAccessibleName())
+              .isEqualTo("web6: alive");
         });
   }
 
@@ -172,14 +151,11 @@ class UiPageIT {
     String name = "ip-10-0-12-34.eu-central-1.compute.internal";
     cluster.put(name, 4, "alive", "a \"b\" c", 0, 0);
     cluster.publish();
-    String widthOfTags =
-        "return document.querySelector('#members [data-column=tags]').getBoundingClientRect().width";
     onPage(
         cluster,
         () -> {
           await().until(() -> Browser.texts(browser, ROW).size() == 4);
-          assertThat(((Number) browser.executeScript(widthOfTags)).doubleValue())
-              .isGreaterThan(150);
+          assertThat(browser.findElement(By.cssSelector(ROW)).getSize().height).isLessThan(40);
 
           click(browser, "[data-choice^='zone=a \"']");
           assertThat(Browser.texts(browser, "#members tbody th")).containsExactly(name);
@@ -222,29 +198,6 @@ class UiPageIT {
   }
 
   @Test
-  void theTableHasTheColumnsThatTheUserChose() throws IOException {
-    onPage(
-        new SimulatedMembers(3),
-        () -> {
-          await().until(() -> Browser.texts(browser, ROW).size() == 3);
-          click(browser, "#columns summary");
-          await().until(() -> Browser.texts(browser, "#columns label").contains(" zone"));
-          click(browser, "#columns [value=address]");
-          click(browser, "#columns [value=tags]");
-          click(browser, "#columns [value=protocol]");
-          click(browser, "#columns [value='zone=']");
-          List<String> chosen = List.of("Name", "Status", "Since", "Protocol", "zone");
-          assertThat(Browser.texts(browser, "#members th[scope=col]")).isEqualTo(chosen);
-          assertThat(Browser.texts(browser, ROW + ":first-child > *"))
-              .containsExactly("web1", " alive", "", "5", "b");
-
-          browser.navigate().refresh();
-          await().until(() -> Browser.texts(browser, ROW).size() == 3);
-          assertThat(Browser.texts(browser, "#members th[scope=col]")).isEqualTo(chosen);
-        });
-  }
-
-  @Test
   void aMemberThatFailsAgainAndAgainStandsOut() throws IOException {
     var cluster = new SimulatedMembers(24);
     for (int minute = 8; minute >= 2; minute -= 2) {
@@ -259,23 +212,19 @@ class UiPageIT {
         cluster,
         () -> {
           await().until(() -> Browser.texts(browser, ROW).size() == 24);
-          assertThat(Browser.texts(browser, "[data-member=web15] [data-column=status]"))
-              .containsExactly(" alive failed 4 times in 10 min");
-          assertThat(Browser.texts(browser, "[data-member=web8] [data-column=since]"))
-              .singleElement()
-              .asString()
-              .contains(":");
+          assertThat(Browser.texts(browser, "[data-member=web15] .flapping")).hasSize(1);
+          assertThat(Browser.texts(browser, ROW).getFirst()).matches("web8 failed.*:\\d\\d.*");
           assertThat(Browser.texts(browser, "#timeline li span"))
               .startsWith(
                   "web8 failed",
-                  "a gossip key became the primary one",
+                  "Primary gossip key changed",
                   "web15 joined",
                   "web15 failed 4 times in 10 min")
               .endsWith("web15 joined", "web15 failed");
 
           browser.findElement(By.id("filter")).sendKeys("web8");
           assertThat(Browser.texts(browser, "#timeline li span"))
-              .containsExactly("web8 failed", "a gossip key became the primary one");
+              .containsExactly("web8 failed", "Primary gossip key changed");
         });
   }
 
@@ -293,6 +242,12 @@ class UiPageIT {
       test.run();
       assertThat(browser.manage().logs().get("browser")).isEmpty();
     }
+  }
+
+  static void awaitVerdict(ChromeDriver browser, String verdict) {
+    await()
+        .untilAsserted(
+            () -> assertThat(Browser.texts(browser, "#verdict h2")).containsExactly(verdict));
   }
 
   static void click(ChromeDriver browser, String selector) {

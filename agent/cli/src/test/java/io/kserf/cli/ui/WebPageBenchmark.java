@@ -27,7 +27,7 @@ class WebPageBenchmark {
   private static final String NOTE_FIRST_VIEW =
       """
       new MutationObserver((changes, observer) => {
-        if (document.querySelector('#points > *')) {
+        if (document.querySelector('#tiles > *')) {
           observer.disconnect();
           requestAnimationFrame(() => setTimeout(() => window.firstView = performance.now()));
         }

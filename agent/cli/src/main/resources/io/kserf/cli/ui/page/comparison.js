@@ -3,10 +3,10 @@ import {html} from './dom.js';
 const button = document.querySelector('#compare');
 const list = document.querySelector('#comparison');
 
-/** Not by itself: every member is asked for all that it knows. */
+/** The comparison runs only on request, because it fetches the full state of every member. */
 button.addEventListener('click', async () => {
   button.disabled = true;
-  show('Asking all members. A difference has to last for 20 s.');
+  show('Querying all members. Differences shorter than 20 s are ignored.');
   try {
     const answer = await fetch('api/comparison');
     show(await answer.text());

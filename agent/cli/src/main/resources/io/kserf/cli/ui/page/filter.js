@@ -1,11 +1,11 @@
-import {nearest} from './layout.js';
+import {nearest} from './trips.js';
 import {compareVersions} from './versions.js';
 
-// The filter line: words, all of which must match. `status=failed` and `zone=a` match a whole value, `zone=` any, `zone!=a` all
-// others and none; `version<0.2`, `<=`, `>` and `>=` compare versions or numbers; `near=web1` matches the members nearest to
-// web1; other words a part of the name or address. Blanks are in double quotes, as in `zone="a b"`, and a quote there is doubled.
+// A filter is a list of terms that must all match. `zone=a` matches a whole value, `zone=` any value, and `zone!=a` any other value
+// or none. `<`, `<=`, `>` and `>=` compare versions or numbers. `near=web1` matches the members nearest to web1. Any other term
+// matches a part of the name or address. Spaces need double quotes, as in `zone="a b"`, and a quote within quotes is doubled.
 
-/** @param members among which those near to one are looked for */
+/** @param members the candidates for `near` */
 export function parse(text, members = []) {
   const words = text.match(/(?:"[^"]*"?|[^\s"])+/g) ?? [];
   return words.map((word) => term(word.replace(/"((?:[^"]|"")*)"?/g, (_, quoted) => quoted.replaceAll('""', '"')), members));
@@ -29,8 +29,8 @@ export function demands(terms, key, value) {
 const MAX_NEAR = 100;
 
 function namesNear(name, members) {
-  const centre = members.find((member) => member.name === name);
-  return new Set(centre && [name, ...nearest(centre, members, MAX_NEAR - 1).map((member) => member.name)]);
+  const center = members.find((member) => member.name === name);
+  return new Set(center && [name, ...nearest(center, members, MAX_NEAR - 1).map((member) => member.name)]);
 }
 
 export function matches(member, terms) {
@@ -48,7 +48,7 @@ export function matches(member, terms) {
   });
 }
 
-/** None holds for undefined. */
+/** All comparisons are false for undefined. */
 const COMPARISONS = {
   '<': (difference) => difference < 0,
   '<=': (difference) => difference <= 0,
@@ -63,7 +63,7 @@ function valueOf(member, key) {
   return Object.hasOwn(member.tags, key) ? member.tags[key] : undefined;
 }
 
-/** The filter with this value as the only one of its key, or without it if it was there. */
+/** Returns the filter with this value as the only one for its key, or without the value if the filter had it. */
 export function toggle(text, key, value) {
   const terms = parse(text);
   const words = terms.filter((term) => term.key !== key).map((term) => term.word);
@@ -72,38 +72,3 @@ export function toggle(text, key, value) {
   }
   return words.map((word) => (/[\s"]/.test(word) ? `"${word.replaceAll('"', '""')}"` : word)).join(' ');
 }
-
-/**
- * How many members have each status and each value of a tag: a Map of Maps. The filter applies, except for its words of the
- * same key, so that the other values can be chosen. Tags that offer no choice, or too many, are left out.
- */
-export function count(members, terms) {
-  const counts = new Map([['status', new Map()]]);
-  const add = (key, value, missed) => {
-    let values = counts.get(key);
-    if (!values) {
-      counts.set(key, (values = new Map()));
-    }
-    values.set(value, (values.get(value) ?? 0) + (missed.every((term) => term.key === key) ? 1 : 0));
-  };
-  for (const member of members) {
-    const missed = terms.filter((term) => !matches(member, [term]));
-    add('status', member.status, missed);
-    for (const key in member.tags) {
-      if (key !== 'status') {
-        add(key, member.tags[key], missed);
-      }
-    }
-  }
-  for (const [key, values] of counts) {
-    values.delete('');
-    const isChoice =
-      values.size === 1 ? members.some((member) => !values.has(member.tags[key])) : values.size > 1 && values.size <= MAX_CHOICES;
-    if (key !== 'status' && !isChoice) {
-      counts.delete(key);
-    }
-  }
-  return counts;
-}
-
-const MAX_CHOICES = 12;

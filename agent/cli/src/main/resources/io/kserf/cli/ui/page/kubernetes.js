@@ -1,4 +1,6 @@
-// Reads what the page knows about Kubernetes. docs/reference/custom-resources.md describes the resources.
+import {words} from './dom.js';
+
+// Reads the custom resources that the server passes on from the API server.
 
 /** The SerfCluster of the page; undefined if there is none, or if it cannot be read. */
 export function thisCluster(kubernetes) {
@@ -11,14 +13,19 @@ export function policiesOf(kubernetes) {
   return kubernetes?.policies.filter(isAboutThis) ?? [];
 }
 
-/** Otherwise there may be more policies for this cluster. */
+/** Whether the page can read all policies for this cluster. */
 export function arePoliciesKnown(kubernetes) {
   return thisCluster(kubernetes) !== undefined && !kubernetes.problems.some(({resource}) => resource === 'SerfHealingPolicies');
 }
 
-/** The SerfHealings of a policy, including those that have ended. */
-export function healingsOf({metadata}, {healings}) {
-  return healings.filter(({spec}) => spec.policy.name === metadata.name);
+/** The SerfHealings of this cluster, including finished ones. */
+export function healingsOf(kubernetes) {
+  const policies = new Set(policiesOf(kubernetes).map(({metadata}) => metadata.name));
+  return kubernetes?.healings.filter(({spec}) => policies.has(spec.policy.name)) ?? [];
+}
+
+export function conditionOf({status}, type) {
+  return status?.conditions?.find((condition) => condition.type === type);
 }
 
 const OPERATORS = {
@@ -41,24 +48,47 @@ export function isNode({name}, kubernetes) {
   return Boolean(kubernetes) && !thisCluster(kubernetes)?.status?.memberList?.some((member) => member.external && member.name === name);
 }
 
-/** By type and status: what is wrong. */
+/** What a condition means, by its type and status. */
 const PROBLEMS = {
-  Ready: {False: 'Not ready', Unknown: 'Perhaps not ready'},
-  Degraded: {True: 'Degraded'},
-  Stalled: {True: 'Stalled'},
-  HealingAllowed: {False: 'No node is healed'},
-  StepsUsable: {False: 'Some steps would fail'},
-  NodesReported: {False: 'Some nodes or pods could not be marked'},
+  Ready: {False: 'is not ready', Unknown: 'may not be ready'},
+  Degraded: {True: 'is degraded'},
+  Stalled: {True: 'is stalled'},
+  HealingAllowed: {False: 'cannot heal now'},
+  StepsUsable: {False: 'has steps that would fail'},
+  NodesReported: {False: 'cannot mark some nodes or pods'},
+  FencingReady: {False: 'cannot fence every node'},
+  ConnectionResetReady: {False: 'cannot reset connections on every node'},
 };
 
-/** What is wrong with a SerfCluster or SerfHealingPolicy, a line each. Conditions with the same message are named once. */
-export function problemsOf({status}) {
+/** The problems of a SerfCluster or SerfHealingPolicy as a sentence and its `detail`. Conditions with the same message count once. */
+export function problemsOf({kind, metadata, status}) {
   const problems = new Map();
-  for (const {type, status: value, message} of status?.conditions ?? []) {
+  for (const {type, status: value, reason, message} of status?.conditions ?? []) {
     const problem = PROBLEMS[type]?.[value];
     if (problem && !problems.has(message)) {
-      problems.set(message, `${problem}: ${message}`);
+      const subject = kind === 'SerfCluster' ? 'The cluster' : `Policy ${metadata.name}`;
+      problems.set(message, {text: `${subject} ${problem}: ${words(reason)}`, detail: message});
     }
   }
   return [...problems.values()];
+}
+
+const ROTATION_PHASES = {
+  Installing: 'installing the new key (1 of 3)',
+  Using: 'switching to the new key (2 of 3)',
+  Removing: 'removing the old key (3 of 3)',
+  RollingBack: 'rolling back',
+};
+
+/** The modes of the policies, and the changes that the operator is rolling out. */
+export function factsOf(kubernetes) {
+  const {keys: {rotation} = {}, encryption, update} = thisCluster(kubernetes)?.status ?? {};
+  const modes = new Set(policiesOf(kubernetes).map(({spec}) => spec.mode ?? 'Observe'));
+  return [
+    ...Array.from(modes, (mode) => ({text: `Healing: ${mode}`, status: mode === 'Enforce' ? 'none' : 'warning'})),
+    modes.size === 0 && arePoliciesKnown(kubernetes) && {text: 'No healing policy', status: 'none'},
+    rotation?.phase in ROTATION_PHASES && {text: `Key rotation: ${ROTATION_PHASES[rotation.phase]}`, status: 'warning', detail: rotation.message},
+    encryption?.target && {text: `Changing encryption to ${words(encryption.target)}`, status: 'warning', detail: encryption.message},
+    update && {text: `Updating agents: ${update.updated} of ${update.total}`, status: 'warning'},
+  ].filter(Boolean);
 }

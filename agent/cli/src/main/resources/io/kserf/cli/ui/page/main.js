@@ -1,155 +1,99 @@
-import {showClusters} from './clusters.js';
-import {showCommands} from './commands.js';
-import {html, setText, signInText} from './dom.js';
-import {count, demands, matches, parse, toggle} from './filter.js';
-import {showHealing} from './healing.js';
+import {html, numberText, render, setText, withSign} from './dom.js';
+import {demands, matches, parse, toggle} from './filter.js';
+import {readHistory} from './history.js';
 import {thisCluster} from './kubernetes.js';
-import {onGroupingChosen, select, showMap} from './map.js';
-import {showPlan} from './plan.js';
 import {onChanged, state} from './stream.js';
+import {showSummary} from './summary.js';
 import {showTable} from './table.js';
+import {timeText} from './time.js';
 import {showTimeline} from './timeline.js';
-import {readTransitions} from './transitions.js';
-import {showTrips} from './trips.js';
-import {keepInUrl, readFromUrl} from './url.js';
+import {groupIntoZones, onGroupingChosen, showZones} from './zones.js';
 
-const filter = document.querySelector('#filter');
-const counts = document.querySelector('#counts');
-const outage = document.querySelector('#outage');
+/** The order of the members in the table and in each zone. */
+const STATUSES = ['failed', 'unreachable', 'leaving', 'alive', 'left'];
+
+const $ = (selector) => document.querySelector(selector);
+const filter = $('#filter');
 const byName = new Intl.Collator(undefined, {numeric: true}).compare;
 
-let shownCounts;
-let names = [];
-let clicked;
+let sortedNames = [];
+let selectedName;
 
 function show() {
-  const members = sorted(state.members);
-  const terms = parse(filter.value, members);
-  const shown = members.filter((member) => matches(member, terms));
-  const failed = members.filter((member) => member.status === 'failed');
   const {kubernetes} = state;
-  const title = kubernetes ? `Serf cluster ${kubernetes.namespace}/${kubernetes.name}` : 'Serf cluster';
-  document.title = (failed.length ? `${failed.length} failed – ` : '') + title;
-  setText(document.querySelector('h1'), title);
-  setText(document.querySelector('#source'), `as agent ${state.agent} sees it`);
-  setText(document.querySelector('#matches'), `${shown.length} of ${members.length} members`);
-  readTransitions(state.events, thisCluster(kubernetes));
-  const counted = count(members, terms);
-  showCounts(counted, terms);
-  showTable(shown);
-  const valuesOf = new Map([...counted].map(([key, values]) => [key, [...values.keys()].sort(byName)]));
-  valuesOf.delete('status');
-  showMap(members, shown, [...valuesOf.keys()], choose);
-  showTrips(members, valuesOf);
-  const member = state.members.get(clicked);
-  showCommands(member ?? {status: demands(terms, 'status', 'failed') ? 'failed' : undefined}, state);
-  showPlan(member, kubernetes);
-  showHealing(state, failed);
-  showClusters(kubernetes);
+  const byStatus = new Map([...STATUSES.map((status) => [status, []]), ...Map.groupBy(sortedByName(state.members), ({status}) => status)]);
+  const members = [].concat(...byStatus.values());
+  const terms = parse(filter.value, members);
+  const matching = terms.length ? members.filter((member) => matches(member, terms)) : members;
+  const zones = groupIntoZones(members, thisCluster(kubernetes));
+  readHistory(state.events, thisCluster(kubernetes));
+
+  showHeader(byStatus.get('failed').length);
+  showSummary(state, byStatus, zones);
+  showZones(zones, members.length, terms);
   showTimeline(state, (name) => terms.length === 0 || (state.members.has(name) && matches(state.members.get(name), terms)));
-  showOutage();
+  showCounts(byStatus, terms);
+  setText($('#matches'), terms.length ? `${numberText(matching.length)} of ${numberText(members.length)} members` : '');
+  showTable(matching, state.members.get(selectedName), state);
 }
 
-/** Most of the names are in order already, which makes sorting fast. */
-function sorted(members) {
-  const known = new Set(names);
-  const added = [...members.keys()].filter((name) => !known.has(name));
-  names = names.filter((name) => members.has(name));
-  if (added.length) {
-    names = [...names, ...added].sort(byName);
+/** Sorts only when members were added, and then starts from the previous order, which is fast. */
+function sortedByName(members) {
+  sortedNames = sortedNames.filter((name) => members.has(name));
+  if (sortedNames.length < members.size) {
+    sortedNames = [...new Set([...sortedNames, ...members.keys()])].sort(byName);
   }
-  return names.map((name) => members.get(name));
+  return sortedNames.map((name) => members.get(name));
 }
 
-function showCounts(all, terms) {
-  // Only if they have changed: a click on a button that is replaced meanwhile is lost.
-  const newest = JSON.stringify([[...all].map(([key, values]) => [key, [...values]]), terms]);
-  if (newest === shownCounts) {
-    return;
-  }
-  shownCounts = newest;
-  const groups = [...all].map(([key, values]) =>
-    html('dl', {}, html('dt', {}, key), ...[...values].sort(([a], [b]) => byName(a, b)).map(([value, number]) =>
-      html('dd', {}, choice(key, value, number, terms)))));
-  const focused = counts.contains(document.activeElement) && document.activeElement.dataset.choice;
-  counts.replaceChildren(...groups);
-  if (focused) {
-    [...counts.querySelectorAll('button')].find((button) => button.dataset.choice === focused)?.focus();
+function showHeader(failed) {
+  const {agent, kubernetes, outage} = state;
+  const name = kubernetes ? `${kubernetes.namespace}/${kubernetes.name}` : 'Serf cluster';
+  document.title = (failed ? `${failed} failed – ` : '') + name;
+  setText($('h1'), name);
+  setText($('#source'), `${outage ? 'Last known' : 'Live'} view of ${agent ? `agent ${agent}` : 'a spectator'}`);
+  $('#outage').hidden = !outage;
+  document.body.classList.toggle('outdated', Boolean(outage));
+  if (outage) {
+    setText($('#outage strong'), `Connection lost: ${outage.reason}.`);
+    setText($('#outage span'), `The page shows the state at ${timeText(Date.parse(outage.since))}, and reconnects automatically.`);
   }
 }
 
-function choice(key, value, number, terms) {
-  const pressed = demands(terms, key, value);
-  const button = html(
+function showCounts(byStatus, terms) {
+  const counts = Array.from(byStatus, ([status, {length}]) => ({status, count: length, pressed: demands(terms, 'status', status)}));
+  render($('#counts'), counts.filter(({count, pressed}) => count || pressed), ({status, count, pressed}) => html(
     'button',
-    {type: 'button', 'aria-pressed': pressed, 'data-choice': `${key}=${value}`},
-    ...(key === 'status' ? [signInText(value), ' '] : []),
-    value,
-    ' ',
-    html('span', {}, number),
-  );
-  button.addEventListener('click', () => choose(key, value));
-  return button;
+    {'data-choice': `status=${status}`, 'data-key': status, 'aria-pressed': pressed},
+    withSign(status, `${numberText(count)} ${status}`),
+  ));
 }
 
-function choose(key, value) {
-  filter.value = toggle(filter.value, key, value);
-  filterChanged();
-}
-
-/** Says since when the state is old. Screen readers read only the first sentence, as the age changes each second. */
-function showOutage() {
-  outage.hidden = !state.outage;
-  document.body.classList.toggle('old', Boolean(state.outage));
-  if (state.outage) {
-    const since = new Date(state.outage.since);
-    setText(outage.querySelector('strong'), `Connection lost: ${state.outage.reason}.`);
-    setText(
-      outage.querySelector('span'),
-      `This is the state of ${since.toLocaleTimeString()}, ${age(since)} ago. It is updated as soon as the agent answers.`,
-    );
-  }
-}
-
-function age(since) {
-  const seconds = Math.max(0, Math.round((Date.now() - since) / 1000));
-  if (seconds < 60) {
-    return `${seconds} s`;
-  }
-  return seconds < 3600 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`;
-}
-
-function filterChanged() {
-  clicked = undefined;
-  keepInUrl('filter', filter.value ? [filter.value] : []);
+/** The filter is kept in the URL, so that it survives a reload and can be shared. */
+function onFilterChanged() {
+  selectedName = undefined;
+  history.replaceState(null, '', filter.value ? `?${new URLSearchParams({filter: filter.value})}` : location.pathname);
   show();
 }
 
-filter.value = readFromUrl('filter')[0] ?? '';
-filter.addEventListener('input', filterChanged);
-document.querySelector('#members tbody').addEventListener('pointerover', ({target}) => {
-  select(target.closest('tr')?.dataset.member);
-});
-/** Names in the table and in healings are no real buttons, as the text of those cannot be selected. */
-document.querySelector('main').addEventListener('keydown', (event) => {
-  if (['Enter', ' '].includes(event.key) && event.target.matches('[data-member] [role=button]')) {
-    event.preventDefault();
-    event.target.click();
-  }
-});
-document.querySelector('main').addEventListener('click', ({target}) => {
-  const member = target.closest('[data-member]')?.dataset.member;
-  if (member) {
-    clicked = member;
-    select(member);
+function onClick({target}) {
+  const choice = target.closest('[data-choice]')?.dataset.choice;
+  const name = target.closest('[data-member]')?.dataset.member;
+  const row = target.closest('tr');
+  if (choice) {
+    const [, key, value] = /^(.*?)=(.*)$/s.exec(choice);
+    filter.value = toggle(filter.value, key, value);
+    onFilterChanged();
+  } else if (name && (getSelection().isCollapsed || !row?.contains(getSelection().anchorNode))) {
+    selectedName = row && name === selectedName ? undefined : name;
     show();
-    // Not if the user selects text.
-    if (getSelection().isCollapsed) {
-      document.querySelector('#selected').scrollIntoView({block: 'nearest'});
-    }
+    $('#selected')?.previousElementSibling.querySelector('[role=button]').focus();
+    $('#selected')?.scrollIntoView({block: 'nearest'});
   }
-});
+}
+
+filter.value = new URLSearchParams(location.search).get('filter') ?? '';
+filter.addEventListener('input', onFilterChanged);
+$('main').addEventListener('click', onClick);
 onGroupingChosen(show);
-document.querySelector('#trips select').addEventListener('change', show);
 onChanged(show);
-setInterval(showOutage, 1000);

@@ -1,33 +1,55 @@
-/** What a step of a healing does, by its field in the policy. */
+import {parseDuration, parseTime} from './time.js';
+
+/** By the field of a step: how to name the step before, while and after it runs. */
 const ACTIONS = {
-  taint: ({key, effect}) => `taint ${key}:${effect}`,
-  cordon: () => 'cordon',
-  event: ({name}) => `send the event ${name}`,
-  evict: () => 'evict its pods',
-  job: () => 'run a Job',
-  // The rest of the URL may hold a token.
-  webhook: ({url}) => `call ${URL.parse(url)?.hostname}`,
-  fence: () => 'turn its machine off',
-  outOfService: () => 'release its pods and volumes',
-  machine: () => 'delete its Machine',
+  taint: ({effect}) => [`taint ${effect}`, `tainting ${effect}`, `tainted ${effect}`],
+  cordon: () => ['cordon', 'cordoning', 'cordoned'],
+  event: ({name}) => [`send event ${name}`, `sending event ${name}`, `event ${name} sent`],
+  evict: () => ['evict pods', 'evicting pods', 'pods evicted'],
+  job: () => ['run a Job', 'running a Job', 'Job completed'],
+  webhook: () => ['call a webhook', 'calling a webhook', 'webhook called'],
+  fence: ({methods}, method) =>
+    ['power off', methods[method]?.manual ? 'waiting for a person to confirm power-off' : 'powering off', 'powered off'],
+  releaseLeases: () => ['release Leases', 'releasing Leases', 'Leases released'],
+  outOfService: () => ['release pods and volumes', 'releasing pods and volumes', 'pods and volumes released'],
+  powerOn: () => ['power on', 'powering on', 'powered on'],
+  machine: () => ['delete the Machine', 'deleting the Machine', 'Machine deleted'],
 };
 
-const STATES = {
-  Pending: 'not started yet',
-  Running: 'in progress',
-  Done: 'done',
-  AlreadyPresent: 'was there before, and stays',
-  Failed: 'failed',
-  Reverting: 'being undone',
-  Reverted: 'undone',
-  DryRun: 'not done (mode Observe)',
+const SUFFIXES = {
+  Done: ': done',
+  AlreadyPresent: ': already in place',
+  Failed: ': failed',
+  Reverting: ': being undone',
+  Reverted: ': undone',
+  DryRun: ': only observed',
 };
 
-export function actionText({after, timeout, ...step}) {
+/** Returns the `text` for a timeline, where the time next to it is the step's start, and a `summary` for a sentence. */
+function describeStep({after, timeout, ...step}, {state, method = 0} = {}) {
   const [action, settings] = Object.entries(step)[0];
-  return `${ACTIONS[action]?.(settings) ?? action}${after ? ` after ${after}` : ''}`;
+  const [planned, running, done] = ACTIONS[action]?.(settings, method) ?? [action, `${action}: running`, `${action}: done`];
+  const text = state === 'Running' ? running : planned + (SUFFIXES[state] ?? '');
+  return {text, summary: state === 'Done' ? done : text};
 }
 
-export function stepText(step, {state, detail}) {
-  return `${actionText(step)}: ${STATES[state] ?? state}${detail ? ` (${detail})` : ''}`;
+/** The steps of a policy as one phrase. */
+export function planText({steps = []}) {
+  return steps.map((step) => describeStep(step).text + (step.after ? ` after ${step.after}` : '')).join(', then ') || 'no steps';
+}
+
+/** The steps of a SerfHealing as entries of a timeline. A pending step with a delay is `due` at the end of that delay. */
+export function stepEntries({spec, status = {}}) {
+  const isAdvancing = status.diagnosis === 'NodeDown' && !status.blockedBy && !status.outcome;
+  return spec.steps.map((step, i) => {
+    const progress = status.steps?.[i] ?? {state: 'Pending'};
+    const isDue = isAdvancing && progress.state === 'Pending' && step.after;
+    return {
+      time: parseTime(progress.startTime),
+      ...describeStep(step, progress),
+      detail: progress.detail,
+      state: progress.state,
+      due: isDue ? parseTime(spec.failureTime) + parseDuration(step.after) : undefined,
+    };
+  });
 }

@@ -23,7 +23,7 @@ const MEMBER_EVENTS = {
   MemberForgotten: 'member-reap',
 };
 
-/** What the operator tells about a member, such as "member web1 (10.0.0.1:7946) failed", gets the form of the agent's events. */
+/** Converts an operator Event such as "member web1 (10.0.0.1:7946) failed" to the form of the agent's events. */
 function withMember(event) {
   const [, member] = /^member (.+) \(\S+\) /.exec(event.note) ?? [];
   return member && event.reason in MEMBER_EVENTS ? {time: event.time, event: MEMBER_EVENTS[event.reason], members: [member]} : event;
@@ -33,10 +33,10 @@ function apply(change) {
   state.agent = change.agent;
   state.outage = change.outage;
   state.kubernetes = change.kubernetes ?? state.kubernetes;
-  change.members.forEach((member) => state.members.set(member.name, member));
+  change.members.forEach((member) => state.members.set(member.name, member.unreachable ? {...member, status: 'unreachable'} : member));
   change.removed?.forEach((name) => state.members.delete(name));
   if (change.events.length) {
-    // Those of the operator may come late.
+    // The operator's events may arrive late.
     const events = [...state.events, ...change.events.map(withMember)];
     state.events = events.sort((a, b) => Date.parse(a.time) - Date.parse(b.time)).slice(-MAX_EVENTS);
   }
@@ -52,7 +52,7 @@ function connect() {
   });
   stream.addEventListener('change', ({data}) => apply(JSON.parse(data)));
   stream.addEventListener('error', () => {
-    state.outage ??= {since: new Date().toISOString(), reason: 'the server of this page has ended or cannot be reached'};
+    state.outage ??= {since: new Date().toISOString(), reason: 'the server of this page has exited or cannot be reached'};
     changed();
     // The browser connects again by itself, but not after an HTTP error, such as that of a proxy.
     if (stream.readyState === EventSource.CLOSED) {

@@ -1,74 +1,46 @@
-import {chosenColumns, offerColumns, onColumnsChosen} from './columns.js';
-import {html, setText, signInText} from './dom.js';
-import {oftenFailed} from './transitions.js';
+import {describe, detailsElement} from './details.js';
+import {html, numberText, render, setText, shortKey, withSign} from './dom.js';
+import {flappingText, statusSince} from './history.js';
+import {timeText} from './time.js';
 
-/** A browser would take seconds for thousands of rows. */
-const MAX_ROWS = 200;
+/** A browser would need seconds to lay out thousands of rows. */
+const MAX_ROWS = 100;
 
-const table = document.querySelector('#members table');
-const body = table.tBodies[0];
+const body = document.querySelector('#members tbody');
 const more = document.querySelector('#more');
-const choice = document.querySelector('#columns');
 
-/** By name: the element of a row, its status, and the text of each of its cells. */
-const rows = new Map();
-
-let members = [];
-let columns = [];
-
-export function showTable(newest) {
-  members = newest;
-  const shown = members.slice(0, MAX_ROWS).map(row);
-  // Only if need be: it would end the user's selection of text.
-  if (shown.length !== body.rows.length || shown.some((element, i) => element !== body.rows[i])) {
-    body.replaceChildren(...shown);
+/** @param selected the member whose details are open, which is listed even if the filter or the limit would omit it */
+export function showTable(members, selected, state) {
+  const listed = members.slice(0, MAX_ROWS);
+  if (selected && !listed.includes(selected)) {
+    listed.unshift(selected);
   }
-  more.hidden = members.length <= MAX_ROWS;
-  setText(more, `${members.length - MAX_ROWS} more: narrow the filter to see them.`);
-}
-
-function row(member) {
-  let known = rows.get(member.name);
-  if (!known) {
-    const cells = columns.map(({id, title}) => html('td', {'data-column': id, 'data-title': title}));
-    const name = html('th', {scope: 'row'}, html('span', {role: 'button', tabindex: 0}, member.name));
-    known = {element: html('tr', {'data-member': member.name}, name, ...cells), texts: []};
-    rows.set(member.name, known);
-  }
-  columns.forEach(({texts, content = spans}, i) => {
-    const newest = texts(member);
-    const text = newest.join(' ');
-    if (known.texts[i] !== text) {
-      known.texts[i] = text;
-      known.element.cells[i + 1].replaceChildren(...content(newest));
-    }
+  const rows = listed.flatMap((member) => {
+    const {name, status, addr, tags} = member;
+    const row = {name, status, addr, tags, since: statusSince(member), flapping: flappingText(name), open: member === selected};
+    return row.open ? [row, {details: describe(member, state)}] : [row];
   });
-  if (known.status !== member.status) {
-    known.status = member.status;
-    known.element.dataset.status = member.status;
+  render(body, rows, (row) => (row.details ? html('tr', {id: 'selected'}, html('td', {colspan: 5}, detailsElement(row.details))) : drawRow(row)));
+  more.hidden = members.length <= MAX_ROWS;
+  setText(more, `${numberText(members.length - MAX_ROWS)} more members. Use the filter to find them.`);
+}
+
+/** The name is not a real button, because the text of a button cannot be selected. */
+function drawRow({name, status, addr, tags, since, flapping, open}) {
+  return html(
+    'tr',
+    {'data-member': name, 'data-status': status},
+    html('th', {scope: 'row', title: name}, html('span', {role: 'button', tabindex: 0, 'aria-expanded': open, 'data-key': name}, name)),
+    html('td', {}, ' ', withSign(status, status), flapping && html('strong', {class: 'flapping', title: flapping}, ' flapping')),
+    html('td', {}, since && timeText(since)),
+    html('td', {}, addr),
+    html('td', {}, ...Object.entries(tags).map(([key, value]) => html('span', {class: 'chip'}, html('span', {}, `${shortKey(key)}=`), value))),
+  );
+}
+
+body.addEventListener('keydown', (event) => {
+  if (['Enter', ' '].includes(event.key) && event.target.matches('[role=button]')) {
+    event.preventDefault();
+    event.target.click();
   }
-  return known.element;
-}
-
-const STATUS = {
-  id: 'status',
-  title: 'Status',
-  texts: ({name, status}) => [status, oftenFailed(name)],
-  content: ([status, often]) => [signInText(status), ' ', status, ...(often ? [' ', html('strong', {class: 'often'}, often)] : [])],
-};
-
-const spans = (texts) => texts.flatMap((text) => [html('span', {}, text), ' ']).slice(0, -1);
-
-function showHead() {
-  columns = [STATUS, ...chosenColumns()];
-  rows.clear();
-  const titles = ['Name', ...columns.map(({title}) => title)];
-  table.tHead.rows[0].replaceChildren(...titles.map((title) => html('th', {scope: 'col'}, title)));
-}
-
-showHead();
-choice.addEventListener('toggle', () => choice.open && offerColumns(members));
-onColumnsChosen(() => {
-  showHead();
-  showTable(members);
 });

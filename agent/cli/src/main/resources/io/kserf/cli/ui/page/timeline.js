@@ -1,104 +1,84 @@
-import {html, namesText, timeElement} from './dom.js';
+import {html, namesText, render} from './dom.js';
+import {flappingText, STATUS_AFTER} from './history.js';
 import {healingsOf, policiesOf} from './kubernetes.js';
-import {oftenFailed} from './transitions.js';
+import {parseTime, timeElement} from './time.js';
 
-const list = document.querySelector('#timeline ol');
+const MAX_ENTRIES = 100;
+
+/** Member events of one kind within this time share an entry, as do a SerfEvent and its user event. */
+const BURST = 5000;
 
 const MEMBER_EVENTS = {
   'member-join': 'joined',
   'member-leave': 'left',
-  'member-update': 'changed its tags or address',
-  'member-reap': 'was removed from the list',
+  'member-failed': 'failed',
+  'member-unreachable': 'became unreachable',
+  'member-reachable': 'responded again',
+  'member-update': 'changed tags or address',
+  'member-reap': 'removed from the list',
 };
 
 /** The agents answer these queries themselves. */
-const KEY_QUERIES = {
-  '_serf_install-key': 'a gossip key was installed',
-  '_serf_use-key': 'a gossip key became the primary one',
-  '_serf_remove-key': 'a gossip key was removed',
-};
+const KEY_QUERIES = new Map([
+  ['_serf_install-key', 'Gossip key installed'],
+  ['_serf_use-key', 'Primary gossip key changed'],
+  ['_serf_remove-key', 'Gossip key removed'],
+]);
 
-let shown;
-
-/**
- * The newest first, without those of policies and healings for other clusters.
- *
- * @param isShown whether the filter selects the member of this name; events that are about no member are always there
- */
+/** @param isShown whether the filter selects the member with this name. Events that concern no member are always shown. */
 export function showTimeline({events, kubernetes}, isShown) {
-  const ours = policiesOf(kubernetes);
-  const others = kubernetes?.policies.filter((policy) => !ours.includes(policy)) ?? [];
-  const otherPolicies = new Set(others.map(({metadata}) => metadata.name));
-  const otherHealings = new Set(others.flatMap((policy) => healingsOf(policy, kubernetes)).map(({metadata}) => metadata.name));
-  const entries = events
-    .filter(({policy, healing}) => !otherPolicies.has(policy) && !otherHealings.has(healing))
-    .map((event) => ({event, members: membersOf(event).filter(isShown)}))
-    .filter(({event, members}) => members.length > 0 || membersOf(event).length === 0);
-  const newest = entries.map(({event, members}) => `${event.time} ${members}`).join();
-  if (newest !== shown) {
-    shown = newest;
-    replaceChanged(entries.reverse().map(item));
-  }
-}
-
-function membersOf({members, note}) {
-  return members ?? /^node (\S+): /.exec(note)?.slice(1) ?? [];
-}
-
-/** Most are as before: to insert all again would take long. */
-function replaceChanged(newest) {
-  newest.forEach((element, i) => {
-    if (list.children[i] !== element) {
-      list.insertBefore(element, list.children[i]);
+  const sent = (kubernetes?.serfEvents ?? []).map(serfEventEntry);
+  const foreign = foreignNames(kubernetes);
+  const entries = [];
+  for (const {time: iso, event, members, name, payload, reason, note, warning, policy, healing} of events) {
+    const time = parseTime(iso);
+    if (members) {
+      members.filter(isShown).forEach((member) => addMember(entries, event, member, time));
+    } else if (event === 'operator') {
+      const [, node] = /^node (\S+): /.exec(note) ?? [];
+      if (!foreign.has(policy ?? healing) && (!node || isShown(node))) {
+        entries.push({time, text: reason, detail: note, status: warning ? 'warning' : 'none'});
+      }
+    } else if (!sent.some((entry) => entry.name === name && Math.abs(entry.time - time) < BURST)) {
+      const text = event === 'query' ? KEY_QUERIES.get(name) ?? `Query ${name}` : `Event ${name}`;
+      entries.push({time, text, detail: payload, status: 'none'});
     }
-  });
-  while (list.children.length > newest.length) {
-    list.lastChild.remove();
   }
-}
-
-/** By event: its element, and the members that it shows. */
-const items = new WeakMap();
-
-function item({event, members}) {
-  const shownMembers = members.join();
-  if (items.get(event)?.shownMembers !== shownMembers) {
-    items.set(event, {shownMembers, element: draw(event, members)});
-  }
-  return items.get(event).element;
-}
-
-function draw(event, members) {
-  return html(
+  const newest = [...entries, ...sent].sort((a, b) => a.time - b.time).slice(-MAX_ENTRIES).reverse();
+  render(document.querySelector('#timeline ol'), newest, ({time, names, text, detail, status}) => html(
     'li',
-    {'data-event': event.event, 'data-warning': Boolean(event.warning)},
-    timeElement(event.time),
-    ' ',
-    html('span', {}, ...text(event, members)),
-  );
+    {'data-status': status},
+    timeElement(time),
+    html('p', {}, html('span', {}, names && `${namesText(names)} `, text), detail && html('small', {}, detail)),
+  ));
 }
 
-function text({event, time, name, payload, reason, note}, members) {
-  if (event === 'operator') {
-    return [html('strong', {}, reason), ` ${note}`];
+function addMember(entries, event, name, time) {
+  const text = (event === 'member-failed' && flappingText(name, time)) || MEMBER_EVENTS[event];
+  const burst = entries.slice(-2).find((entry) => entry.text === text && time - entry.time < BURST);
+  if (!burst) {
+    entries.push({time, text, names: [name], status: STATUS_AFTER[event] ?? 'none'});
+  } else if (!burst.names.includes(name)) {
+    burst.names.push(name);
   }
-  if (event === 'member-failed') {
-    return failures(members, Date.parse(time));
-  }
-  if (event in MEMBER_EVENTS) {
-    return [`${namesText(members)} ${MEMBER_EVENTS[event]}`];
-  }
-  if (event === 'query' && Object.hasOwn(KEY_QUERIES, name)) {
-    return [KEY_QUERIES[name]];
-  }
-  return [`${event === 'query' ? 'query' : 'event'} ${name} `, html('code', {}, payload)];
 }
 
-/** Those that fail often stand out. */
-function failures(members, time) {
-  const groups = Map.groupBy(members, (member) => oftenFailed(member, time));
-  return [...groups].flatMap(([often, names], i) => [
-    `${i ? ', ' : ''}${namesText(names)} `,
-    often ? html('strong', {class: 'often'}, often) : 'failed',
-  ]);
+/** The names of the policies and healings of other clusters. */
+function foreignNames(kubernetes) {
+  const own = new Set([...policiesOf(kubernetes), ...healingsOf(kubernetes)]);
+  const all = kubernetes ? [...kubernetes.policies, ...kubernetes.healings] : [];
+  return new Set(all.filter((object) => !own.has(object)).map(({metadata}) => metadata.name));
+}
+
+function serfEventEntry({metadata, spec: {name}, status: {phase = 'Pending', sentAt, handlers, expected, acknowledged = 0} = {}}) {
+  const counts = handlers
+    ? `${handlers.accepted} of ${handlers.expected} pods and scripts`
+    : expected !== undefined && `${acknowledged} of ${expected} members`;
+  return {
+    name,
+    time: parseTime(sentAt ?? metadata.creationTimestamp),
+    text: `Event ${name}`,
+    detail: counts ? `${phase}: ${counts}` : phase,
+    status: phase === 'Failed' ? 'warning' : 'none',
+  };
 }
