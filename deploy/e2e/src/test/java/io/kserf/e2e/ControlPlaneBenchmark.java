@@ -192,7 +192,7 @@ final class ControlPlaneBenchmark {
     System.out.printf(
         "  %-36s median %6s, worst %6s; each cut: %s%n",
         name,
-        format.formatted(median(cuts, value)),
+        format.formatted(Times.median(cuts, value)),
         format.formatted(cuts.stream().mapToDouble(value).max().orElse(Double.NaN)),
         cuts.stream()
             .map(cut -> format.formatted(value.applyAsDouble(cut)))
@@ -207,13 +207,6 @@ final class ControlPlaneBenchmark {
   }
 
   private double ratio(Role role, MeasuredCut cut) {
-    return cut.outOfService() / median(alone.get(role), MeasuredCut::outOfService);
-  }
-
-  private static double median(List<MeasuredCut> cuts, ToDoubleFunction<MeasuredCut> value) {
-    var sorted = cuts.stream().mapToDouble(value).sorted().toArray();
-    return sorted.length == 0
-        ? Double.NaN
-        : (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    return cut.outOfService() / Times.median(alone.get(role), MeasuredCut::outOfService);
   }
 }

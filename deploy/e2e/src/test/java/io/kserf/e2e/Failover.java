@@ -30,26 +30,38 @@ import java.util.stream.IntStream;
 final class Failover implements AutoCloseable {
   private static final Path RESOURCES = Repository.path("deploy/e2e/failover.yaml");
   private static final String POLICY = "serfhealingpolicy/failover";
+  private static final String WITHOUT_DISK = "pod ready elsewhere";
+  private static final String WITH_DISK = "pod with a disk ready elsewhere";
+
+  /** The time from a power cut until each of the two pods is ready on another node. */
+  record Seconds(double withoutDisk, double withDisk) {}
 
   private final Fleet fleet;
+  private final Path directory;
   private final Path disk;
   private final List<Process> bmcs = new ArrayList<>();
 
-  /** Returns when both pods are ready on the node of the leading operator. */
   Failover(Fleet fleet, Path directory) throws IOException {
     this.fleet = fleet;
+    this.directory = directory;
     disk = fleet.cluster.disk("database");
-    var node = fleet.nodeOfLeadingOperator();
-    var resources = directory.resolve("failover.yaml");
-    Files.writeString(resources, Files.readString(RESOURCES).replace("NODE]", node + "]"));
     fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
-    fleet.kubectl("apply", "-f", resources.toString());
     for (var name : fleet.nodes()) {
-      startBmc(name, directory);
+      startBmc(name);
     }
     useSample();
+  }
+
+  /** Returns when both pods are ready on the node. */
+  private void placePodsOn(String node) throws IOException {
+    var resources = directory.resolve("failover.yaml");
+    Files.writeString(resources, Files.readString(RESOURCES).replace("NODE]", node + "]"));
+    fleet.kubectl("apply", "-f", resources.toString());
+    for (var name : List.of("statefulset/database", "statefulset/diskless")) {
+      fleet.kubectl("rollout", "status", "--timeout=2m", name);
+    }
     fleet.times.until(
-        "failover.yaml applied, the node uses its disk",
+        "both pods are on " + node + ", which uses the disk",
         () ->
             fleet.isSettled()
                 && isReadyOn("diskless-0", node::equals)
@@ -57,7 +69,7 @@ final class Failover implements AutoCloseable {
                 && usesDisk(node));
   }
 
-  private void startBmc(String node, Path directory) throws IOException {
+  private void startBmc(String node) throws IOException {
     var port = Integer.toString(8440 + bmcs.size());
     var certificate = directory.resolve(node + ".crt");
     var uuid = node(node).getStatus().getNodeInfo().getSystemUUID();
@@ -122,33 +134,27 @@ final class Failover implements AutoCloseable {
         """);
   }
 
-  String nodeOfDatabase() {
-    return pod("database-0").getSpec().getNodeName();
-  }
-
-  /**
-   * Cuts the power of the database's node after making it the leader of everything.
-   *
-   * @return the seconds until the database is ready on another node
-   */
-  double cutPower(String label, boolean bootsByItself) {
-    var node = nodeOfDatabase();
+  /** Cuts the power of a node that runs both pods and leads everything. */
+  Seconds cutPower(String label, boolean bootsByItself) throws IOException {
+    var node = fleet.nodeOfLeadingOperator();
+    placePodsOn(node);
     fleet.cluster.moveLeadersTo(node);
     fleet.times.note("leaders before the cut of " + node, fleet.leaders().toString());
     var cut = Instant.now();
     var loss = fleet.times.after("power cut, " + label);
     fleet.cluster.cutPower(node);
-    double seconds = awaitFailover(loss, node);
+    loss.expect(WITHOUT_DISK, () -> isReadyOn("diskless-0", Predicate.not(node::equals)));
+    awaitFailover(loss, node);
     if (!bootsByItself) {
       fleet.cluster.boot(node);
     }
     awaitReturn(node, cut);
-    return seconds;
+    return new Seconds(loss.seconds(WITHOUT_DISK), loss.seconds(WITH_DISK));
   }
 
   /** Disconnects the database's node, which keeps writing to its disk until it is fenced. */
   void unplug() throws IOException {
-    var node = nodeOfDatabase();
+    var node = pod("database-0").getSpec().getNodeName();
     var cut = Instant.now();
     var loss = fleet.times.after("link lost, the machine keeps writing");
     fleet.cluster.unplug(node);
@@ -167,18 +173,11 @@ final class Failover implements AutoCloseable {
         .isAfter(cut.plusSeconds(5));
   }
 
-  private double awaitFailover(Times.Race loss, String node) {
-    var isReady = "pod with a disk ready elsewhere";
-    boolean hasDiskless = node.equals(pod("diskless-0").getSpec().getNodeName());
+  private void awaitFailover(Times.Race loss, String node) {
     loss.expect("SerfCluster: Failed", () -> fleet.isUnhealthy(node))
         .expect("machine off, pods released", () -> isOutOfService(node))
-        .expect(isReady, () -> isReadyOn("database-0", Predicate.not(node::equals)));
-    if (hasDiskless) {
-      loss.expect(
-          "pod ready elsewhere", () -> isReadyOn("diskless-0", Predicate.not(node::equals)));
-    }
-    loss.await();
-    return loss.seconds(isReady);
+        .expect(WITH_DISK, () -> isReadyOn("database-0", Predicate.not(node::equals)))
+        .await();
   }
 
   private void awaitReturn(String node, Instant cut) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToDoubleFunction;
 import org.awaitility.Awaitility;
 
 /** Collects durations in a table that is printed after the last test. */
@@ -105,5 +106,13 @@ final class Times {
   void print() {
     System.out.println();
     rows.forEach(System.out::println);
+  }
+
+  /** Returns the median of a value over the runs, or NaN if there are none. */
+  static <T> double median(List<T> runs, ToDoubleFunction<T> value) {
+    var sorted = runs.stream().mapToDouble(value).sorted().toArray();
+    return sorted.length == 0
+        ? Double.NaN
+        : (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 }

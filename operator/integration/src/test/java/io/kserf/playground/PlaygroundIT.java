@@ -1,5 +1,12 @@
 package io.kserf.playground;
 
+import static io.kserf.binaries.Browser.texts;
+import static io.kserf.playground.Playground.awaitThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.binaries.Browser;
 import io.kserf.binaries.Repository;
@@ -32,12 +39,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.chrome.ChromeDriver;
-import static io.kserf.binaries.Browser.texts;
-import static io.kserf.playground.Playground.awaitThat;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * The playground after {@code deploy/local/up}: {@code kubectl get serfclusters}, key rotations,

@@ -67,7 +67,7 @@ final class PolicyChecks {
                     : Optional.of(
                         Problem.permanent(
                             "Forbidden",
-                            "the operator may not %s: helm upgrade --set healing.enabled=true, or kubectl apply -k deploy/healing, gives it these permissions"
+                            "the operator may not %s: its installation does not include the permissions for healing"
                                 .formatted(String.join(", ", missing)))));
   }
 

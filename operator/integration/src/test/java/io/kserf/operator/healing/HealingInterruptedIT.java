@@ -96,7 +96,7 @@ class HealingInterruptedIT {
       healing.die("d");
 
       assertThat(ClusterFixture.message(healing.awaitCondition("heal", "Ready", "Forbidden")))
-          .contains("patch nodes", "kubectl apply -k deploy/healing");
+          .contains("patch nodes", "the permissions for healing");
       healing.awaitSteps("watch", StepState.DRY_RUN, StepState.DRY_RUN, StepState.DRY_RUN);
       healing.awaitPolicy(
           "watch", status -> status.notReadyNodes().equals(List.of(healing.full("d"))));
