@@ -889,9 +889,9 @@ spec:
                       \ of the last one."
                     properties:
                       completedRequest:
-                        description: "The value of annotation kserf.io/rotate-keys\
-                          \ whose rotation was completed last. Omitted while keys\
-                          \ change, and after a rollback."
+                        description: "The value of the annotation kserf.io/rotate-keys\
+                          \ that requested the last completed rotation. Omitted while\
+                          \ keys change, and after a rollback."
                         type: "string"
                       lastRotated:
                         description: "When all members last switched to a new key."

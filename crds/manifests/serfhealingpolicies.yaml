@@ -111,10 +111,11 @@ spec:
                 description: "The evidence that a node is down. All of it must agree."
                 properties:
                   addressTags:
-                    description: "Tags of the member with additional IP addresses\
-                      \ of its node, such as of a storage network. The node is down\
-                      \ only if probePort is silent there as well, and has answered\
-                      \ there before: no Lease can replace that."
+                    description: "Member tags whose values are additional IP addresses\
+                      \ of the node, such as on a storage network. The node is down\
+                      \ only if probePort has answered at these addresses before,\
+                      \ and is now silent at all of them. An overdue Lease is not\
+                      \ enough."
                     items:
                       maxLength: 317
                       minLength: 1
@@ -153,10 +154,10 @@ spec:
                     type: "string"
                   probePort:
                     default: 10250
-                    description: "A TCP port of the node. Other agents must get no\
-                      \ answer from it, not even a refused connection. If it is 0,\
-                      \ or has never answered before, the node's Lease must be overdue\
-                      \ instead. Default: 10250, the kubelet's."
+                    description: "A TCP port of the node, by default the kubelet's.\
+                      \ Other agents must get no answer from it, not even a refused\
+                      \ connection. If it is 0, or has never answered before, the\
+                      \ node's Lease must be overdue instead. Default: 10250."
                     format: "int32"
                     maximum: 65535
                     minimum: 0
@@ -215,10 +216,10 @@ spec:
                     default: "20%"
                     description: "How many of the selected nodes may be unhealthy\
                       \ at once: a number, or a percentage of them, rounded up. A\
-                      \ node is unhealthy if it is unreachable or may be down (unless\
-                      \ only the agent crashed) or if it is being healed. Above the\
-                      \ limit there is a storm: no healing starts or continues. Default:\
-                      \ 20%."
+                      \ node is unhealthy if it is unreachable, may be down, or is\
+                      \ being healed. A node on which only the agent has crashed does\
+                      \ not count. Above the limit there is a storm: no healing starts\
+                      \ or continues. Default: 20%."
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: "limits.maxUnhealthy takes a number from 1, or a percentage\
@@ -236,9 +237,10 @@ spec:
                 type: "object"
               mode:
                 default: "Observe"
-                description: "Observe: only record what would be done, which needs\
-                  \ no permissions to change nodes or pods; steps that were done before\
-                  \ are still undone. Enforce: execute the steps. Default: Observe."
+                description: "Observe: the operator only records what it would do,\
+                  \ and needs no permissions to change nodes or pods. It still undoes\
+                  \ steps that ran in mode Enforce. Enforce: the operator runs the\
+                  \ steps. Default: Observe."
                 enum:
                 - "Enforce"
                 - "Observe"
@@ -820,9 +822,9 @@ spec:
                     default:
                       enabled: false
                       port: 9748
-                    description: "Makes every living node avoid the pods of an unreachable\
-                      \ node, and reset its TCP connections to them once the node\
-                      \ is down. The limits do not apply."
+                    description: "Makes all other nodes route new connections away\
+                      \ from the pods of an unreachable node, and reset open TCP connections\
+                      \ to those pods once the node is down. The limits do not apply."
                     properties:
                       enabled:
                         default: false

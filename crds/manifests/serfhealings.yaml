@@ -96,7 +96,7 @@ spec:
                 maxLength: 4096
                 type: "string"
               failureTime:
-                description: "Since when the node had shown no sign of life."
+                description: "The time since which the node has shown no sign of life."
                 format: "date-time"
                 maxLength: 64
                 type: "string"
@@ -139,7 +139,7 @@ spec:
                 type: "object"
               startTime:
                 description: "When the operator decided to heal the node, by the same\
-                  \ clock."
+                  \ clock as failureTime."
                 format: "date-time"
                 maxLength: 64
                 type: "string"

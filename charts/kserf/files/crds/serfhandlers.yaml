@@ -93,8 +93,8 @@ spec:
                 properties:
                   path:
                     default: "/"
-                    description: "The path of the request, with an optional query.\
-                      \ Default: a single slash."
+                    description: "The path of the request, with an optional query\
+                      \ string. Default: /."
                     maxLength: 256
                     type: "string"
                     x-kubernetes-validations:

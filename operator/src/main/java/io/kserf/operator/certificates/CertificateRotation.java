@@ -162,7 +162,7 @@ public final class CertificateRotation {
       return Optional.empty();
     }
     var message =
-        "a new certificate authority waits for %d agents: %s (each must be reachable and have the updated Secret); until then the old authority is also trusted"
+        "the change of certificate authority is waiting for %d agents: %s (each must be reachable and have the updated Secret); until then the old authority is also trusted"
             .formatted(waitingFor.size(), Listing.ofFirst(LISTED_NAMES, waitingFor, ", "));
     return Optional.of(Problem.temporary("AuthorityChangePending", message));
   }

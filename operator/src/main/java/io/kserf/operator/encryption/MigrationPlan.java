@@ -149,7 +149,7 @@ public record MigrationPlan(
           + "; no member is lost in the meantime, and spec.encryption.mode can be reverted";
     }
     if (situation.isMounting()) {
-      return "%s; confirmations count from %s after the Secret changed, when every kubelet has updated it in the agent pods"
+      return "%s; the operator waits %s after the Secret changed, until every kubelet has updated it in the agent pods"
           .formatted(counted, KeyringPlan.format(situation.mountDelay()));
     }
     return behind.isEmpty()

@@ -181,7 +181,7 @@ public final class SerfHandlerReconciler extends LeaderOnlyReconciler<SerfHandle
       var message = "none of the %d selected pods is ready".formatted(selected.size());
       return Optional.of(Problem.temporary("NoReadyPods", message));
     }
-    var verifying = Optional.of("its agent is verifying its address");
+    var verifying = Optional.of("the node's agent is verifying the pod's address");
     return portNotFound
         .or(() -> describe(HANDLER_FAILED, ready, PodState::lastFailure))
         .or(() -> describe("PodsUnreachable", ready, PodState::obstacle))

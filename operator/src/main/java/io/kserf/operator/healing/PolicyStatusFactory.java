@@ -208,7 +208,7 @@ final class PolicyStatusFactory {
         : Optional.of(
             Problem.temporary(
                 "TooFewAgents",
-                "the SerfCluster has %d agents, and healing needs at least %d: the others must be a majority, and at least evidence.minObservers"
+                "the SerfCluster has %d agents, but healing needs at least %d: when a node fails, the remaining agents must be a majority, and at least as many as evidence.minObservers"
                     .formatted(findings.agents(), needed)));
   }
 

@@ -76,7 +76,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   private static final StepOutcome DISTRUSTED =
       new StepOutcome.Completed(
           StepState.FAILED,
-          "the method proves nothing, because the preflight check found the machine off while the node was running");
+          "the fence method cannot be trusted, because it reported the machine as off during the preflight check, while the node was running");
 
   /**
    * Limits concurrent attempts, which may hang in a webhook, so that the other reconcilers still

@@ -72,7 +72,7 @@ final class ServiceObject {
     if (!servicePorts.isEmpty() && Collections.disjoint(servicePorts, specPorts)) {
       throw ProblemException.permanent(
           "PortsDiffer",
-          "Service %s has %s and spec.ports %s: ports are matched by name and protocol, so make these equal"
+          "Service %s has %s, but spec.ports has %s: use the same port names and protocols in both"
               .formatted(name, String.join(", ", servicePorts), String.join(", ", specPorts)));
     }
   }

@@ -21,7 +21,7 @@ public record KeyRotation(
     @JsonPropertyDescription("When all members last switched to a new key.")
         @Nullable Instant lastRotated,
     @JsonPropertyDescription(
-            "The value of annotation kserf.io/rotate-keys whose rotation was completed last."
+            "The value of the annotation kserf.io/rotate-keys that requested the last completed rotation."
                 + " Omitted while keys change, and after a rollback.")
         @Nullable String completedRequest,
     @JsonPropertyDescription(

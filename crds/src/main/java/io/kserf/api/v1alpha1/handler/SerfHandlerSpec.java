@@ -58,7 +58,7 @@ public record SerfHandlerSpec(
                   "http.port takes a number from 1 to 65535, or the name of a container port: write a number without quotes")
           IntOrString port,
       @JsonPropertyDescription(
-              "The path of the request, with an optional query. Default: a single slash.")
+              "The path of the request, with an optional query string. Default: /.")
           @Default("/")
           @Size(max = 256)
           @ValidationRule(

@@ -42,17 +42,17 @@ public record HealingEvidence(
         @Default("Ignore")
         Ready nodeReady,
     @JsonPropertyDescription(
-            "A TCP port of the node. Other agents must get no answer from it, not even a"
+            "A TCP port of the node, by default the kubelet's. Other agents must get no answer from it, not even a"
                 + " refused connection. If it is 0, or has never answered before, the node's Lease"
-                + " must be overdue instead. Default: 10250, the kubelet's.")
+                + " must be overdue instead. Default: 10250.")
         @Default("10250")
         @Min(0)
         @Max(65535)
         Integer probePort,
     @JsonPropertyDescription(
-            "Tags of the member with additional IP addresses of its node, such as of a storage"
-                + " network. The node is down only if probePort is silent there as well, and has"
-                + " answered there before: no Lease can replace that.")
+            "Member tags whose values are additional IP addresses of the node, such as on a"
+                + " storage network. The node is down only if probePort has answered at these addresses"
+                + " before, and is now silent at all of them. An overdue Lease is not enough.")
         @Size(max = 4)
         List<@Size(min = 1, max = 317) String> addressTags,
     @JsonPropertyDescription(

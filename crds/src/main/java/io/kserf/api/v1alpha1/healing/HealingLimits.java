@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public record HealingLimits(
     @JsonPropertyDescription(
             "How many of the selected nodes may be unhealthy at once: a number, or a"
-                + " percentage of them, rounded up. A node is unhealthy if it is unreachable or may be down"
-                + " (unless only the agent crashed) or if it is being healed. Above the limit"
+                + " percentage of them, rounded up. A node is unhealthy if it is unreachable, may be down,"
+                + " or is being healed. A node on which only the agent has crashed does not count. Above the limit"
                 + " there is a storm: no healing starts or continues. Default: 20%.")
         @Default("20%")
         @ValidationRule(

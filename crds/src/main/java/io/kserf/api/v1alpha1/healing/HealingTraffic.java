@@ -18,7 +18,7 @@ public record HealingTraffic(
         @Default("{}")
         MarkPodsNotReady markPodsNotReady,
     @JsonPropertyDescription(
-            "Makes every living node avoid the pods of an unreachable node, and reset its TCP connections to them once the node is down. The limits do not apply.")
+            "Makes all other nodes route new connections away from the pods of an unreachable node, and reset open TCP connections to those pods once the node is down. The limits do not apply.")
         @Default("{}")
         ResetConnections resetConnections) {
   public static final HealingTraffic DEFAULT =

@@ -104,8 +104,8 @@ public record SerfHealingPolicySpec(
         @Size(max = 8)
         List<HealingStep> steps,
     @JsonPropertyDescription(
-            "Observe: only record what would be done, which needs no permissions to change nodes or pods; steps that were done"
-                + " before are still undone. Enforce: execute the steps. Default: Observe.")
+            "Observe: the operator only records what it would do, and needs no permissions to change nodes or pods. It still"
+                + " undoes steps that ran in mode Enforce. Enforce: the operator runs the steps. Default: Observe.")
         @Default("Observe")
         Mode mode) {
 

@@ -30,11 +30,12 @@ public record SerfHealingSpec(
     @JsonPropertyDescription("The IP address of the node.") @Required @Size(max = 64)
         String address,
     @JsonPropertyDescription("Whether the node is part of the control plane.") boolean controlPlane,
-    @JsonPropertyDescription("Since when the node had shown no sign of life.")
+    @JsonPropertyDescription("The time since which the node has shown no sign of life.")
         @Required
         @Size(max = 64)
         Instant failureTime,
-    @JsonPropertyDescription("When the operator decided to heal the node, by the same clock.")
+    @JsonPropertyDescription(
+            "When the operator decided to heal the node, by the same clock as failureTime.")
         @Required
         @Size(max = 64)
         Instant startTime,

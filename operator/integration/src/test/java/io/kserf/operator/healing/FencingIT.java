@@ -97,7 +97,7 @@ class FencingIT {
                   .steps()
                   .getFirst()
                   .detail())
-          .contains("proves nothing");
+          .contains("cannot be trusted");
     }
   }
 
@@ -126,7 +126,7 @@ class FencingIT {
     failPod(job, "fence_apc_snmp: the outlet does not answer");
     healing.awaitStepDetail("heal", "kserf.io/off=this-boot");
     confirm("an-earlier-boot");
-    healing.awaitStepDetail("heal", "the annotation names another boot");
+    healing.awaitStepDetail("heal", "the annotation has the wrong boot ID");
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
     assertThat(healing.eventNotes("FenceMethodFailed"))
         .anyMatch(

@@ -254,7 +254,7 @@ class SerfServiceIT {
 
     var status = fixture.awaitService("web", now -> reason(now).equals("PortsDiffer"));
     assertThat(status.condition("Ready").orElseThrow().message())
-        .contains("has a port without a name (TCP) and spec.ports port http (TCP)");
+        .contains("has a port without a name (TCP), but spec.ports has port http (TCP)");
   }
 
   @Test

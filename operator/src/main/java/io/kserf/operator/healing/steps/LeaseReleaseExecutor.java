@@ -59,7 +59,7 @@ final class LeaseReleaseExecutor implements StepExecutor {
     return new StepOutcome.Completed(
         StepState.DONE,
         released.isEmpty()
-            ? "no Lease is held by the node and has gone without renewal since the node failed"
+            ? "no Lease was released: the node holds none, or they were renewed after the node failed"
             : "released " + String.join(", ", released));
   }
 

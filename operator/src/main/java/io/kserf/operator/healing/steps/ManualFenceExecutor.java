@@ -31,7 +31,7 @@ final class ManualFenceExecutor implements StepExecutor {
     return new StepOutcome.Postponed(
         "%sturn the machine off, and then annotate this SerfHealing with %s=%s"
             .formatted(
-                confirmed == null ? "" : "the annotation names another boot: ",
+                confirmed == null ? "" : "the annotation has the wrong boot ID: ",
                 SerfHealing.OFF_ANNOTATION,
                 bootId));
   }
