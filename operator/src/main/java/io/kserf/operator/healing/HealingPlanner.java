@@ -284,7 +284,11 @@ final class HealingPlanner {
       return Optional.of(
           skip(index, StepState.FAILED, "skipped, because no fence has turned the machine off"));
     }
-    if (step.powerOn() == null && done.stream().noneMatch(i -> isProof(progress.get(i), node))) {
+    // While the healing was blocked, a user may have turned on a machine that is still cut off.
+    boolean isProven =
+        statusOf(healing).blockedBy() == null
+            && done.stream().anyMatch(i -> isProof(progress.get(i), node));
+    if (step.powerOn() == null && !isProven) {
       var why = "the fence is repeated, because the machine may have been turned on since";
       return Optional.of(skip(done.getFirst(), StepState.PENDING, why));
     }
@@ -302,8 +306,8 @@ final class HealingPlanner {
   }
 
   /**
-   * A fence or an eviction can safely be repeated. It starts again if its timeout passed while a
-   * limit or missing evidence was blocking it.
+   * The irreversible steps can safely be repeated. Such a step starts again if its timeout passed
+   * while a limit, missing evidence or a repeated fence was holding it.
    */
   private boolean hasTimedOutWhileHeld(int index) {
     var step = steps.get(index);
@@ -314,8 +318,9 @@ final class HealingPlanner {
         statusOf(healing)
             .condition(Conditions.READY)
             .filter(ready -> ready.reason().equals(RUNNING))
+            .filter(_ -> step.title().equals(statusOf(healing).currentStep()))
             .isEmpty();
-    return wasHeld && !now.isBefore(deadline) && (step.fence() != null || step.evict() != null);
+    return wasHeld && !now.isBefore(deadline) && step.isIrreversible();
   }
 
   private Decision recover(Instant upSince, String stableFor) {

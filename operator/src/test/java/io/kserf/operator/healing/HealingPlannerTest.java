@@ -15,6 +15,7 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.steps.StepOutcome;
+import io.kserf.operator.healing.steps.StepRequest;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -254,6 +255,46 @@ class HealingPlannerTest {
     now = START.plusSeconds(20);
 
     assertThat(run(downSince(now))).containsExactly("EXECUTE fence", "EXECUTE outOfService");
+  }
+
+  /**
+   * A user may have turned the machine on meanwhile, which shows no sign of life if it is cut off.
+   */
+  @Test
+  void aFenceIsRepeatedAfterAPauseOrALimitHasHeldTheRelease() {
+    for (var rule : List.of(BlockedBy.PAUSED, BlockedBy.STORM)) {
+      now = START;
+      use(FENCE);
+      outcomes.addAll(List.of(StepOutcome.completed(StepState.DONE), StepRequest.OUTDATED));
+      run(downSince(START));
+      var blocker = Optional.of(new HealingBudget.Blocker(rule, ""));
+      run(
+          new Diagnosed(
+              policy.getSpec(), Healings.lost("n1", Diagnosis.NODE_DOWN, START), blocker, now));
+      now = START.plusSeconds(3600);
+
+      assertThat(run(downSince(START))).containsExactly("EXECUTE fence", "EXECUTE outOfService");
+    }
+  }
+
+  @Test
+  void aReleaseThatWasInterruptedBeyondItsTimeoutStartsAgainSoThatTheMachineIsTurnedOn() {
+    use(
+        "steps: [{after: 0s, fence: {methods: [%s]}}, {outOfService: {}}, {powerOn: {}}]"
+            .formatted(HOOK));
+    var attempts =
+        List.of(
+            StepOutcome.completed(StepState.DONE),
+            new StepOutcome.Running("pods are being deleted"));
+    outcomes.addAll(attempts);
+    run(downSince(START));
+
+    // A new operator counts the absence from its own start.
+    now = START.plusSeconds(600);
+    outcomes.addAll(attempts);
+    run(downSince(now));
+
+    assertThat(run(downSince(now))).containsExactly("EXECUTE outOfService", "EXECUTE powerOn");
   }
 
   @Test
