@@ -126,7 +126,11 @@ final class FencePreflight implements AutoCloseable {
   Optional<Summary> check(SerfHealingPolicy policy, List<NodeHealth> nodes) {
     var healthy =
         nodes.stream().filter(node -> node.member() == NodeSnapshot.MemberState.ALIVE).toList();
-    var keys = keysOf(policy, healthy);
+    // A policy that only observes, or is paused, creates no Jobs.
+    boolean mayRunJobs =
+        policy.getSpec().mode() == SerfHealingPolicySpec.Mode.ENFORCE
+            && !NodeExemption.isPaused(policy);
+    var keys = keysOf(policy, healthy, mayRunJobs);
     checks.forEach((key, check) -> check.isCancelled |= !keys.contains(key));
     checks.keySet().retainAll(keys);
     var failures = new ArrayList<String>();
@@ -150,6 +154,10 @@ final class FencePreflight implements AutoCloseable {
           foundOff.add(name);
         }
       }
+    }
+    // A fence agent that is not checked now may be the method that found the machine off.
+    if (!mayRunJobs && !keys.equals(keysOf(policy, healthy, true))) {
+      passed.clear();
     }
     // The status is the memory, because the node may fail together with this operator.
     var remembered = Set.copyOf(PolicyStatusFactory.statusOf(policy).unfenceableNodes());
@@ -175,11 +183,8 @@ final class FencePreflight implements AutoCloseable {
         : Optional.of(new Summary(healthy.size(), pending, failures, unfenceable));
   }
 
-  /** A policy that only observes, or is paused, creates no Jobs. */
-  private static Set<Key> keysOf(SerfHealingPolicy policy, List<NodeHealth> nodes) {
-    boolean mayRunJobs =
-        policy.getSpec().mode() == SerfHealingPolicySpec.Mode.ENFORCE
-            && !NodeExemption.isPaused(policy);
+  private static Set<Key> keysOf(
+      SerfHealingPolicy policy, List<NodeHealth> nodes, boolean mayRunJobs) {
     var keys = new LinkedHashSet<Key>();
     var steps = policy.getSpec().steps();
     for (int step = 0; step < steps.size(); step++) {
