@@ -133,6 +133,19 @@ class UiPageIT {
   }
 
   @Test
+  void aClusterThatAllMembersHaveLeftIsNotShownAsHealthy() throws IOException {
+    var cluster = new SimulatedMembers(1);
+    cluster.put(1, "left");
+    cluster.publish();
+    onPage(
+        cluster,
+        () -> {
+          awaitVerdict(browser, "No active members are known");
+          assertThat(Browser.texts(browser, "#verdict[data-status=warning] h2")).hasSize(1);
+        });
+  }
+
+  @Test
   void theFilterComparesVersions() throws IOException {
     onPage(
         new SimulatedMembers(24),
@@ -173,6 +186,7 @@ class UiPageIT {
       browser.get("http://%s:%d/".formatted(HOST, address.getPort()));
       await().until(() -> Browser.texts(browser, ROW).size() == 3);
     }
+    awaitVerdict(browser, "All 3 members alive when the connection was lost");
     var refused = new CountDownLatch(1);
     HttpServer proxy = HttpServer.create(address, 0);
     proxy.createContext(

@@ -24,7 +24,7 @@ export function showSummary(state, byStatus, zones) {
     ...(kubernetes?.problems ?? []).map(({resource, since, reason}) =>
       ({text: `${resource} cannot be read`, detail: `Since ${timeText(Date.parse(since))}: ${reason}`})),
   ];
-  showVerdict(byStatus, incidents, problems);
+  showVerdict(byStatus, incidents, problems, state.outage);
   render($('#facts'), factsOf(kubernetes), ({text, status, detail}) => html('li', {'data-status': status, title: detail}, text));
   $('#incidents').hidden = [incidents, past, policies, problems].every((list) => list.length === 0);
   render($('#open'), incidents.slice(0, MAX_CARDS).map((incident, i) => ({...incident, open: i === 0})), card);
@@ -35,15 +35,16 @@ export function showSummary(state, byStatus, zones) {
   showOtherClusters(kubernetes);
 }
 
-function showVerdict(byStatus, incidents, problems) {
+function showVerdict(byStatus, incidents, problems, outage) {
   const [alive, failed, unreachable] = ['alive', 'failed', 'unreachable'].map((status) => byStatus.get(status).length);
   const total = alive + failed + unreachable;
-  const status = failed ? 'failed' : (incidents.length || problems.length ? 'warning' : 'alive');
+  const status = failed ? 'failed' : (incidents.length || problems.length || outage || total === 0 ? 'warning' : 'alive');
   const count = alive === total && total > 1 ? `All ${numberText(total)}` : `${numberText(alive)} of ${numberText(total)}`;
   const headline = $('#verdict [role=status]');
   headline.className = 'sign';
   $('#verdict').dataset.status = headline.dataset.status = status;
-  setText(headline, `${count} members alive`);
+  const when = outage ? ' when the connection was lost' : '';
+  setText(headline, total === 0 ? 'No active members are known' : `${count} members alive${when}`);
   const others = incidents.length - MAX_IN_VERDICT;
   const lines = incidents.length
     ? [...incidents.slice(0, MAX_IN_VERDICT), ...(others > 0 ? [`${others} more ${others > 1 ? 'incidents' : 'incident'}`] : [])]
