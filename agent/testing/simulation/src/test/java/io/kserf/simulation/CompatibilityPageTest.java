@@ -84,7 +84,7 @@ class CompatibilityPageTest {
             .transform(page -> page.substring(page.indexOf("## Together with real agents")))
             .lines()
             .filter(line -> line.startsWith("| "))
-            .filter(line -> !line.endsWith("| held by |") && !line.startsWith("| what"))
+            .filter(line -> !line.endsWith("| tested by |") && !line.startsWith("| what"))
             .filter(line -> !line.startsWith("| vectors"))
             .toList();
 
