@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Run with {@code kserf-bench fencing}. */
 @ExtendWith(OnCluster.class)
 final class FencingBenchmark {
-  private static final int POWER_CUTS = Integer.getInteger("fencing.cuts", 3);
+  private static final int POWER_CUTS = Integer.getInteger("fencing.cuts", 5);
   private static final int LINK_LOSSES = Integer.getInteger("fencing.links", 20);
 
   @Test

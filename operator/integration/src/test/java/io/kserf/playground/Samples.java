@@ -11,9 +11,11 @@ import java.util.List;
 final class Samples {
   private final Playground playground;
 
-  /** The guide has its own commands for these two files, which {@link EventGuide} runs. */
+  /**
+   * {@link EventGuide} applies the first two files. The third needs the real cluster's kube-proxy.
+   */
   private final List<String> applied =
-      new ArrayList<>(List.of("application.yaml", "serfhandler.yaml"));
+      new ArrayList<>(List.of("application.yaml", "serfhandler.yaml", "reset-connections.yaml"));
 
   Samples(Playground playground) {
     this.playground = playground;

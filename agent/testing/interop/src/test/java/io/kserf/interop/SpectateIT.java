@@ -247,6 +247,6 @@ class SpectateIT {
 
     assertThat(members(open, "-label=blue").out()).contains("open  ");
     assertFailure(members(strict), "or accept only members");
-    assertFailure(members(limited), "or accept members only");
+    assertFailure(members(limited), "or accept only members");
   }
 }

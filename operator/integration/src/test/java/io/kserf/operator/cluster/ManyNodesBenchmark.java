@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The operator as it is shipped, with the heap that its image has, and many nodes with fake agents:
  * its status counts all members, and it sends few requests to the API server while nothing changes.
- * The profile {@code operator-benchmark} runs it; each build runs {@link AtRestIT}, with fewer
+ * {@code kserf-bench operator} runs it; each build runs {@link AtRestIT}, with fewer
  * nodes.
  */
 class ManyNodesBenchmark {

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * How long the operator itself takes for a healing, at a real API server: from when the agents
  * report that a member has failed, whose Lease is already overdue, until the last of three steps is
- * done. No figure is asserted: run it on a quiet machine with the profile {@code
- * healing-benchmark}.
+ * done. No figure is asserted: run it on a quiet machine with {@code kserf-bench healing}.
  */
 class HealingBenchmark {
   private static final int HEALINGS = Integer.getInteger("healing.count", 20);
