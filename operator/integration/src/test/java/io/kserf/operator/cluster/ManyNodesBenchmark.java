@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The operator as it is shipped, with the heap that its image has, and many nodes with fake agents:
  * its status counts all members, and it sends few requests to the API server while nothing changes.
- * {@code kserf-bench operator} runs it; each build runs {@link AtRestIT}, with fewer
- * nodes.
+ * {@code kserf-bench operator} runs it; each build runs {@link AtRestIT}, with fewer nodes.
  */
 class ManyNodesBenchmark {
   private static final int NODES = 1_000;

@@ -45,7 +45,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Measures the packaged operator in a cluster with a SerfHealingPolicy: how soon it can heal after
  * a cold start and after the leader's machine has died, how soon a member's change is in the API
  * server, and its CPU time and memory. With {@code membership.baseline}, another build is measured
- * in the same cluster. No result is asserted: run it on a quiet machine with {@code kserf-bench operator}, see docs/reference/performance.md.
+ * in the same cluster. No result is asserted: run it on a quiet machine with {@code kserf-bench
+ * operator}, see docs/reference/performance.md.
  */
 @Isolated("ManyNodesBenchmark uses the same addresses, and would change the times")
 public class MembershipBenchmark {

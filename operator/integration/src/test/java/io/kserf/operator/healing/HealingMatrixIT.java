@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,12 @@ class HealingMatrixIT {
         longest.toMillis() / 1000.0);
 
     assertThat(results.stream().flatMap(result -> result.violations().stream())).isEmpty();
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void briefOutagesOfAMachineWhoseAgentHasCrashedAreNotFlapping() {
+    assertThat(simulate(Fault.SHORT_OUTAGES, 193).violations()).isEmpty();
   }
 
   static HealingOracle.Result simulate(Fault fault, long seed) {

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * How long it takes from a power loss until the node is cordoned, with the real engine in virtual
- * time, so that the load of the test machine does not matter. Run it with {@code kserf-bench healing}, which also measures the operator's own part.
+ * time, so that the load of the test machine does not matter. Run it with {@code kserf-bench
+ * healing}, which also measures the operator's own part.
  */
 class HealingSpeedBenchmark {
   private static final int RUNS = Integer.getInteger("healing.runs", 200);

@@ -224,8 +224,10 @@ public final class NodeHealthEvaluator {
       return Optional.of(
           "no probe has shown that its port is silent, and its Lease is not overdue yet");
     }
-    // A slow link also delays renewals, so the probes must run for their full time first.
+    // A slow or unreliable link also delays renewals, so the probes must run for their full time
+    // first. After a false alarm, the member may have failed long before the port fell silent.
     return now.isBefore(node.memberSince().plus(silence))
+            || (node.hadFalseAlarm() && isPortSilentFor(node, Duration.ZERO))
         ? Optional.of("no probe has shown yet that its port is silent")
         : Optional.empty();
   }

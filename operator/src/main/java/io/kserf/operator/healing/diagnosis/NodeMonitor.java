@@ -439,7 +439,14 @@ public final class NodeMonitor {
                 .orElse("")
             : node.address;
     history.isFailureCounted &= !isUp;
-    if (history.member == MemberState.FAILED && finding.isSilent() && !history.isFailureCounted) {
+    // A brief outage of a machine whose agent has crashed is not a failure of the node.
+    boolean hasFailed =
+        history.member == MemberState.FAILED
+            && finding.isSilent()
+            && (diagnosis == Diagnosis.NODE_DOWN
+                || evaluator.isPortSilentFor(
+                    snapshot.orElseThrow(), NodeHealthEvaluator.MIN_SILENCE));
+    if (hasFailed && !history.isFailureCounted) {
       history.isFailureCounted = true;
       history.previousFailure = history.lastFailure;
       history.lastFailure = now;

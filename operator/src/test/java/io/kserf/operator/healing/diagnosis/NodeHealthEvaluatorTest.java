@@ -73,6 +73,14 @@ class NodeHealthEvaluatorTest {
   }
 
   @Test
+  void afterAFalseAlarmAnOverdueLeaseDoesNotReplaceProbesThatWork() {
+    var node = dead().hadFalseAlarm(true).memberSince(NOW.minusSeconds(13)).lease(renewed(15));
+
+    assertThat(diagnosis(node.port(probed(0, 3)))).isEqualTo(Diagnosis.UNCONFIRMED);
+    assertThat(diagnosis(node.port(Optional.empty()))).isEqualTo(Diagnosis.NODE_DOWN);
+  }
+
+  @Test
   void anAgentThatFallsSilentWithOthersCountsAsUnreachableButKeepsItsTraffic() {
     assertThat(finding("{}", dead().member(MemberState.ALIVE).fellSilentWithOthers(true)))
         .returns(Diagnosis.UNREACHABLE, Finding::diagnosis)
