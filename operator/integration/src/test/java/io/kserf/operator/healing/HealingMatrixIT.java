@@ -100,6 +100,12 @@ class HealingMatrixIT {
     assertThat(simulate(Fault.SHORT_OUTAGES, 193).violations()).isEmpty();
   }
 
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void kubeletsGetTimeToRenewAfterAPartitionThatCutOffTheOperator() {
+    assertThat(simulate(Fault.PARTITION, 811).violations()).isEmpty();
+  }
+
   static HealingOracle.Result simulate(Fault fault, long seed) {
     var cluster = new SimulatedCluster(seed, fault.clusterSize(), Profile.LAN, LEASE_DURATION);
     var policy = POLICIES.get((int) (seed % POLICIES.size()));

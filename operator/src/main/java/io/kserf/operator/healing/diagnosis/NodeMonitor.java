@@ -199,6 +199,8 @@ public final class NodeMonitor {
             .filter(_ -> !AgentSample.reachesMajority(reports));
     if (insufficientData.isPresent()) {
       portProbes.clear(); // The agents that probed may be the ones that are cut off.
+      // The partition may also separate kubelets from the API server, so they get time to renew.
+      kubeletsReachableSince = now;
     }
     if (now.isAfter(lastObservedAt.plus(MAX_GAP))) {
       historyByUid.values().forEach(history -> history.awaySince = Optional.empty());
