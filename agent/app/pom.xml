@@ -98,6 +98,7 @@
           </environmentVariables>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+            <kserf.version>${project.version}</kserf.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>

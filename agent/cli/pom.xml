@@ -120,6 +120,8 @@
             <configuration>
               <archive>
                 <manifest>
+                  <!-- `kserf version` prints the manifest's Implementation-Version. -->
+                  <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
                   <addClasspath>true</addClasspath>
                   <classpathLayoutType>custom</classpathLayoutType>
                   <customClasspathLayout>$${artifact.groupId}.$${artifact.artifactId}-$${artifact.baseVersion}.jar</customClasspathLayout>
