@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Runs an agent briefly while the JVM builds an AOT cache for {@code agent/bin/kserf-aot}. All
@@ -33,9 +34,19 @@ final class AotTrainingRun {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
   private static final int FAILED = 1;
 
-  private final String gossip = HOST + freePort();
-  private final int rpcPort = freePort();
-  private final int httpPort = freePort();
+  /**
+   * The ports are chosen before the agent opens them, so they come from below the range that the
+   * kernel assigns to other sockets. Concurrent training runs are kept apart by their process IDs.
+   */
+  private static final int FIRST_PORT = 12_000;
+
+  private static final int PORT_BLOCKS = 2_000;
+  private static final int PORTS_PER_BLOCK = 3;
+
+  private final int firstPort = freePortBlock();
+  private final String gossip = HOST + firstPort;
+  private final int rpcPort = firstPort + 1;
+  private final int httpPort = firstPort + 2;
 
   private AotTrainingRun() throws IOException {}
 
@@ -54,9 +65,22 @@ final class AotTrainingRun {
     }
   }
 
-  private static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+  private static int freePortBlock() throws IOException {
+    long pid = ProcessHandle.current().pid();
+    for (int i = 0; i < PORT_BLOCKS; i++) {
+      int first = FIRST_PORT + Math.floorMod(pid + i, PORT_BLOCKS) * PORTS_PER_BLOCK;
+      if (IntStream.range(first, first + PORTS_PER_BLOCK).allMatch(AotTrainingRun::isFree)) {
+        return first;
+      }
+    }
+    throw new IOException("found no free ports on the loopback address");
+  }
+
+  private static boolean isFree(int port) {
+    try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return true;
+    } catch (IOException _) {
+      return false;
     }
   }
 
