@@ -55,7 +55,6 @@ class MemberlistIT {
 
   /** Waits until this member lists these members, given as {@code NAME STATUS}. */
   private void awaitList(int seed, String... expected) {
-
     await("the members that %s lists".formatted(ip(seed)))
         .atMost(SOON)
         .untilAsserted(
@@ -94,8 +93,12 @@ class MemberlistIT {
     ghost.signal("KILL");
     moved.signal("KILL");
     moved.awaitEnd();
-    member("successor", 4, 6, "overloaded");
+    // Until both know of the failure, they may ask that address for an indirect probe. The
+    // successor's answer would carry the other cluster's members, and the clusters would merge.
     awaitList(1, "a alive", "b alive", "ghost failed", "late alive", "moved failed");
+    awaitList(2, "a alive", "b alive", "ghost failed", "late alive", "moved failed");
+    member("successor", 4, 6, "overloaded");
+    awaitList(6, "other alive", "successor alive");
 
     CommandRun.Result comparison = spectate(1, "-as=memberlist", "-compare");
     assertThat(comparison.out().replaceFirst(", . failed", ""))
