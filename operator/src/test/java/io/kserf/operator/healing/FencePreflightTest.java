@@ -2,6 +2,7 @@ package io.kserf.operator.healing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -15,6 +16,7 @@ import io.kserf.operator.leadership.Leadership;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
@@ -34,7 +36,7 @@ class FencePreflightTest {
       delimiter = '|',
       value = {"{manual: {}} | false", "{agent: {name: fence_a, secretRef: {name: a}}} | true"})
   void aNodeStaysUnfenceableUntilEveryMethodHasPassed(String secondMethod, boolean stays)
-      throws IOException, InterruptedException {
+      throws IOException {
     var policy =
         Healings.policy(
             "mode: Observe\nsteps: [{after: 0s, fence: {methods: [{redfish: {secretRef: {name: bmc}}}, %s]}}]"
@@ -56,9 +58,9 @@ class FencePreflightTest {
                   Leadership.SOLE,
                   Clock.systemUTC(),
                   () -> {})) {
-        while (preflight.check(policy, nodes).orElseThrow().pending() > 0) {
-          Thread.sleep(20);
-        }
+        await()
+            .atMost(Duration.ofSeconds(30))
+            .until(() -> preflight.check(policy, nodes).orElseThrow().pending() == 0);
 
         var summary = preflight.check(policy, nodes).orElseThrow();
         assertThat(summary.failures()).isEmpty();
