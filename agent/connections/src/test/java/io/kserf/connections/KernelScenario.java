@@ -51,7 +51,6 @@ final class KernelScenario {
    * place, and waits to be killed.
    */
   public static void main(String[] args) throws Exception {
-
     try (var netfilter = Rehearsal.open("kserf_test")) {
       if (!args[1].equals("rehearse")) {
         new KernelScenario(args[0], args[1].equals("ipv6")).run(netfilter);
@@ -112,6 +111,15 @@ final class KernelScenario {
     var balanced = connectLater(balancedService);
     var direct = connectLater(deadPod);
     await().until(() -> netfilter.connections(Connection::isConnecting).size() == 2);
+    // The direct client stands for one that has backed off for a long time. If it repeated its SYN,
+    // the reject rule would end the attempt without the provocation that is tested here.
+    run(
+        nft,
+        """
+        table inet cut { chain out { type filter hook output priority raw;
+          %s daddr %s tcp flags == syn drop; }; }
+        """
+            .formatted(family, deadPod));
 
     netfilter.setRules(List.of(node), List.of());
     netfilter

@@ -55,9 +55,7 @@ class NetfilterTest {
         Stream.concat(
             Stream.of("nsenter", "--target", Long.toString(namespace.pid()), "--net"),
             IS_ROOT ? Stream.<String>of() : Stream.of("--user", "--preserve-credentials"));
-    return new ProcessBuilder(Stream.concat(enter, command.stream()).toList())
-        .redirectError(ProcessBuilder.Redirect.INHERIT)
-        .start();
+    return new ProcessBuilder(Stream.concat(enter, command.stream()).toList()).start();
   }
 
   private Process startScenario(String name, String... prefix) throws IOException {
@@ -76,6 +74,12 @@ class NetfilterTest {
     return start(Stream.concat(Stream.of(prefix), command).toList());
   }
 
+  /** Returns the line that a scenario prints, or its errors if it ends without one. */
+  private static String resultOf(Process scenario) throws IOException {
+    var line = scenario.inputReader().readLine();
+    return line != null ? line : scenario.errorReader().readAllAsString();
+  }
+
   private List<String> tables() throws IOException {
     return start(List.of(nft, "list", "tables")).inputReader().lines().toList();
   }
@@ -89,7 +93,7 @@ class NetfilterTest {
     }
     var scenario = startScenario(family);
     try {
-      assertThat(scenario.inputReader().readLine()).isEqualTo("passed");
+      assertThat(resultOf(scenario)).isEqualTo("passed");
       assertThat(tables()).contains("table inet kserf_test");
     } finally {
       scenario.destroyForcibly().waitFor();
@@ -101,11 +105,9 @@ class NetfilterTest {
   @ValueSource(strings = {"net_admin", "net_raw"})
   void theRehearsalNamesMissingCapabilities(String capability)
       throws IOException, InterruptedException {
-
     var scenario = startScenario("rehearse", "setpriv", "--bounding-set", "-" + capability);
 
-    assertThat(scenario.inputReader().readLine())
-        .contains("needs the capabilities NET_ADMIN and NET_RAW");
+    assertThat(resultOf(scenario)).contains("needs the capabilities NET_ADMIN and NET_RAW");
   }
 
   @Test
@@ -113,7 +115,6 @@ class NetfilterTest {
     start(List.of("ip", "link", "add", "cilium_host", "type", "veth", "peer", "name", "cilium_net"))
         .waitFor();
 
-    assertThat(startScenario("rehearse").inputReader().readLine())
-        .contains("--lb-sock-terminate-all-protos");
+    assertThat(resultOf(startScenario("rehearse"))).contains("--lb-sock-terminate-all-protos");
   }
 }
