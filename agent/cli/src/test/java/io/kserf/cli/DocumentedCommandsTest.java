@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -83,6 +84,19 @@ class DocumentedCommandsTest {
       }
     }
     check(simple);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "fail-over-a-database.md, failover.yaml",
+    "reset-connections.md, reset-connections.yaml"
+  })
+  void guidesStartWithTheSampleThatTheClusterTestsApply(String guide, String sample) {
+    var page = Repository.read(Repository.path("docs/guides/" + guide));
+    var excerpt = page.split("```(yaml)?\\n", 3)[1];
+    var file = Repository.read(Repository.path("deploy/samples/" + sample));
+
+    assertThat(file.replaceAll("(?m)^ *#.*\\n| +# .*", "")).contains(excerpt);
   }
 
   private static void check(List<String> words) throws IOException {
