@@ -100,6 +100,13 @@ spec:
                 format: "date-time"
                 maxLength: 64
                 type: "string"
+              lastHeartbeatTime:
+                description: "When the node's kubelet last renewed its Lease, by the\
+                  \ same clock as failureTime. Not set if the operator has seen no\
+                  \ renewal."
+                format: "date-time"
+                maxLength: 64
+                type: "string"
               mode:
                 description: "The mode of the policy. In mode Observe, the steps are\
                   \ only recorded."

@@ -253,6 +253,7 @@ final class PolicyController {
         SerfHealingSpecBuilder.builder(healing.getSpec())
             .address(node.address())
             .controlPlane(node.isControlPlane())
+            .lastHeartbeatTime(node.lastHeartbeat().orElse(null))
             .failureTime(awaySince)
             .evidence(node.finding().evidence())
             .build());
@@ -276,6 +277,7 @@ final class PolicyController {
             node,
             "",
             false,
+            null,
             now,
             now,
             "",

@@ -61,6 +61,7 @@ public final class Healings {
         "10.0.0.1",
         isUnreachable ? MemberState.UNREACHABLE : MemberState.FAILED,
         finding,
+        Optional.empty(),
         Optional.of(awaySince).filter(_ -> isDown),
         Optional.empty(),
         false);
@@ -73,6 +74,7 @@ public final class Healings {
         "10.0.0.1",
         MemberState.ALIVE,
         NodeHealthEvaluator.Finding.of(Diagnosis.HEALTHY, ""),
+        Optional.empty(),
         Optional.empty(),
         Optional.of(upSince),
         false);

@@ -30,7 +30,8 @@ final class AgentLog {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy/MM/dd HH:mm:ss");
 
   private static final Pattern MEMBER_EVENT =
-      Pattern.compile("serf: EventMember(Join|Leave|Failed|Update|Reap)(?: \\(forced\\))?: (.+)");
+      Pattern.compile(
+          "serf: EventMember(Join|Leave|Unreachable|Reachable|Failed|Update|Reap)(?: \\(forced\\))?: (.+)");
 
   /** Names may contain spaces. The member's address follows the name, except in these events. */
   private static final Set<String> WITHOUT_ADDRESS = Set.of("update", "reap");

@@ -31,6 +31,7 @@ class AgentLogTest {
     List<String> none = List.of();
     List<String> log =
         List.of(
+            AGENTS_TIME.format(before) + "[INFO] serf: EventMemberUnreachable: web1 10.0.0.1",
             AGENTS_TIME.format(before) + "[INFO] serf: EventMemberFailed: web1 10.0.0.1",
             AGENTS_TIME.format(before) + "[INFO] serf: EventMemberLeave (forced): web2 10.0.0.2",
             AGENTS_TIME.format(before) + "[INFO] serf: EventMemberJoin: name with blanks 10.0.0.3",
@@ -50,6 +51,7 @@ class AgentLogTest {
       String time = before.toString();
       assertThat(eventsOf(agent))
           .containsExactly(
+              Map.of("time", time, "event", "member-unreachable", "members", List.of("web1")),
               Map.of("time", time, "event", "member-failed", "members", List.of("web1")),
               Map.of("time", time, "event", "member-leave", "members", List.of("web2")),
               Map.of("time", time, "event", "member-join", "members", List.of("name with blanks")),

@@ -49,6 +49,7 @@ class UiKubernetesIT {
                               "web15 in zone a down for 12 min — not healed: only the agent has failed"));
           assertThat(Browser.texts(browser, "#open > :first-child li p > span"))
               .startsWith(
+                  "Last heartbeat of its kubelet",
                   "Unreachable",
                   "Declared failed",
                   "Confirmed down",
@@ -59,7 +60,7 @@ class UiKubernetesIT {
               .asString()
               .matches("Power on, due in [89] min");
           assertThat(Browser.texts(browser, "#open > :first-child li > small"))
-              .startsWith("+3 s")
+              .startsWith("+6 s", "+3 s")
               .endsWith("+29 s");
           assertThat(Browser.texts(browser, "#open small"))
               .contains(

@@ -11,6 +11,7 @@ import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The node, the evidence and a copy of the policy's steps, as they were when the healing started.
@@ -30,6 +31,10 @@ public record SerfHealingSpec(
     @JsonPropertyDescription("The IP address of the node.") @Required @Size(max = 64)
         String address,
     @JsonPropertyDescription("Whether the node is part of the control plane.") boolean controlPlane,
+    @JsonPropertyDescription(
+            "When the node's kubelet last renewed its Lease, by the same clock as failureTime. Not set if the operator has seen no renewal.")
+        @Size(max = 64)
+        @Nullable Instant lastHeartbeatTime,
     @JsonPropertyDescription("The time since which the node has shown no sign of life.")
         @Required
         @Size(max = 64)

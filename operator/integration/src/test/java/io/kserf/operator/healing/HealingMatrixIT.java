@@ -106,6 +106,31 @@ class HealingMatrixIT {
     assertThat(simulate(Fault.PARTITION, 811).violations()).isEmpty();
   }
 
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aMachineThatFailsAgainBeforeItsMemberIsBackIsFlapping() {
+    assertThat(simulate(Fault.FLAPPING, 745).violations()).isEmpty();
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aHealingRecordsTheLastHeartbeatBeforeTheFailure() {
+    var cluster = new SimulatedCluster(1, 10, Profile.LAN, LEASE_DURATION);
+    var policy = POLICIES.getFirst();
+    var failure = cluster.now().plus(WARM_UP);
+    cluster.in(WARM_UP, () -> cluster.machines.get("n5").destroy());
+    var healings = cluster.controlPlane.healings;
+
+    SimulatedOperator.run(
+        cluster,
+        policy,
+        new HealingOracle(cluster, policy, "heartbeat"),
+        () -> !healings.isEmpty());
+
+    assertThat(healings.firstEntry().getValue().getSpec().lastHeartbeatTime())
+        .isBetween(failure.minus(LEASE_DURATION.dividedBy(4)), failure);
+  }
+
   static HealingOracle.Result simulate(Fault fault, long seed) {
     var cluster = new SimulatedCluster(seed, fault.clusterSize(), Profile.LAN, LEASE_DURATION);
     var policy = POLICIES.get((int) (seed % POLICIES.size()));

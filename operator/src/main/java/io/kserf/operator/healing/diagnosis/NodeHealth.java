@@ -13,6 +13,8 @@ import java.util.Optional;
  *
  * @param node the Node from the operator's watch
  * @param address the address of the node's member, or of the Node if it has no member
+ * @param lastHeartbeat when the kubelet was last seen to renew its Lease; empty if it was not, or
+ *     if the node is healthy
  * @param awaySince since when the node has shown no sign of life; empty if it shows one
  * @param upSince since when the member has been alive, or the kubelet if there is no member; empty
  *     if neither is alive
@@ -24,6 +26,7 @@ public record NodeHealth(
     String address,
     NodeSnapshot.MemberState member,
     NodeHealthEvaluator.Finding finding,
+    Optional<Instant> lastHeartbeat,
     Optional<Instant> awaySince,
     Optional<Instant> upSince,
     boolean isFlapping) {

@@ -440,7 +440,8 @@ public final class NodeMonitor {
                 .findFirst()
                 .orElse("")
             : node.address;
-    history.isFailureCounted &= !isUp;
+    // A machine that answers has ended its failure, although its member may not be back yet.
+    history.isFailureCounted &= !isUp && diagnosis != Diagnosis.AGENT_DOWN;
     // A brief outage of a machine whose agent has crashed is not a failure of the node.
     boolean hasFailed =
         history.member == MemberState.FAILED
@@ -461,6 +462,10 @@ public final class NodeMonitor {
         address,
         history.member,
         finding,
+        snapshot
+            .flatMap(NodeSnapshot::lease)
+            .filter(NodeSnapshot.Lease::seenRenewed)
+            .map(NodeSnapshot.Lease::lastRenewal),
         history.awaySince,
         history.upSince,
         isFlapping);

@@ -172,7 +172,7 @@ function diagnosisEntries(pending) {
 }
 
 function healingEntries(healing, changes) {
-  const {failureTime, startTime, evidence} = healing.spec;
+  const {lastHeartbeatTime, failureTime, startTime, evidence} = healing.spec;
   const isShown = changes.some(({time}) => Math.abs(time - parseTime(failureTime)) < SAME_MOMENT);
   // These reasons have a message that says more than the steps do.
   const ready = conditionOf(healing, 'Ready');
@@ -181,6 +181,7 @@ function healingEntries(healing, changes) {
   const next = steps.find(({state}) => state === 'Pending');
   const waits = isWaiting && !(ready.reason === 'Waiting' && next?.due > Date.now());
   return [
+    ...(lastHeartbeatTime ? [{time: parseTime(lastHeartbeatTime), status: 'alive', text: 'last heartbeat of its kubelet'}] : []),
     ...(isShown ? [] : [{time: parseTime(failureTime), status: 'failed', text: 'no sign of life'}]),
     {time: parseTime(startTime), status: 'failed', text: 'confirmed down', detail: evidence},
     ...(waits ? [{status: 'warning', text: ready.message}] : []),
