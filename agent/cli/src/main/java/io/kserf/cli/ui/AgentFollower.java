@@ -3,12 +3,14 @@ package io.kserf.cli.ui;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kserf.cli.json.MemberJson;
+import io.kserf.daemon.agent.ConsulEvent;
 import io.kserf.rpc.protocol.RpcComparison;
 import io.kserf.rpc.protocol.RpcCoordinate;
 import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -208,11 +210,22 @@ public final class AgentFollower implements AutoCloseable {
                 e.event(), e.members().stream().map(RpcMember::name).toList());
           }
           case RpcEvent.User e ->
-              AgentLog.message("user", e.name(), new String(e.payload(), UTF_8));
-          case RpcEvent.Query e ->
-              AgentLog.message("query", e.name(), new String(e.payload(), UTF_8));
+              AgentLog.message(
+                  "user",
+                  e.name(),
+                  ConsulEvent.of(e.name(), e.payload())
+                      .map(ConsulEvent::payload)
+                      .orElseGet(() -> textOf(e.payload())));
+          case RpcEvent.Query e -> AgentLog.message("query", e.name(), textOf(e.payload()));
         };
     feed.update(before -> before.withEvent(AgentLog.withTime(json, Instant.now())));
+  }
+
+  private static String textOf(byte[] payload) {
+    String text = new String(payload, UTF_8);
+    return Arrays.equals(text.getBytes(UTF_8), payload)
+        ? text
+        : "(binary data, %d bytes)".formatted(payload.length);
   }
 
   /**

@@ -13,6 +13,7 @@ import io.kserf.cli.CliRunner;
 import io.kserf.cli.command.AgentFlags;
 import io.kserf.cli.members.SpectateFlags;
 import io.kserf.daemon.rpc.ServedAgent;
+import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -101,6 +103,19 @@ class ClusterPageTest {
       assertThat(event.at("/events/0/name").asText()).isEqualTo("deploy");
       assertThat(event.at("/events/0/payload").asText()).isEqualTo("v42");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"consul:event:deploy, v2", "deploy, '(binary data, 6 bytes)'"})
+  void binaryPayloadsAreDecodedOrDescribed(String name, String shown) {
+    byte[] consulPayload = HexFormat.of().parseHex("81a170a27632"); // {"p": "v2"}
+    try (var client = RpcClient.connect(agent.rpcAddress())) {
+      client.userEvent(name, consulPayload, false);
+    }
+
+    await()
+        .untilAsserted(
+            () -> assertThat(members().findValuesAsText("payload")).containsExactly(shown));
   }
 
   @Test
