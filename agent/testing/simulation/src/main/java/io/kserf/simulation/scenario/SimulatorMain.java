@@ -109,7 +109,7 @@ public final class SimulatorMain {
     text.append(
         """
         Usage: kserf-sim SCENARIO [flags]
-               kserf-sim figures       runs the simulations for docs/reference/performance.md (about 15 min)
+               kserf-sim figures       runs the simulations for docs/reference/performance.md (about 20 min)
 
         Runs a cluster in virtual time and prints the measurements.
 
