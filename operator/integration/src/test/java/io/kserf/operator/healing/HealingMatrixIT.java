@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.swim.SwimConfig.Profile;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -110,6 +113,56 @@ class HealingMatrixIT {
   @Execution(ExecutionMode.SAME_THREAD)
   void aMachineThatFailsAgainBeforeItsMemberIsBackIsFlapping() {
     assertThat(simulate(Fault.FLAPPING, 745).violations()).isEmpty();
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aMachineWhoseKubeletStartsLongAfterItsKernelIsNotFlapping() {
+    assertTrafficReturnsAfterOneOutage(
+        (cluster, machine) -> {
+          machine.turnOffFor(Duration.ofSeconds(70));
+          cluster.in(Duration.ofSeconds(20), machine.hosts.kernel()::start);
+          cluster.in(Duration.ofSeconds(69), machine.hosts.kernel()::losePower); // For turnOn.
+        });
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aGapInTheProbesOfADeadMachineIsNotFlapping() {
+    assertTrafficReturnsAfterOneOutage(
+        (cluster, machine) -> {
+          machine.killAgent();
+          cluster.in(Duration.ofSeconds(25), () -> machine.turnOffFor(Duration.ofSeconds(45)));
+          cluster.in(
+              Duration.ofSeconds(40),
+              () -> cluster.network.interrupt(cluster.operatorHost, Duration.ofMillis(2500)));
+        });
+  }
+
+  /** The machine must be back after 70 s. Its pods would wait for another 60 s if it flapped. */
+  private static void assertTrafficReturnsAfterOneOutage(
+      BiConsumer<SimulatedCluster, SimulatedMachine> outage) {
+    var cluster = new SimulatedCluster(1, 10, Profile.LAN, LEASE_DURATION);
+    var machine = cluster.machines.get("n5");
+    var policy = POLICIES.getFirst();
+    var back = cluster.now().plus(WARM_UP).plusSeconds(70);
+    var notReady = new ArrayList<Instant>();
+    cluster.in(WARM_UP, () -> outage.accept(cluster, machine));
+    cluster.every(
+        Duration.ofSeconds(1),
+        () -> {
+          if (!ControlPlane.isReady(cluster.controlPlane.of(machine).replica)) {
+            notReady.add(cluster.now());
+          }
+        });
+
+    SimulatedOperator.run(
+        cluster,
+        policy,
+        new HealingOracle(cluster, policy, "one outage"),
+        () -> cluster.now().isAfter(back.plusSeconds(30)));
+
+    assertThat(notReady.getLast()).isBetween(back.minusSeconds(2), back.plusSeconds(15));
   }
 
   @Test

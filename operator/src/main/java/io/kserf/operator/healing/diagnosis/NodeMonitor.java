@@ -120,6 +120,7 @@ public final class NodeMonitor {
     MemberState member = MemberState.ABSENT;
     Instant memberSince;
     Instant lastAnswer = Instant.MIN;
+    Instant lastProbeAnswer = Instant.MIN;
     Instant lastFalseAlarm = Instant.MIN;
     Instant lastFailure = Instant.MIN;
     Instant previousFailure = Instant.MIN;
@@ -440,20 +441,7 @@ public final class NodeMonitor {
                 .findFirst()
                 .orElse("")
             : node.address;
-    // A machine that answers has ended its failure, although its member may not be back yet.
-    history.isFailureCounted &= !isUp && diagnosis != Diagnosis.AGENT_DOWN;
-    // A brief outage of a machine whose agent has crashed is not a failure of the node.
-    boolean hasFailed =
-        history.member == MemberState.FAILED
-            && finding.isSilent()
-            && (diagnosis == Diagnosis.NODE_DOWN
-                || evaluator.isPortSilentFor(
-                    snapshot.orElseThrow(), NodeHealthEvaluator.MIN_SILENCE));
-    if (hasFailed && !history.isFailureCounted) {
-      history.isFailureCounted = true;
-      history.previousFailure = history.lastFailure;
-      history.lastFailure = now;
-    }
+    countFailure(history, snapshot, finding, evaluator, now);
     boolean isFlapping =
         history.previousFailure.plus(FLAPPING_WINDOW).isAfter(history.lastFailure)
             && history.lastFailure.plus(FLAPPING_WINDOW).isAfter(now);
@@ -469,5 +457,36 @@ public final class NodeMonitor {
         history.awaySince,
         history.upSince,
         isFlapping);
+  }
+
+  /**
+   * Counts each failure of the machine once. A failure ends when the node is up. A machine may also
+   * answer probes and fall silent again before its member is back, which is a new failure.
+   */
+  private static void countFailure(
+      History history,
+      Optional<NodeSnapshot> snapshot,
+      Finding finding,
+      NodeHealthEvaluator evaluator,
+      Instant now) {
+    history.isFailureCounted &= history.upSince.isEmpty();
+    if (history.member != MemberState.FAILED) {
+      return;
+    }
+    var node = snapshot.orElseThrow();
+    if (finding.diagnosis() == Diagnosis.AGENT_DOWN
+        && node.port().filter(port -> port.result().answered() > 0).isPresent()) {
+      history.lastProbeAnswer = now;
+    }
+    // A brief outage of a machine whose agent has crashed is not a failure of the node.
+    boolean isPortSilent = evaluator.isPortSilentFor(node, NodeHealthEvaluator.MIN_SILENCE);
+    boolean hasFailed =
+        finding.isSilent() && (finding.diagnosis() == Diagnosis.NODE_DOWN || isPortSilent);
+    boolean isSilentAgain = isPortSilent && history.lastProbeAnswer.isAfter(history.lastFailure);
+    if (hasFailed && (!history.isFailureCounted || isSilentAgain)) {
+      history.isFailureCounted = true;
+      history.previousFailure = history.lastFailure;
+      history.lastFailure = now;
+    }
   }
 }
