@@ -101,9 +101,10 @@ spec:
                 maxLength: 64
                 type: "string"
               lastHeartbeatTime:
-                description: "When the node's kubelet last renewed its Lease, by the\
-                  \ same clock as failureTime. Not set if the operator has seen no\
-                  \ renewal."
+                description: "When the operator last saw the node's kubelet renew\
+                  \ its Lease, by the same clock as failureTime. Not set if the operator\
+                  \ has seen no renewal since it started or last lost contact with\
+                  \ the cluster."
                 format: "date-time"
                 maxLength: 64
                 type: "string"

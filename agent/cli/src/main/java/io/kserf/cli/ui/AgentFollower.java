@@ -8,6 +8,7 @@ import io.kserf.rpc.protocol.RpcComparison;
 import io.kserf.rpc.protocol.RpcCoordinate;
 import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.swim.msgpack.GoString;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -214,7 +215,7 @@ public final class AgentFollower implements AutoCloseable {
                   "user",
                   e.name(),
                   ConsulEvent.of(e.name(), e.payload())
-                      .map(ConsulEvent::payload)
+                      .map(consul -> textOf(GoString.encode(consul.payload())))
                       .orElseGet(() -> textOf(e.payload())));
           case RpcEvent.Query e -> AgentLog.message("query", e.name(), textOf(e.payload()));
         };
@@ -223,9 +224,10 @@ public final class AgentFollower implements AutoCloseable {
 
   private static String textOf(byte[] payload) {
     String text = new String(payload, UTF_8);
-    return Arrays.equals(text.getBytes(UTF_8), payload)
-        ? text
-        : "(binary data, %d bytes)".formatted(payload.length);
+    boolean isText =
+        Arrays.equals(text.getBytes(UTF_8), payload)
+            && text.chars().noneMatch(c -> Character.isISOControl(c) && !Character.isWhitespace(c));
+    return isText ? text : "(binary data, %d bytes)".formatted(payload.length);
   }
 
   /**

@@ -106,11 +106,15 @@ class ClusterPageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"consul:event:deploy, v2", "deploy, '(binary data, 6 bytes)'"})
-  void binaryPayloadsAreDecodedOrDescribed(String name, String shown) {
-    byte[] consulPayload = HexFormat.of().parseHex("81a170a27632"); // {"p": "v2"}
+  @CsvSource({
+    "consul:event:deploy, 81a170a27632, v2", // {"p": "v2"}
+    "consul:event:deploy, 81a170a31f8b08, '(binary data, 3 bytes)'",
+    "deploy, 81a170a27632, '(binary data, 6 bytes)'",
+    "deploy, 08011002, '(binary data, 4 bytes)'"
+  })
+  void binaryPayloadsAreDecodedOrDescribed(String name, String payload, String shown) {
     try (var client = RpcClient.connect(agent.rpcAddress())) {
-      client.userEvent(name, consulPayload, false);
+      client.userEvent(name, HexFormat.of().parseHex(payload), false);
     }
 
     await()

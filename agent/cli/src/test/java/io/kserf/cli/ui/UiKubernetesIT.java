@@ -212,6 +212,25 @@ class UiKubernetesIT {
   }
 
   @Test
+  void aTimelineKeepsTheFailureWhenTheMemberIsBrieflyUnreachableLater() throws IOException {
+    var cluster = clusterOnKubernetes(SimulatedKubernetes.json());
+    cluster.tell(Duration.ofSeconds(4), "member-join", "web8");
+    cluster.tell(Duration.ofSeconds(3), "member-unreachable", "web8");
+    cluster.tell(Duration.ofSeconds(2), "member-reachable", "web8");
+    cluster.put(8, "alive");
+    cluster.publish();
+    onPage(
+        browser,
+        cluster,
+        () -> {
+          awaitVerdict(browser, "22 of 23 members alive");
+          assertThat(Browser.texts(browser, "#open > :first-child li p > span"))
+              .containsSubsequence(
+                  "Declared failed", "Confirmed down", "Alive again", "Unreachable", "Alive again");
+        });
+  }
+
+  @Test
   void membersWithoutAZoneTagAreGroupedByTheZonesOfTheirNodes() throws IOException {
     var cluster = new SimulatedMembers(0);
     cluster.put("web8", 8, "failed", "", 0, 0);

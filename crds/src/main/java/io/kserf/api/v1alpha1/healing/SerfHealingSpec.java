@@ -32,7 +32,7 @@ public record SerfHealingSpec(
         String address,
     @JsonPropertyDescription("Whether the node is part of the control plane.") boolean controlPlane,
     @JsonPropertyDescription(
-            "When the node's kubelet last renewed its Lease, by the same clock as failureTime. Not set if the operator has seen no renewal.")
+            "When the operator last saw the node's kubelet renew its Lease, by the same clock as failureTime. Not set if the operator has seen no renewal since it started or last lost contact with the cluster.")
         @Size(max = 64)
         @Nullable Instant lastHeartbeatTime,
     @JsonPropertyDescription("The time since which the node has shown no sign of life.")

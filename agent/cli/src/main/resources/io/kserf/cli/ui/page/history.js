@@ -45,12 +45,16 @@ export function statusSince({name, status}) {
   return seen?.status.toLowerCase() === status ? parseTime(seen.lastTransitionTime) : undefined;
 }
 
-/** The changes of the member's last outage before `until`, including the change that ended it. */
-export function lastOutage(name, until = Infinity) {
-  const all = changes.get(name)?.filter(({time}) => time <= until) ?? [];
-  const lastDown = all.findLastIndex(({status}) => status !== 'alive');
-  const start = all.findLastIndex(({status}, i) => i < lastDown && status === 'alive') + 1;
-  return lastDown < 0 ? [] : all.slice(start, lastDown + 2);
+/** The changes of the member's last outage, including the change that ended it. */
+export function lastOutage(name) {
+  const lastDown = changes.get(name)?.findLast(({status}) => status !== 'alive');
+  return lastDown ? changesSinceOutage(name, lastDown.time) : [];
+}
+
+/** The member's changes from the start of the outage that was in progress at `during`. */
+export function changesSinceOutage(name, during) {
+  const all = changes.get(name) ?? [];
+  return all.slice(all.findLastIndex(({status, time}) => status === 'alive' && time < during) + 1);
 }
 
 /** Returns a text such as "failed 4 times in 10 min", or an empty string if the member does not fail often. */

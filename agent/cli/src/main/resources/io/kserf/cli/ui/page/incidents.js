@@ -1,5 +1,5 @@
 import {namesText, numberText} from './dom.js';
-import {lastOutage, statusSince} from './history.js';
+import {changesSinceOutage, lastOutage, statusSince} from './history.js';
 import {arePoliciesKnown, conditionOf, healingsOf, isNode, policiesOf} from './kubernetes.js';
 import {stepEntries} from './steps.js';
 import {parseTime} from './time.js';
@@ -80,7 +80,7 @@ export function pastIncidents(kubernetes) {
     .map((healing) => {
       const {name} = healing.spec.node;
       const end = {time: parseTime(healing.status.completionTime), text: OUTCOMES[healing.status.outcome] ?? healing.status.outcome};
-      const changes = lastOutage(name, end.time).map(changeEntry);
+      const changes = changesSinceOutage(name, parseTime(healing.spec.failureTime)).filter(({time}) => time <= end.time).map(changeEntry);
       const entries = inOrder([...changes, ...healingEntries(healing, changes).filter(({time}) => time), end]);
       return {key: healing.metadata.name, title: name, status: 'none', state: end.text, end: end.time, entries};
     })
@@ -114,11 +114,11 @@ const changeEntry = ({status, time}) => ({time, status, text: CHANGES[status]});
 function nodeIncident({member, zone, healing, pending, markedIn, action}) {
   const {name, status} = member;
   const since = statusSince(member);
-  const outage = lastOutage(name);
+  const outage = healing ? changesSinceOutage(name, parseTime(healing.spec.failureTime)) : lastOutage(name);
   // The events may not reach back to the member's last change.
   const changes = (outage.at(-1)?.status === status ? outage : [{status, time: since}].filter(() => status in CHANGES && status !== 'alive'))
     .map(changeEntry)
-    .map((entry) => (entry.status === 'failed' ? {...entry, detail: FAILURE_CAUSES[member.failureCause]} : entry));
+    .map((entry) => (entry.status === 'failed' && entry.time === since ? {...entry, detail: FAILURE_CAUSES[member.failureCause]} : entry));
   const entries = inOrder([
     ...changes.filter(({time}) => time || !healing),
     ...(healing ? healingEntries(healing, changes) : diagnosisEntries(pending)),
