@@ -645,8 +645,7 @@ spec:
                       description: "The step in a few words."
                       type: "string"
                     startTime:
-                      description: "When the step, its current method, or undoing\
-                        \ it started."
+                      description: "When the step or its current method started."
                       format: "date-time"
                       type: "string"
                     state:
@@ -664,6 +663,10 @@ spec:
                       - "Reverted"
                       - "Reverting"
                       - "Running"
+                      type: "string"
+                    undoTime:
+                      description: "When the operator started to undo the step."
+                      format: "date-time"
                       type: "string"
                   type: "object"
                 maxItems: 8

@@ -260,7 +260,7 @@ final class HealingPlanner {
       progress.set(
           index,
           new StepStatus(
-              step.title(), StepState.RUNNING, null, now, step.fence() == null ? null : 0));
+              step.title(), StepState.RUNNING, null, now, null, step.fence() == null ? null : 0));
     }
     return act(Operation.EXECUTE, index);
   }
@@ -350,7 +350,9 @@ final class HealingPlanner {
     var step = progress.get(index);
     if (step.state() != StepState.REVERTING) {
       progress.set(
-          index, new StepStatus(step.name(), StepState.REVERTING, null, now, step.method()));
+          index,
+          new StepStatus(
+              step.name(), StepState.REVERTING, null, step.startTime(), now, step.method()));
     }
     return act(operation, index);
   }
@@ -362,7 +364,7 @@ final class HealingPlanner {
   Decision after(Action action, StepOutcome outcome) {
     int index = action.step();
     var step = progress.get(index);
-    var elapsed = Duration.between(Objects.requireNonNull(step.startTime()), now);
+    var elapsed = Duration.between(Objects.requireNonNull(step.operationStartTime()), now);
     var timeout = Durations.parse(steps.get(index).timeout());
     var detail = outcome.detail();
     var state =
@@ -384,13 +386,19 @@ final class HealingPlanner {
               StepState.RUNNING,
               "method %d failed: %s".formatted(method + 1, detail),
               now,
+              null,
               method + 1));
       return new Decision(act(action.operation(), index).status(), Optional.empty(), AT_ONCE);
     }
     progress.set(
         index,
         new StepStatus(
-            step.name(), state, detail.isEmpty() ? null : detail, step.startTime(), step.method()));
+            step.name(),
+            state,
+            detail.isEmpty() ? null : detail,
+            step.startTime(),
+            step.undoTime(),
+            step.method()));
     long pause = outcome.pauseAfter(elapsed).toMillis();
     var untilTimeout = timeout.minus(elapsed);
     return new Decision(
@@ -404,7 +412,8 @@ final class HealingPlanner {
 
   /** Withdraws the start of the first step, because another control plane node is being healed. */
   Decision yieldTo(Blocker blocker, Duration pause) {
-    progress.replaceAll(step -> new StepStatus(step.name(), StepState.PENDING, null, null, null));
+    progress.replaceAll(
+        step -> new StepStatus(step.name(), StepState.PENDING, null, null, null, null));
     return new Decision(blocked(blocker).status(), Optional.empty(), pause);
   }
 
@@ -424,7 +433,12 @@ final class HealingPlanner {
     progress.set(
         index,
         new StepStatus(
-            progress.get(index).name(), state, why, state == StepState.PENDING ? null : now, null));
+            progress.get(index).name(),
+            state,
+            why,
+            state == StepState.PENDING ? null : now,
+            null,
+            null));
     return new Decision(act(Operation.EXECUTE, index).status(), Optional.empty(), AT_ONCE);
   }
 
@@ -474,7 +488,7 @@ final class HealingPlanner {
   }
 
   private static StepStatus pending(HealingStep step) {
-    return new StepStatus(step.title(), StepState.PENDING, null, null, null);
+    return new StepStatus(step.title(), StepState.PENDING, null, null, null, null);
   }
 
   private static boolean isUnderWay(StepStatus step) {

@@ -285,7 +285,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
             healing,
             action.step(),
             Objects.requireNonNullElse(step.method(), 0),
-            Objects.requireNonNull(step.startTime()),
+            Objects.requireNonNull(step.operationStartTime()),
             observedAt,
             leadership,
             clock);

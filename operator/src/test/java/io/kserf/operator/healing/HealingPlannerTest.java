@@ -176,6 +176,20 @@ class HealingPlannerTest {
   }
 
   @Test
+  void undoingAStepKeepsItsStartTimeAndHasItsOwnTimeout() {
+    use("steps: [{cordon: {}, timeout: 10s}]");
+    var executedAt = now;
+    run(downSince(START));
+    now = START.plusSeconds(100);
+    outcomes.add(new StepOutcome.Retry("refused"));
+    run(diagnosed(Healings.alive("n1", START)));
+
+    assertThat(healing.getStatus().steps().getFirst())
+        .extracting(StepStatus::state, StepStatus::startTime, StepStatus::undoTime)
+        .containsExactly(StepState.REVERTING, executedAt, now);
+  }
+
+  @Test
   void aStepThatKeepsFailingIsGivenUpAtItsTimeoutAndTheNextStarts() {
     use("steps: [{cordon: {}, timeout: 10s}, {event: {name: lost}}]");
     outcomes.addAll(Collections.nCopies(2, new StepOutcome.Retry("refused")));

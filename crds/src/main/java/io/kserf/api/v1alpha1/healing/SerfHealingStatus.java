@@ -58,8 +58,15 @@ public record SerfHealingStatus(
           StepState state,
       @JsonPropertyDescription("The result of the step, or what it waits for.")
           @Nullable String detail,
-      @JsonPropertyDescription("When the step, its current method, or undoing it started.")
+      @JsonPropertyDescription("When the step or its current method started.")
           @Nullable Instant startTime,
+      @JsonPropertyDescription("When the operator started to undo the step.")
+          @Nullable Instant undoTime,
       @JsonPropertyDescription("For a fence, the index of the method that is used, from 0.")
-          @Nullable Integer method) {}
+          @Nullable Integer method) {
+    /** When the step's latest operation started: its undoing, or else its execution. */
+    public @Nullable Instant operationStartTime() {
+      return undoTime == null ? startTime : undoTime;
+    }
+  }
 }

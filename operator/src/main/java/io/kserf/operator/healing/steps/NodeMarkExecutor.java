@@ -183,7 +183,7 @@ public final class NodeMarkExecutor implements StepExecutor {
     var progress = healing.getStatus().steps();
     for (int i = 0; i < progress.size(); i++) {
       var step = healing.getSpec().steps().get(i);
-      var writtenAt = progress.get(i).startTime();
+      var writtenAt = progress.get(i).operationStartTime();
       if (writtenAt != null
           && now.isBefore(writtenAt.plus(RESTORE_WINDOW))
           && isTaintChanged(healing, step, progress.get(i).state(), watched)) {
