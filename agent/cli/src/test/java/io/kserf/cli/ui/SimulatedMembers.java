@@ -82,6 +82,13 @@ final class SimulatedMembers {
                     0.0001)));
   }
 
+  /** Replaces the tags of a member. */
+  void setTags(int number, Map<String, String> tags) {
+    var member = new TreeMap<>(members.get("web" + number));
+    member.put("tags", tags);
+    members.put("web" + number, member);
+  }
+
   /** Makes an alive member unreachable, as the agent reports it. */
   void makeUnreachable(int number) {
     var member = new TreeMap<>(members.get("web" + number));

@@ -78,6 +78,11 @@ class UiKubernetesIT {
               .singleElement()
               .asString()
               .startsWith("web3: recovered");
+          click(browser, "#past summary");
+          click(browser, "#past .incident summary");
+          assertThat(Browser.texts(browser, "#past li p > span"))
+              .endsWith("Confirmed down", "Cordon", "Cordon: undone", "Recovered");
+          assertThat(Browser.texts(browser, "#past li > small")).endsWith("+3 min", "+1 s");
           assertThat(Browser.texts(browser, "#clusters li"))
               .containsExactly(
                   "edge/shop: 5 alive, 0 failed kubectl kserf -n edge -serfcluster=shop ui");
@@ -213,7 +218,10 @@ class UiKubernetesIT {
 
   @Test
   void aTimelineKeepsTheFailureWhenTheMemberIsBrieflyUnreachableLater() throws IOException {
-    var cluster = clusterOnKubernetes(SimulatedKubernetes.json());
+    var cluster =
+        clusterOnKubernetes(
+            SimulatedKubernetes.json()
+                .replace("\"reason\": \"Running\"", "\"reason\": \"Recovering\""));
     cluster.tell(Duration.ofSeconds(4), "member-join", "web8");
     cluster.tell(Duration.ofSeconds(3), "member-unreachable", "web8");
     cluster.tell(Duration.ofSeconds(2), "member-reachable", "web8");
@@ -226,7 +234,25 @@ class UiKubernetesIT {
           awaitVerdict(browser, "22 of 23 members alive");
           assertThat(Browser.texts(browser, "#open > :first-child li p > span"))
               .containsSubsequence(
-                  "Declared failed", "Confirmed down", "Alive again", "Unreachable", "Alive again");
+                  "Declared failed", "Confirmed down", "Alive again", "Unreachable", "Alive again")
+              .doesNotContain("Release pods and volumes");
+          awaitFirstIncident(
+              "cordoned, powering off; the steps are undone once the node is stable");
+        });
+  }
+
+  @Test
+  void aMemberThatOnlyTheOperatorSuspectsIsNotCalledAlive() throws IOException {
+    var cluster = clusterOnKubernetes(SimulatedKubernetes.json());
+    cluster.put(15, "alive");
+    cluster.publish();
+    onPage(
+        browser,
+        cluster,
+        () -> {
+          awaitVerdict(browser, "22 of 23 members alive");
+          assertThat(Browser.texts(browser, "#verdict li").getLast())
+              .startsWith("web15 in zone a suspected by the operator — ");
         });
   }
 

@@ -8,6 +8,7 @@ import io.kserf.binaries.Browser;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -155,6 +156,20 @@ class UiPageIT {
           assertThat(matches(browser, "version>=1.9")).isEqualTo("24 of 24 members");
           assertThat(matches(browser, "version>1.9.0 zone!=a")).isEqualTo("13 of 24 members");
           assertThat(matches(browser, "role<2")).isEqualTo("0 of 24 members");
+        });
+  }
+
+  @Test
+  void theFilterAcceptsTheShortNameThatTheTableShowsForATag() throws IOException {
+    var cluster = new SimulatedMembers(3);
+    cluster.setTags(1, Map.of("topology.kubernetes.io/zone", "west"));
+    cluster.publish();
+    onPage(
+        cluster,
+        () -> {
+          await().until(() -> Browser.texts(browser, ROW).size() == 3);
+          assertThat(matches(browser, "zone=west")).isEqualTo("1 of 3 members");
+          assertThat(matches(browser, "zone!=west")).isEqualTo("2 of 3 members");
         });
   }
 

@@ -1,3 +1,4 @@
+import {shortKey} from './dom.js';
 import {nearest} from './trips.js';
 import {compareVersions} from './versions.js';
 
@@ -60,7 +61,9 @@ function valueOf(member, key) {
   if (key === 'status') {
     return member.status;
   }
-  return Object.hasOwn(member.tags, key) ? member.tags[key] : undefined;
+  // The table shows topology.kubernetes.io/zone as zone.
+  const tag = Object.hasOwn(member.tags, key) ? key : Object.keys(member.tags).find((name) => shortKey(name) === key);
+  return tag === undefined ? undefined : member.tags[tag];
 }
 
 /** Returns the filter with this value as the only one for its key, or without the value if the filter had it. */

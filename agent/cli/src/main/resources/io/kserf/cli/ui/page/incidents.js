@@ -114,11 +114,14 @@ const changeEntry = ({status, time}) => ({time, status, text: CHANGES[status]});
 function nodeIncident({member, zone, healing, pending, markedIn, action}) {
   const {name, status} = member;
   const since = statusSince(member);
+  // The page's agent may lag behind the operator, or may run on the failed node itself.
+  const isStale = status === 'alive' && !healing && Boolean(pending);
   const outage = healing ? changesSinceOutage(name, parseTime(healing.spec.failureTime)) : lastOutage(name);
   // The events may not reach back to the member's last change.
+  // The evidence of a healing is newer than the cause that gossip gave for the failure.
   const changes = (outage.at(-1)?.status === status ? outage : [{status, time: since}].filter(() => status in CHANGES && status !== 'alive'))
     .map(changeEntry)
-    .map((entry) => (entry.status === 'failed' && entry.time === since ? {...entry, detail: FAILURE_CAUSES[member.failureCause]} : entry));
+    .map((entry) => (entry.status === 'failed' && entry.time === since && !healing ? {...entry, detail: FAILURE_CAUSES[member.failureCause]} : entry));
   const entries = inOrder([
     ...changes.filter(({time}) => time || !healing),
     ...(healing ? healingEntries(healing, changes) : diagnosisEntries(pending)),
@@ -129,8 +132,8 @@ function nodeIncident({member, zone, healing, pending, markedIn, action}) {
     place: zone?.title,
     size: 1,
     status,
-    state: STATES[status] ?? 'not a member',
-    since: since ?? (status === 'failed' ? parseTime(healing?.spec.failureTime) : undefined),
+    state: isStale ? 'suspected by the operator' : STATES[status] ?? 'not a member',
+    since: isStale ? undefined : since ?? (status === 'failed' ? parseTime(healing?.spec.failureTime) : undefined),
     isHealing: Boolean(healing),
     ...(healing ? progressOf(healing) : {action}),
     entries,
@@ -177,7 +180,8 @@ function healingEntries(healing, changes) {
   // These reasons have a message that says more than the steps do.
   const ready = conditionOf(healing, 'Ready');
   const isWaiting = ready?.status === 'False' && !['Running', 'Undoing'].includes(ready.reason);
-  const steps = stepEntries(healing);
+  // The remaining steps do not run once the node is back.
+  const steps = stepEntries(healing).filter(({state}) => state !== 'Pending' || !['Recovering', 'Undoing'].includes(ready?.reason));
   const next = steps.find(({state}) => state === 'Pending');
   const waits = isWaiting && !(ready.reason === 'Waiting' && next?.due > Date.now());
   return [
@@ -195,12 +199,15 @@ function progressOf(healing) {
   if (spec.mode !== 'Enforce') {
     return {action: 'nothing is done: the policy only observes'};
   }
-  if (reason === 'Recovering' || reason === 'Undoing') {
-    return {action: reason === 'Undoing' ? 'the steps are being undone' : 'the steps are undone once the node is stable'};
+  if (reason === 'Undoing') {
+    return {action: 'the steps are being undone'};
   }
   const steps = stepEntries(healing);
-  const started = steps.filter(({state}) => state !== 'Pending');
-  const texts = started.filter(({state}, i) => state === 'Failed' || i >= started.length - 2).map(({summary}) => summary);
+  const started = steps.filter(({state}) => state && state !== 'Pending');
+  const texts = started.filter(({state}, i) => state === 'Failed' || i === 0 || i >= started.length - 2).map(({summary}) => summary);
+  if (reason === 'Recovering') {
+    return {action: [texts.join(', '), 'the steps are undone once the node is stable'].filter(Boolean).join('; ')};
+  }
   const blocker = BLOCKERS[status.blockedBy] ?? (status.diagnosis === 'NodeDown' ? undefined : DIAGNOSES[status.diagnosis]);
   return blocker
     ? {action: [...texts, `waiting: ${blocker}`].join(', ')}

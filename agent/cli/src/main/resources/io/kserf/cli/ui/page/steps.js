@@ -41,15 +41,12 @@ export function planText({steps = []}) {
 /** The steps of a SerfHealing as entries of a timeline. A pending step with a delay is `due` at the end of that delay. */
 export function stepEntries({spec, status = {}}) {
   const isAdvancing = status.diagnosis === 'NodeDown' && !status.blockedBy && !status.outcome;
-  return spec.steps.map((step, i) => {
+  return spec.steps.flatMap((step, i) => {
     const progress = status.steps?.[i] ?? {state: 'Pending'};
-    const isDue = isAdvancing && progress.state === 'Pending' && step.after;
-    return {
-      time: parseTime(progress.startTime),
-      ...describeStep(step, progress),
-      detail: progress.detail,
-      state: progress.state,
-      due: isDue ? parseTime(spec.failureTime) + parseDuration(step.after) : undefined,
-    };
+    const {state, detail, startTime, undoTime} = progress;
+    const isDue = isAdvancing && state === 'Pending' && step.after;
+    const due = isDue ? parseTime(spec.failureTime) + parseDuration(step.after) : undefined;
+    const entry = {time: parseTime(undoTime ?? startTime), ...describeStep(step, progress), detail, state, due};
+    return undoTime ? [{time: parseTime(startTime), ...describeStep(step)}, entry] : [entry];
   });
 }

@@ -41,16 +41,18 @@ export function groupIntoZones(members, cluster) {
   const key = chosen === '' || keys.includes(chosen)
     ? chosen
     : LOCATIONS.map((pattern) => keys.find((key) => pattern.test(key))).find(Boolean) ?? '';
-  render(choice, ['', ...keys], (value) => html('option', {value}, value || 'nothing'));
+  render(choice, ['', ...keys], (value) => html('option', {value, title: value}, shortKey(value) || 'nothing'));
   choice.value = key;
   const valueOf = ({name, tags}) => (key === NODE_ZONE ? nodeZones.get(name) : Object.hasOwn(tags, key) && tags[key]) || undefined;
   const zones = new Map(Array.from(Map.groupBy(members, valueOf), ([value, group]) => {
-    const title = value === undefined ? (key ? `no ${shortKey(key)}` : 'all members') : `${shortKey(key)} ${value}`;
+    const title = value === undefined ? (key ? `no ${shortKey(key)}` : 'all members') : zoneTitle(shortKey(key), value);
     return [value, {value, title, members: group, size: group.filter(({status}) => status !== 'left' && status !== 'leaving').length}];
   }));
   const list = [...zones.values()].sort((a, b) => !a.value - !b.value || a.title.localeCompare(b.title, 'en', {numeric: true}));
   return {key, list, of: (member) => valueOf(member) && zones.get(valueOf(member))};
 }
+
+const zoneTitle = (key, value) => (value.startsWith(key) ? value : `${key} ${value}`);
 
 function groupingTags(members) {
   const values = new Map();
