@@ -84,15 +84,17 @@ final class SimulatedMembers {
 
   /** Replaces the tags of a member. */
   void setTags(int number, Map<String, String> tags) {
-    var member = new TreeMap<>(members.get("web" + number));
-    member.put("tags", tags);
-    members.put("web" + number, member);
+    setField(number, "tags", tags);
   }
 
   /** Makes an alive member unreachable, as the agent reports it. */
   void makeUnreachable(int number) {
+    setField(number, "unreachable", true);
+  }
+
+  private void setField(int number, String field, Object value) {
     var member = new TreeMap<>(members.get("web" + number));
-    member.put("unreachable", true);
+    member.put(field, value);
     members.put("web" + number, member);
   }
 

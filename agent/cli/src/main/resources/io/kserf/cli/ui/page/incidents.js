@@ -80,7 +80,7 @@ export function pastIncidents(kubernetes) {
     .map((healing) => {
       const {name} = healing.spec.node;
       const end = {time: parseTime(healing.status.completionTime), text: OUTCOMES[healing.status.outcome] ?? healing.status.outcome};
-      const changes = changesSinceOutage(name, parseTime(healing.spec.failureTime)).filter(({time}) => time <= end.time).map(changeEntry);
+      const changes = changesSinceFailure(healing).filter(({time}) => time <= end.time).map(changeEntry);
       const entries = inOrder([...changes, ...healingEntries(healing, changes).filter(({time}) => time), end]);
       return {key: healing.metadata.name, title: name, status: 'none', state: end.text, end: end.time, entries};
     })
@@ -109,6 +109,8 @@ function inactionText({member, pending, markedIn}, policies, kubernetes) {
   return isStorm ? `not healed: ${BLOCKERS.Storm}` : 'not reported by any healing policy yet';
 }
 
+const changesSinceFailure = ({spec}) => changesSinceOutage(spec.node.name, parseTime(spec.failureTime));
+
 const changeEntry = ({status, time}) => ({time, status, text: CHANGES[status]});
 
 function nodeIncident({member, zone, healing, pending, markedIn, action}) {
@@ -116,11 +118,11 @@ function nodeIncident({member, zone, healing, pending, markedIn, action}) {
   const since = statusSince(member);
   // The page's agent may lag behind the operator, or may run on the failed node itself.
   const isStale = status === 'alive' && !healing && Boolean(pending);
-  const outage = healing ? changesSinceOutage(name, parseTime(healing.spec.failureTime)) : lastOutage(name);
+  const outage = healing ? changesSinceFailure(healing) : lastOutage(name);
   // The events may not reach back to the member's last change.
-  // The evidence of a healing is newer than the cause that gossip gave for the failure.
   const changes = (outage.at(-1)?.status === status ? outage : [{status, time: since}].filter(() => status in CHANGES && status !== 'alive'))
     .map(changeEntry)
+    // The evidence of a healing is newer than the cause that gossip gave for the failure.
     .map((entry) => (entry.status === 'failed' && entry.time === since && !healing ? {...entry, detail: FAILURE_CAUSES[member.failureCause]} : entry));
   const entries = inOrder([
     ...changes.filter(({time}) => time || !healing),
