@@ -192,8 +192,10 @@ spec:
                 properties:
                   cooldown:
                     default: "5m"
-                    description: "The minimum time between the end of a healing and\
-                      \ the next healing of the same node. Default: 5m."
+                    description: "After a healing that has run a job, a webhook or\
+                      \ a step that cannot be undone, or that was deleted, such steps\
+                      \ wait for this long on the same node. Other steps run at once.\
+                      \ Default: 5m."
                     maxLength: 18
                     type: "string"
                     x-kubernetes-validations:
@@ -249,8 +251,8 @@ spec:
                 default:
                   enabled: true
                 description: "The condition SerfReachable of nodes, for other tools:\
-                  \ True if a node is alive, False if all evidence says that it is\
-                  \ down. The limits do not apply."
+                  \ True if a node is alive, Unknown if it has shut down, False if\
+                  \ all evidence says that it is down. The limits do not apply."
                 properties:
                   enabled:
                     default: true
@@ -358,7 +360,8 @@ spec:
                     cordon:
                       description: "Makes the node unschedulable, as kubectl cordon\
                         \ does. Before that, the cluster gets the user event drain,\
-                        \ see spec.drain."
+                        \ see spec.drain. Some operators move a healthy database away\
+                        \ from a cordoned node, so prefer a taint."
                       type: "object"
                     event:
                       description: "Sends a user event to the cluster, with a SerfEvent."
@@ -685,19 +688,21 @@ spec:
                           x-kubernetes-list-type: "atomic"
                       type: "object"
                     taint:
-                      description: "Adds a taint to the node."
+                      description: "Adds a taint to the node. By default, the taint\
+                        \ only keeps new pods away."
                       properties:
                         effect:
                           description: "NoSchedule: no new pods. PreferNoSchedule:\
                             \ new pods only if no other node fits. NoExecute: pods\
-                            \ that do not tolerate the taint are evicted."
+                            \ that do not tolerate the taint are evicted, also those\
+                            \ of DaemonSets. Default: NoSchedule."
                           enum:
                           - "NoExecute"
                           - "NoSchedule"
                           - "PreferNoSchedule"
                           type: "string"
                         key:
-                          description: "The taint's key, such as kserf.io/unreachable."
+                          description: "The taint's key. Default: kserf.io/unreachable."
                           maxLength: 253
                           type: "string"
                           x-kubernetes-validations:
@@ -713,9 +718,6 @@ spec:
                           - message: "taint.value takes letters, digits, '-', '_'\
                               \ and '.'"
                             rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')"
-                      required:
-                      - "effect"
-                      - "key"
                       type: "object"
                     timeout:
                       description: "How long the operator tries the step, or each\
@@ -784,7 +786,6 @@ spec:
                 default:
                   markPodsNotReady:
                     enabled: true
-                    otherPodsAfter: "30s"
                   resetConnections:
                     enabled: false
                     port: 9748
@@ -793,7 +794,6 @@ spec:
                   markPodsNotReady:
                     default:
                       enabled: true
-                      otherPodsAfter: "30s"
                     description: "Marks the pods of a lost node not ready, so that\
                       \ Services send them no requests. The limits do not apply."
                     properties:
@@ -801,15 +801,18 @@ spec:
                         default: true
                         description: "Whether pods are marked. Interchangeable pods,\
                           \ those of ReplicaSets and DaemonSets, are marked as soon\
-                          \ as their node is unreachable. The pod label kserf.io/interchangeable,\
-                          \ true or false, overrides this. Default: true."
+                          \ as their node is unreachable, unless they are the last\
+                          \ endpoints of a Service. The pod label kserf.io/interchangeable,\
+                          \ true or false, overrides the choice by owner. Default:\
+                          \ true."
                         type: "boolean"
                       otherPodsAfter:
-                        default: "30s"
                         description: "How long the node must be down before all other\
-                          \ pods are marked, unless it is fenced earlier. Operators\
-                          \ of databases may fail over when a pod is not ready. Default:\
-                          \ 30s."
+                          \ pods are marked, unless it is fenced earlier. A Service\
+                          \ without endpoints refuses requests, and operators of databases\
+                          \ may fail over when a pod is not ready. Default: the delay\
+                          \ of the first step that cannot be undone; without such\
+                          \ a step, these pods are left to Kubernetes."
                         maxLength: 18
                         type: "string"
                         x-kubernetes-validations:
@@ -854,11 +857,12 @@ spec:
                 \ after: 30s"
               rule: "!self.steps.exists(step, has(step.evict) || has(step.fence) ||\
                 \ has(step.outOfService) || has(step.machine) || (has(step.taint)\
-                \ && step.taint.effect == 'NoExecute')) || (self.steps.exists(step,\
-                \ has(step.after)) && self.steps.map(step, has(step.after)).indexOf(true)\
-                \ <= self.steps.map(step, has(step.evict) || has(step.fence) || has(step.outOfService)\
-                \ || has(step.machine) || (has(step.taint) && step.taint.effect ==\
-                \ 'NoExecute')).indexOf(true))"
+                \ && has(step.taint.effect) && step.taint.effect == 'NoExecute'))\
+                \ || (self.steps.exists(step, has(step.after)) && self.steps.map(step,\
+                \ has(step.after)).indexOf(true) <= self.steps.map(step, has(step.evict)\
+                \ || has(step.fence) || has(step.outOfService) || has(step.machine)\
+                \ || (has(step.taint) && has(step.taint.effect) && step.taint.effect\
+                \ == 'NoExecute')).indexOf(true))"
             - message: "outOfService can destroy data if the machine still runs: put\
                 \ a step fence before it, or set outOfService.acceptDataLoss: true"
               rule: "!self.steps.exists(step, has(step.outOfService) && !(has(step.outOfService.acceptDataLoss)\
@@ -869,9 +873,10 @@ spec:
             - message: "a step evict needs a step cordon before it, or a taint NoSchedule\
                 \ or NoExecute: otherwise the pods may be scheduled to the node again"
               rule: "!self.steps.exists(step, has(step.evict)) || (self.steps.exists(step,\
-                \ has(step.cordon) || (has(step.taint) && step.taint.effect != 'PreferNoSchedule'))\
-                \ && self.steps.map(step, has(step.cordon) || (has(step.taint) &&\
-                \ step.taint.effect != 'PreferNoSchedule')).indexOf(true) < self.steps.map(step,\
+                \ has(step.cordon) || (has(step.taint) && !(has(step.taint.effect)\
+                \ && step.taint.effect == 'PreferNoSchedule'))) && self.steps.map(step,\
+                \ has(step.cordon) || (has(step.taint) && !(has(step.taint.effect)\
+                \ && step.taint.effect == 'PreferNoSchedule'))).indexOf(true) < self.steps.map(step,\
                 \ has(step.evict)).indexOf(true))"
             - message: "releaseLeases and powerOn need a fence before them: the holder\
                 \ of a Lease keeps working for several seconds after it has lost the\

@@ -165,7 +165,8 @@ spec:
                     cordon:
                       description: "Makes the node unschedulable, as kubectl cordon\
                         \ does. Before that, the cluster gets the user event drain,\
-                        \ see spec.drain."
+                        \ see spec.drain. Some operators move a healthy database away\
+                        \ from a cordoned node, so prefer a taint."
                       type: "object"
                     event:
                       description: "Sends a user event to the cluster, with a SerfEvent."
@@ -453,28 +454,27 @@ spec:
                           x-kubernetes-list-type: "atomic"
                       type: "object"
                     taint:
-                      description: "Adds a taint to the node."
+                      description: "Adds a taint to the node. By default, the taint\
+                        \ only keeps new pods away."
                       properties:
                         effect:
                           description: "NoSchedule: no new pods. PreferNoSchedule:\
                             \ new pods only if no other node fits. NoExecute: pods\
-                            \ that do not tolerate the taint are evicted."
+                            \ that do not tolerate the taint are evicted, also those\
+                            \ of DaemonSets. Default: NoSchedule."
                           enum:
                           - "NoExecute"
                           - "NoSchedule"
                           - "PreferNoSchedule"
                           type: "string"
                         key:
-                          description: "The taint's key, such as kserf.io/unreachable."
+                          description: "The taint's key. Default: kserf.io/unreachable."
                           maxLength: 253
                           type: "string"
                         value:
                           description: "The taint's value. None if not set."
                           maxLength: 63
                           type: "string"
-                      required:
-                      - "effect"
-                      - "key"
                       type: "object"
                     timeout:
                       description: "How long the operator tries the step, or each\

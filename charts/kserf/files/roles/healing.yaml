@@ -17,6 +17,14 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]
+  # markPodsNotReady: find out how Services route their requests.
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [get, list]
+  # markPodsNotReady: find the last endpoints of Services, which are not marked early.
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    verbs: [list]
   # markPodsNotReady: mark the pods of a lost node not ready.
   - apiGroups: [""]
     resources: [pods/status]
@@ -24,11 +32,7 @@ rules:
   # markPodsNotReady, optional: mark the pods' endpoints not ready while no controller-manager leads. Their addresses cannot be changed.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
-    verbs: [list, patch, set-readiness]
-  # markPodsNotReady, optional: check whether a Service publishes endpoints that are not ready.
-  - apiGroups: [""]
-    resources: [services]
-    verbs: [get]
+    verbs: [patch, set-readiness]
   # resetConnections: find the addresses of pods.
   - apiGroups: [""]
     resources: [pods]

@@ -62,6 +62,9 @@ public final class NodePortProber implements AutoCloseable {
    */
   private final Map<PortProbeTarget, Map<String, Long>> lastAnswers = new ConcurrentHashMap<>();
 
+  /** The members that were alive in the last round that completed. */
+  private final Map<PortProbeTarget, Set<String>> lastRounds = new ConcurrentHashMap<>();
+
   // Only the probing thread uses the following fields.
   private long nextFullRound = System.nanoTime() + PROBE_INTERVAL_NANOS;
   private long nextRound = nextFullRound;
@@ -97,6 +100,11 @@ public final class NodePortProber implements AutoCloseable {
   /** Stops probing for a policy. */
   public void forget(String policy) {
     targetsByPolicy.remove(policy);
+  }
+
+  /** Whether the regular probes have tried all these nodes, with or without an answer. */
+  public boolean hasProbed(PortProbeTarget target, Collection<String> nodes) {
+    return lastRounds.getOrDefault(target, Set.of()).containsAll(nodes);
   }
 
   /**
@@ -194,6 +202,7 @@ public final class NodePortProber implements AutoCloseable {
     probedMembers = view.get().members().size();
     var targets = Set.copyOf(targetsByPolicy.values());
     lastAnswers.keySet().retainAll(targets);
+    lastRounds.keySet().retainAll(targets);
     boolean haveAllAnswered = true;
     for (PortProbeTarget target : targets) {
       var known = lastAnswers(target);
@@ -205,6 +214,7 @@ public final class NodePortProber implements AutoCloseable {
         answering.forEach(node -> known.put(node, now));
         nodes.forEach(
             node -> known.computeIfPresent(node, (_, at) -> now - at > MEMORY_NANOS ? null : at));
+        lastRounds.put(target, Set.copyOf(alive));
       } catch (RpcException e) {
         LOG.debug("port {} of the members was not probed", target.port(), e);
       }

@@ -2,6 +2,8 @@ package io.kserf.operator.healing;
 
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.HealingLimits;
+import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
@@ -11,12 +13,14 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +45,15 @@ final class HealingBudget {
    *
    * @param message with the numbers, in one line
    */
-  record Blocker(BlockedBy rule, String message) {}
+  record Blocker(BlockedBy rule, String message) {
+    /** Whether this step has to wait. */
+    boolean holds(HealingStep step) {
+      if (step.powerOn() != null) {
+        return rule == BlockedBy.EXEMPT; // A machine that stays off would only prolong a storm.
+      }
+      return rule != BlockedBy.COOLDOWN || hasCooldown(step);
+    }
+  }
 
   /**
    * @param healings the healings of all policies, including finished ones
@@ -98,8 +110,16 @@ final class HealingBudget {
     healings.add(healing);
   }
 
-  /** Returns the rule that prevents the next step of a node's healing, if any. */
-  Optional<Blocker> continuationBlocker(NodeHealth node) {
+  /**
+   * Returns the rule that may hold the next step of a node's healing, if any.
+   *
+   * @param cooldownStart when the node's last healing that {@link #startsCooldown} ended
+   */
+  Optional<Blocker> stepBlocker(NodeHealth node, Optional<Instant> cooldownStart) {
+    return nodeBlocker(node).or(() -> cooldownStart.flatMap(this::cooldown));
+  }
+
+  private Optional<Blocker> nodeBlocker(NodeHealth node) {
     if (NodeExemption.isPaused(policy) || NodeExemption.isPaused(node.node())) {
       return blocker(
           BlockedBy.PAUSED, "paused by the annotation " + NodeExemption.PAUSED_ANNOTATION);
@@ -121,20 +141,15 @@ final class HealingBudget {
         : Optional.empty();
   }
 
-  /**
-   * Returns the rule that prevents the start of a healing, if any.
-   *
-   * @param lastHealed when the node's last healing ended
-   */
-  Optional<Blocker> startBlocker(NodeHealth node, Optional<Instant> lastHealed) {
-    return continuationBlocker(node)
+  /** Returns the rule that prevents the start of a healing, if any. */
+  Optional<Blocker> startBlocker(NodeHealth node) {
+    return nodeBlocker(node)
         .or(
             () ->
                 node.isControlPlane()
                     ? controlPlaneBlocker(node.name(), policy.getSpec().mode(), healings.stream())
                     : Optional.empty())
-        .or(this::startRate)
-        .or(() -> lastHealed.flatMap(this::cooldown));
+        .or(this::startRate);
   }
 
   /**
@@ -170,13 +185,30 @@ final class HealingBudget {
                 .formatted(started, limits.maxStartsPerMinute()));
   }
 
-  private Optional<Blocker> cooldown(Instant lastHealed) {
-    var left = Duration.between(now, lastHealed.plus(Durations.parse(limits.cooldown())));
-    return left.isPositive()
+  /** The cooldown applies to steps that cannot be undone, and to hooks, which may do anything. */
+  private static boolean hasCooldown(HealingStep step) {
+    return step.isIrreversible() || step.job() != null || step.webhook() != null;
+  }
+
+  /**
+   * Whether a finished healing starts its node's cooldown. A brief outage does not, because failing
+   * hardware often stumbles before it dies.
+   */
+  static boolean startsCooldown(SerfHealing healing) {
+    var status = HealingPlanner.statusOf(healing);
+    var steps = healing.getSpec().steps();
+    return status.outcome() != HealingOutcome.RECOVERED
+        || IntStream.range(0, Math.min(steps.size(), status.steps().size()))
+            .anyMatch(i -> hasCooldown(steps.get(i)) && status.steps().get(i).startTime() != null);
+  }
+
+  private Optional<Blocker> cooldown(Instant start) {
+    var end = start.plus(Durations.parse(limits.cooldown()));
+    return end.isAfter(now)
         ? blocker(
             BlockedBy.COOLDOWN,
-            "the node was healed recently, and its cooldown lasts for %d s more"
-                .formatted(left.toSeconds()))
+            "the node was healed recently, so hooks and steps that cannot be undone wait until "
+                + end.truncatedTo(ChronoUnit.SECONDS))
         : Optional.empty();
   }
 

@@ -114,7 +114,7 @@ final class HealingEventRecorder {
             node,
             "PodsNotReady",
             true,
-            "its pods %s marked not ready: Services send them no requests".formatted(verb),
+            "its pods %s marked not ready if other pods can take their requests".formatted(verb),
             client);
       } else if (wasMarked.contains(node.name()) && !isMarked.contains(node.name())) {
         record(

@@ -18,6 +18,7 @@ import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.HealingBudget.Blocker;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.steps.StepDelays;
 import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.kubernetes.Json;
@@ -25,7 +26,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -206,11 +206,9 @@ final class HealingPlanner {
     if (healing.getSpec().mode() == Mode.ENFORCE && verdict.policy().mode() == Mode.OBSERVE) {
       return blocked(new Blocker(BlockedBy.OBSERVING, "the policy is now in Observe mode"));
     }
-    // A machine that stays off would only prolong a storm.
-    boolean ignoresLimits = steps.get(next.getAsInt()).powerOn() != null;
     return verdict
         .blocker()
-        .filter(blocker -> !ignoresLimits || blocker.rule() == BlockedBy.EXEMPT)
+        .filter(blocker -> blocker.holds(steps.get(next.getAsInt())))
         .map(this::blocked)
         .orElseGet(() -> advance(next.getAsInt(), verdict));
   }
@@ -218,14 +216,7 @@ final class HealingPlanner {
   private Decision advance(int index, Diagnosed verdict) {
     var node = verdict.node();
     var step = steps.get(index);
-    var after =
-        steps.stream()
-            .limit(index + 1L)
-            .map(HealingStep::after)
-            .filter(Objects::nonNull)
-            .map(Durations::parse)
-            .max(Comparator.naturalOrder())
-            .orElse(Duration.ZERO);
+    var after = StepDelays.of(steps, index);
     // The delay is compared with the time of the evidence, because the node may have come back
     // since then.
     if (!node.isAwayFor(after, verdict.observedAt())) {

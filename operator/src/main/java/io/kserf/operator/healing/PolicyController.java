@@ -20,6 +20,7 @@ import io.kserf.operator.kubernetes.ResourceNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,14 +72,11 @@ final class PolicyController {
   /** Healings that were created and are not in the watch yet, by name. */
   private final Map<String, SerfHealing> created = new HashMap<>();
 
-  /**
-   * When each node's healing was last seen to be active. A healing that a user deletes starts the
-   * cooldown, too.
-   */
-  private final Map<String, Instant> lastActive = new HashMap<>();
+  /** When the cooldown of each node started, by the node's UID. */
+  private final Map<String, Instant> cooldownStarts = new HashMap<>();
 
+  private Collection<SerfHealing> previouslyActive = List.of();
   private SerfHealingPolicySpec.@Nullable Mode lastMode;
-  private boolean knowsMarkedNodes;
 
   /**
    * The result of one pass.
@@ -120,17 +118,10 @@ final class PolicyController {
    * @return the time until the next pass
    */
   Duration standBy(SerfHealingPolicy policy, List<Node> nodes, Optional<String> leaderNode) {
-    knowsMarkedNodes = false;
     var findings = monitor.observe(policy.getSpec(), nodes);
     podReadiness.update(
-        policy,
-        findings.nodes().stream()
-            .filter(
-                node ->
-                    leaderNode.equals(Optional.of(node.name())) || podReadiness.tracks(node.name()))
-            .toList(),
-        Set.of());
-    return nextPoll(findings.nodes(), Map.of(), findings.observedAt());
+        policy, findings.nodes(), Set.of(), name -> leaderNode.equals(Optional.of(name)));
+    return nextPoll(findings, Map.of());
   }
 
   /**
@@ -156,6 +147,7 @@ final class PolicyController {
                     healing -> healing,
                     (first, _) -> first));
     trackCooldowns(spec, own, now);
+    previouslyActive = active.values();
 
     var fenced =
         findings.nodes().stream()
@@ -165,11 +157,7 @@ final class PolicyController {
                         && HealingPlanner.isFenced(healing, node))
             .map(NodeHealth::uid)
             .collect(Collectors.toSet());
-    if (!knowsMarkedNodes) {
-      knowsMarkedNodes = true;
-      podReadiness.adopt(PolicyStatusFactory.statusOf(policy).notReadyNodes());
-    }
-    podReadiness.update(policy, findings.nodes(), fenced);
+    podReadiness.update(policy, findings.nodes(), fenced, _ -> true);
 
     var budget = new HealingBudget(policy, findings.nodes(), all, now);
     var verdicts = new HashMap<String, HealingPlanner.Diagnosed>();
@@ -183,17 +171,17 @@ final class PolicyController {
             .sorted(Comparator.comparing(node -> node.awaySince().orElse(now)))
             .toList();
     for (var node : relevant) {
+      var cooldownStart = Optional.ofNullable(cooldownStarts.get(node.uid()));
       verdicts.put(
           node.uid(),
-          new HealingPlanner.Diagnosed(spec, node, budget.continuationBlocker(node), now));
+          new HealingPlanner.Diagnosed(spec, node, budget.stepBlocker(node, cooldownStart), now));
       if (active.containsKey(node.uid()) || !isSuspect(node)) {
         continue;
       }
       boolean isDue = node.diagnosis() == Diagnosis.NODE_DOWN && !spec.steps().isEmpty();
-      var lastHealed = Optional.ofNullable(lastActive.get(node.uid()));
-      var blocker = isDue ? budget.startBlocker(node, lastHealed) : Optional.<Blocker>empty();
+      var blocker = isDue ? budget.startBlocker(node) : Optional.<Blocker>empty();
       if (isDue && blocker.isEmpty()) {
-        toCreate.add(newHealing(policy, node, lastHealed, now));
+        toCreate.add(newHealing(policy, node, cooldownStart, now));
         budget.add(toCreate.getLast());
       } else {
         waiting.put(node, blocker);
@@ -207,7 +195,7 @@ final class PolicyController {
         toCreate,
         expired(spec, own, now),
         active.size() + toCreate.size(),
-        nextPoll(findings.nodes(), active, now));
+        nextPoll(findings, active));
   }
 
   private static boolean isSuspect(NodeHealth node) {
@@ -215,22 +203,33 @@ final class PolicyController {
         || (node.isUnhealthy() && node.member() != MemberState.UNREACHABLE);
   }
 
-  /** Healings in Observe mode do not start a cooldown for real ones. */
+  /**
+   * A healing that a user deletes starts the cooldown, too. Healings in Observe mode do not start a
+   * cooldown for real ones.
+   */
   private void trackCooldowns(SerfHealingPolicySpec spec, List<SerfHealing> own, Instant now) {
     if (spec.mode() != lastMode) {
-      lastActive.clear();
+      cooldownStarts.clear();
       lastMode = spec.mode();
     }
-    own.stream()
+    var names = own.stream().map(ResourceNames::nameOf).collect(Collectors.toSet());
+    var deleted =
+        previouslyActive.stream().filter(healing -> !names.contains(ResourceNames.nameOf(healing)));
+    var finished =
+        own.stream()
+            .filter(
+                healing ->
+                    !HealingPlanner.isActive(healing) && HealingBudget.startsCooldown(healing));
+    Stream.concat(deleted, finished)
         .filter(healing -> healing.getSpec().mode() == spec.mode())
         .forEach(
             healing ->
-                lastActive.merge(
+                cooldownStarts.merge(
                     healing.getSpec().node().uid(),
                     Objects.requireNonNullElse(
                         HealingPlanner.statusOf(healing).completionTime(), now),
                     (one, other) -> one.isAfter(other) ? one : other));
-    lastActive.values().removeIf(at -> at.plus(Duration.ofDays(1)).isBefore(now));
+    cooldownStarts.values().removeIf(at -> at.plus(Duration.ofDays(1)).isBefore(now));
   }
 
   /**
@@ -238,13 +237,13 @@ final class PolicyController {
    * creates no duplicate.
    */
   private static SerfHealing newHealing(
-      SerfHealingPolicy policy, NodeHealth node, Optional<Instant> lastHealed, Instant now) {
+      SerfHealingPolicy policy, NodeHealth node, Optional<Instant> cooldownStart, Instant now) {
     var awaySince = node.awaySince().orElse(now);
     var suffix =
         Digest.of(
                 policy.getMetadata().getUid(),
                 node.uid(),
-                policy.getSpec().mode() + " " + awaySince + " " + lastHealed)
+                policy.getSpec().mode() + " " + awaySince + " " + cooldownStart)
             .substring(0, 6);
     var prefix =
         node.name().substring(0, Math.min(node.name().length(), 200)).replaceFirst("[-.]+$", "");
@@ -302,7 +301,9 @@ final class PolicyController {
         .toList();
   }
 
-  private Duration nextPoll(List<NodeHealth> nodes, Map<String, SerfHealing> active, Instant now) {
+  private Duration nextPoll(NodeMonitor.Findings findings, Map<String, SerfHealing> active) {
+    var nodes = findings.nodes();
+    var now = findings.observedAt();
     boolean isUrgent =
         nodes.stream()
             .anyMatch(
@@ -312,7 +313,8 @@ final class PolicyController {
                             || (active.get(node.uid()) instanceof SerfHealing healing
                                 && HealingPlanner.statusOf(healing).currentStep() != null)
                         : node.isFlapping() && podReadiness.markedNodes().contains(node.name()));
-    if (isUrgent) {
+    boolean awaitsFirstProbe = !findings.hasProbed() && findings.insufficientData().isEmpty();
+    if (isUrgent || awaitsFirstProbe || findings.hasLeavingNodes()) {
       return URGENT_POLL;
     }
     return active.isEmpty()

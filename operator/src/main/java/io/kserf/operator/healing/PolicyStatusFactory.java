@@ -225,10 +225,18 @@ final class PolicyStatusFactory {
               "Paused",
               "annotation %s of this policy is true".formatted(NodeExemption.PAUSED_ANNOTATION)));
     }
-    return result
-        .findings()
-        .insufficientData()
-        .map(why -> Problem.temporary("InsufficientData", why));
+    if (result.findings().insufficientData().isPresent()) {
+      return result
+          .findings()
+          .insufficientData()
+          .map(why -> Problem.temporary("InsufficientData", why));
+    }
+    return result.findings().hasProbed()
+        ? Optional.empty()
+        : Optional.of(
+            Problem.temporary(
+                "Probing",
+                "the agents have not probed the selected nodes yet, so a node that fails now is healed only when its Lease is overdue"));
   }
 
   /**

@@ -209,6 +209,17 @@ final class RbacRules {
     return List.of(
         RbacRule.to("markPodsNotReady: list the pods of a node.", "", List.of("pods"), "list"),
         RbacRule.to(
+            "markPodsNotReady: find out how Services route their requests.",
+            "",
+            List.of("services"),
+            "get",
+            "list"),
+        RbacRule.to(
+            "markPodsNotReady: find the last endpoints of Services, which are not marked early.",
+            "discovery.k8s.io",
+            List.of("endpointslices"),
+            "list"),
+        RbacRule.to(
             "markPodsNotReady: mark the pods of a lost node not ready.",
             "",
             List.of("pods/status"),
@@ -226,14 +237,8 @@ final class RbacRules {
                 + " controller-manager leads. Their addresses cannot be changed.",
             "discovery.k8s.io",
             List.of("endpointslices"),
-            "list",
             "patch",
-            "set-readiness"),
-        RbacRule.to(
-            "markPodsNotReady, optional: check whether a Service publishes endpoints that are not ready.",
-            "",
-            List.of("services"),
-            "get"));
+            "set-readiness"));
   }
 
   static List<RbacRule> healingByEviction() {

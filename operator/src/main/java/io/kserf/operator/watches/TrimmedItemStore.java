@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.NodeSystemInfo;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
@@ -140,8 +141,8 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
   }
 
   /**
-   * Keeps {@link #clusterNode}, labels, taints, IP addresses, Kserf's annotations, and whether a
-   * node is ready and schedulable.
+   * Keeps {@link #clusterNode}, labels, taints, IP addresses, the boot ID, Kserf's annotations, and
+   * whether a node is ready and schedulable.
    *
    * @param annotations further annotations to keep
    * @param conditions types of further conditions to keep
@@ -168,6 +169,8 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
               node.getStatus().getConditions().stream()
                   .filter(it -> "Ready".equals(it.getType()) || conditions.contains(it.getType()))
                   .toList());
+          status.setNodeInfo(new NodeSystemInfo());
+          status.getNodeInfo().setBootID(ClusterNode.bootId(node));
           node.setStatus(status);
         });
   }

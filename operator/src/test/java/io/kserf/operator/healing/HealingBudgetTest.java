@@ -27,7 +27,7 @@ class HealingBudgetTest {
   }
 
   private Optional<BlockedBy> blocker(String limits) {
-    return budget(limits).startBlocker(down, Optional.empty()).map(HealingBudget.Blocker::rule);
+    return budget(limits).startBlocker(down).map(HealingBudget.Blocker::rule);
   }
 
   @Test
@@ -74,13 +74,18 @@ class HealingBudgetTest {
   }
 
   @Test
-  void aNodeIsNotHealedAgainWithinTheCooldown() {
+  void theCooldownHoldsOnlyHooksAndStepsThatCannotBeUndone() {
     var budget = budget("{cooldown: 5m}");
+    var steps =
+        Healings.policy(
+                "steps: [{taint: {}}, {cordon: {}}, {event: {name: lost}}, {evict: {}}, {taint: {effect: NoExecute}}, {webhook: {url: 'https://a'}}]")
+            .getSpec()
+            .steps();
 
-    assertThat(budget.startBlocker(down, Optional.of(NOW.minusSeconds(299))))
-        .map(HealingBudget.Blocker::rule)
-        .hasValue(BlockedBy.COOLDOWN);
-    assertThat(budget.startBlocker(down, Optional.of(NOW.minusSeconds(300)))).isEmpty();
+    var cooldown = budget.stepBlocker(down, Optional.of(NOW.minusSeconds(299))).orElseThrow();
+    assertThat(cooldown.message()).endsWith("until 2026-01-01T12:00:01Z");
+    assertThat(steps).map(cooldown::holds).containsExactly(false, false, false, true, true, true);
+    assertThat(budget.stepBlocker(down, Optional.of(NOW.minusSeconds(300)))).isEmpty();
   }
 
   @Test

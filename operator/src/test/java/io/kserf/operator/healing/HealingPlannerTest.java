@@ -102,6 +102,21 @@ class HealingPlannerTest {
   }
 
   @Test
+  void onlyAnOutageThatReachedAStepThatCannotBeUndoneStartsTheCooldown() {
+    for (int seconds : List.of(29, 30)) {
+      use(CORDON_THEN_EVICT);
+      now = START.plusSeconds(seconds);
+      run(downSince(START));
+      var back = Healings.alive("n1", now);
+      now = now.plusSeconds(60);
+      run(diagnosed(back));
+
+      assertThat(HealingPlanner.isActive(healing)).isFalse();
+      assertThat(HealingBudget.startsCooldown(healing)).isEqualTo(seconds == 30);
+    }
+  }
+
+  @Test
   void afterCountsFromTheLatestSignOfLife() {
     now = START.plusSeconds(40);
 

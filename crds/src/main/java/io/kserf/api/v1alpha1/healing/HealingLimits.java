@@ -42,7 +42,7 @@ public record HealingLimits(
         @Max(5000)
         Integer maxStartsPerMinute,
     @JsonPropertyDescription(
-            "The minimum time between the end of a healing and the next healing of the same node. Default: 5m.")
+            "After a healing that has run a job, a webhook or a step that cannot be undone, or that was deleted, such steps wait for this long on the same node. Other steps run at once. Default: 5m.")
         @Default("5m")
         @Size(max = 18)
         @ValidationRule(

@@ -36,10 +36,12 @@ public record HealingStep(
             value = CelRules.IS_DURATION + " && duration(self) <= duration('24h')",
             message = "after takes a duration such as 30s or 5m, at most 24h")
         @Nullable String after,
-    @JsonPropertyDescription("Adds a taint to the node.") @Nullable NodeTaint taint,
+    @JsonPropertyDescription(
+            "Adds a taint to the node. By default, the taint only keeps new pods away.")
+        @Nullable NodeTaint taint,
     @JsonPropertyDescription(
             "Makes the node unschedulable, as kubectl cordon does. Before that, the"
-                + " cluster gets the user event drain, see spec.drain.")
+                + " cluster gets the user event drain, see spec.drain. Some operators move a healthy database away from a cordoned node, so prefer a taint.")
         @Nullable Cordon cordon,
     @JsonPropertyDescription("Sends a user event to the cluster, with a SerfEvent.")
         @Nullable UserEventStep event,
@@ -166,8 +168,7 @@ public record HealingStep(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record NodeTaint(
-      @JsonPropertyDescription("The taint's key, such as kserf.io/unreachable.")
-          @Required
+      @JsonPropertyDescription("The taint's key. Default: kserf.io/unreachable.")
           @Size(max = 253)
           @ValidationRule(
               value =
@@ -185,10 +186,13 @@ public record HealingStep(
           @Nullable String value,
       @JsonPropertyDescription(
               "NoSchedule: no new pods. PreferNoSchedule: new pods only if no other node"
-                  + " fits. NoExecute: pods that do not tolerate the taint are evicted.")
-          @Required
+                  + " fits. NoExecute: pods that do not tolerate the taint are evicted, also those of DaemonSets. Default: NoSchedule.")
           Toleration.Effect effect)
       implements Action {
+    public NodeTaint {
+      key = Objects.requireNonNullElse(key, "kserf.io/unreachable");
+      effect = Objects.requireNonNullElse(effect, Toleration.Effect.NO_SCHEDULE);
+    }
 
     @Override
     public String title() {

@@ -1,6 +1,7 @@
 package io.kserf.api.v1alpha1.healing;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -9,6 +10,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.kserf.api.v1alpha1.common.CelRules;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** How traffic is kept away from a node that is unreachable. */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -51,25 +53,24 @@ public record HealingTraffic(
   }
 
   /** Defines which pods are marked not ready, and when. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record MarkPodsNotReady(
       @JsonPropertyDescription(
-              "Whether pods are marked. Interchangeable pods, those of ReplicaSets and DaemonSets, are marked as soon as their node is unreachable. The pod label kserf.io/interchangeable, true or false, overrides this. Default: true.")
+              "Whether pods are marked. Interchangeable pods, those of ReplicaSets and DaemonSets, are marked as soon as their node is unreachable, unless they are the last endpoints of a Service. The pod label kserf.io/interchangeable, true or false, overrides the choice by owner. Default: true.")
           @Default("true")
           Boolean enabled,
       @JsonPropertyDescription(
-              "How long the node must be down before all other pods are marked, unless it is fenced earlier. Operators of databases may fail over when a pod is not ready. Default: 30s.")
-          @Default("30s")
+              "How long the node must be down before all other pods are marked, unless it is fenced earlier. A Service without endpoints refuses requests, and operators of databases may fail over when a pod is not ready. Default: the delay of the first step that cannot be undone; without such a step, these pods are left to Kubernetes.")
           @Size(max = 18)
           @ValidationRule(
               value = CelRules.IS_DURATION + " && duration(self) <= duration('24h')",
               message = "otherPodsAfter takes a duration such as 30s or 2m, at most 24h")
-          String otherPodsAfter) {
-    public static final MarkPodsNotReady DEFAULT = new MarkPodsNotReady(true, "30s");
+          @Nullable String otherPodsAfter) {
+    public static final MarkPodsNotReady DEFAULT = new MarkPodsNotReady(true, null);
 
     public MarkPodsNotReady {
       enabled = Objects.requireNonNullElse(enabled, true);
-      otherPodsAfter = Objects.requireNonNullElse(otherPodsAfter, "30s");
     }
   }
 }

@@ -95,7 +95,7 @@ public record SerfHealingPolicySpec(
         @Default("{}")
         HealingTraffic traffic,
     @JsonPropertyDescription(
-            "The condition SerfReachable of nodes, for other tools: True if a node is alive, False if all evidence says that it is down. The limits do not apply.")
+            "The condition SerfReachable of nodes, for other tools: True if a node is alive, Unknown if it has shut down, False if all evidence says that it is down. The limits do not apply.")
         @Default("{}")
         NodeCondition nodeCondition,
     @JsonPropertyDescription(
@@ -111,7 +111,7 @@ public record SerfHealingPolicySpec(
 
   /** {@link HealingStep#isIrreversible} as a CEL expression. */
   static final String IRREVERSIBLE =
-      "has(step.evict) || has(step.fence) || has(step.outOfService) || has(step.machine) || (has(step.taint) && step.taint.effect == 'NoExecute')";
+      "has(step.evict) || has(step.fence) || has(step.outOfService) || has(step.machine) || (has(step.taint) && has(step.taint.effect) && step.taint.effect == 'NoExecute')";
 
   /**
    * A CEL expression for a step that releases volumes although the user has not accepted the risk.
@@ -124,7 +124,7 @@ public record SerfHealingPolicySpec(
 
   /** A CEL expression for a step that keeps new pods off the node. */
   static final String KEEPS_PODS_AWAY =
-      "has(step.cordon) || (has(step.taint) && step.taint.effect != 'PreferNoSchedule')";
+      "has(step.cordon) || (has(step.taint) && !(has(step.taint.effect) && step.taint.effect == 'PreferNoSchedule'))";
 
   public SerfHealingPolicySpec {
     nodeSelector = Objects.requireNonNullElse(nodeSelector, new LabelSelector(Map.of(), List.of()));

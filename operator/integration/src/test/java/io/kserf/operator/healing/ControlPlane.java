@@ -33,9 +33,6 @@ final class ControlPlane {
 
   final SequencedMap<String, SerfHealing> healings = new LinkedHashMap<>();
 
-  /** The field of the policy's status. */
-  List<String> notReadyNodes = List.of();
-
   /** Is called when a Node or a SerfHealing has changed. */
   Runnable onChange = () -> {};
 
@@ -143,6 +140,7 @@ final class ControlPlane {
   private static Pod pod(String ownerKind) {
     return new PodBuilder()
         .withNewMetadata()
+        .withUid(ownerKind)
         .addNewOwnerReference()
         .withKind(ownerKind)
         .endOwnerReference()

@@ -202,14 +202,10 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
     agents.values().forEach(agent -> agent.reaches(nodes));
   }
 
-  /** Waits until the operator has had an agent probe that port. */
-  void awaitPortProbes() {
-    await()
-        .atMost(SOON)
-        .until(
-            () ->
-                agents.values().stream()
-                    .anyMatch(agent -> !agent.requests(RpcRequest.ProbePort.class).isEmpty()));
+  /** Whether the operator has had an agent probe a port. */
+  boolean hasBeenProbed() {
+    return agents.values().stream()
+        .anyMatch(agent -> !agent.requests(RpcRequest.ProbePort.class).isEmpty());
   }
 
   /** The agent stops answering, and its pod stays as it is. */

@@ -139,6 +139,25 @@ class HealingMatrixIT {
         });
   }
 
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void aMachineThatShutsDownInOrderLosesItsTrafficInSeconds() {
+    var cluster = new SimulatedCluster(1, 10, Profile.LAN, LEASE_DURATION);
+    var machine = cluster.machines.get("n5");
+    var policy = POLICIES.getFirst();
+    var off = cluster.now().plus(WARM_UP).plusSeconds(10);
+    cluster.in(WARM_UP, () -> machine.stopAgent(() -> {}));
+    cluster.in(WARM_UP.plusSeconds(10), machine::destroy);
+
+    SimulatedOperator.run(
+        cluster,
+        policy,
+        new HealingOracle(cluster, policy, "shutdown"),
+        () -> !ControlPlane.isReady(cluster.controlPlane.of(machine).replica));
+
+    assertThat(cluster.now()).isBetween(off, off.plusSeconds(3));
+  }
+
   /** The machine must be back after 70 s. Its pods would wait for another 60 s if it flapped. */
   private static void assertTrafficReturnsAfterOneOutage(
       BiConsumer<SimulatedCluster, SimulatedMachine> outage) {

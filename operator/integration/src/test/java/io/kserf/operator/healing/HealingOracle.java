@@ -187,7 +187,7 @@ final class HealingOracle {
       history.lastFault = isAway || isDegraded ? now : history.lastFault;
       history.lastWithoutAgent = machine.hasAgent() ? history.lastWithoutAgent : now;
       history.lastHealed =
-          cluster.controlPlane.of(machine).steps.isEmpty() || isAway ? history.lastHealed : now;
+          cluster.controlPlane.of(machine).steps.contains(1) && !isAway ? now : history.lastHealed;
       unhealthy +=
           isOlder(history.lastFault, RECOVERY) && cluster.controlPlane.of(machine).steps.isEmpty()
               ? 0
@@ -226,16 +226,17 @@ final class HealingOracle {
         history.isSudden ? marking : detection,
         !ControlPlane.isReady(objects.replica),
         "still gets traffic");
-    if (history.lastHealed.plus(Durations.parse(policy.limits().cooldown())).isAfter(history.since)
-        && objects.steps.isEmpty()) {
-      return;
-    }
     var cordon = history.isSudden ? CORDONED_WITHIN : detection;
     require(machine, cordon, objects.steps.contains(0), "is not cordoned");
+    if (history
+        .lastHealed
+        .plus(Durations.parse(policy.limits().cooldown()))
+        .isAfter(history.since)) {
+      return;
+    }
     boolean isHealed =
         objects.steps.size() == policy.steps().size() && !ControlPlane.isReady(objects.database);
-    var deadline =
-        cordon.plus(Collections.max(List.of(after(policy.steps().size() - 1), otherPodsAfter())));
+    var deadline = cordon.plus(after(policy.steps().size() - 1));
     if (require(machine, deadline, isHealed, "is not healed") && isHealed) {
       counts.merge(Count.HEALED, 1, Integer::sum);
     }
@@ -324,11 +325,8 @@ final class HealingOracle {
     }
   }
 
-  void onPodWritten(SimulatedMachine machine, Pod pod) {
+  void onPodMarked(SimulatedMachine machine, Pod pod) {
     var history = historyOf(machine);
-    if (ControlPlane.isReady(pod)) {
-      return;
-    }
     if (pod.equals(cluster.controlPlane.of(machine).replica)) {
       history.markedAt = Optional.of(cluster.now());
     } else if (!history.wasAwayFor(otherPodsAfter(), GRACE) && !machine.isFenced()) {
@@ -396,8 +394,9 @@ final class HealingOracle {
         .orElse(Duration.ZERO);
   }
 
+  /** In the matrix's policies, the second step is the first that cannot be undone. */
   private Duration otherPodsAfter() {
-    return Durations.parse(policy.traffic().markPodsNotReady().otherPodsAfter());
+    return after(1);
   }
 
   private void report(Count count, SimulatedMachine machine, String what) {

@@ -35,9 +35,6 @@ class HealingStepsIT {
       "{job: {template: {spec: {restartPolicy: Never, containers: [{name: power, image:"
           + " example.org/off}]}}}}";
 
-  private static final Map<String, String> INTERCHANGEABLE =
-      Map.of("kserf.io/interchangeable", "true");
-
   /** More pods than the operator evicts in one attempt. */
   private static final int KEPT = 21;
 
@@ -83,32 +80,6 @@ class HealingStepsIT {
   }
 
   @Test
-  void aLostNodesPodsAreNotReadyUntilItIsBack() {
-    healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
-    healing.fixture.api.kubectl(
-        "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
-    readyPod("web", INTERCHANGEABLE);
-
-    healing.die("d");
-    await().atMost(SOON).until(() -> ready("web").equals("False SerfMemberFailed"));
-    var lost = List.of(healing.full("d"));
-    healing.awaitPolicy("heal", status -> status.notReadyNodes().equals(lost));
-    await().atMost(SOON).until(() -> healing.eventNotes("PodsNotReady").size() == 1);
-
-    healing.comeBack("d");
-    healing.fixture.api.kubectl(
-        "patch",
-        "node",
-        healing.full("d"),
-        "--subresource=status",
-        "--type=strategic",
-        "-p",
-        "status: {conditions: [{type: Ready, status: 'True', reason: KubeletReady}]}");
-    await().atMost(SOON).until(() -> ready("web").equals("True null"));
-    healing.awaitPolicy("heal", status -> status.notReadyNodes().isEmpty());
-  }
-
-  @Test
   void nodesHaveConditionSerfReachableAsLongAsAPolicySelectsThem() {
     healing.patchStatus(
         "node/" + healing.full("d"), "{conditions: [{type: SerfReachable, status: 'True'}]}");
@@ -135,65 +106,6 @@ class HealingStepsIT {
     await()
         .atMost(SOON)
         .untilAsserted(() -> assertThat(healing.kubectlNode(node, path)).isEqualTo(expected));
-  }
-
-  @Test
-  void onlyInterchangeablePodsAreMarkedAsSoonAsTheirNodeIsUnreachable() {
-    healing.openPorts();
-    healing.policy("heal", QUICK);
-    healing.fixture.api.kubectl(
-        "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
-    readyPod("web", INTERCHANGEABLE);
-    readyPod("database", Map.of());
-    healing.awaitPortProbes();
-
-    healing.becomeUnreachable("d");
-
-    healing.awaitPolicy("heal", status -> !status.notReadyNodes().isEmpty());
-    assertThat(ready("web")).isEqualTo("False SerfMemberFailed");
-    assertThat(ready("database")).isEqualTo("True null");
-  }
-
-  private void readyPod(String name, Map<String, String> labels) {
-    pod(name, labels);
-    healing
-        .fixture
-        .client
-        .pods()
-        .inNamespace(healing.fixture.namespace)
-        .withName(name)
-        .editStatus(
-            pod ->
-                new PodBuilder(pod)
-                    .editStatus()
-                    .addNewCondition()
-                    .withType("ContainersReady")
-                    .withStatus("True")
-                    .endCondition()
-                    .addNewCondition()
-                    .withType("Ready")
-                    .withStatus("True")
-                    .endCondition()
-                    .endStatus()
-                    .build());
-  }
-
-  /** Status and reason of a pod's condition Ready. */
-  private String ready(String pod) {
-    return healing
-        .fixture
-        .client
-        .pods()
-        .inNamespace(healing.fixture.namespace)
-        .withName(pod)
-        .get()
-        .getStatus()
-        .getConditions()
-        .stream()
-        .filter(condition -> condition.getType().equals("Ready"))
-        .map(condition -> condition.getStatus() + " " + condition.getReason())
-        .findFirst()
-        .orElse("");
   }
 
   @Test

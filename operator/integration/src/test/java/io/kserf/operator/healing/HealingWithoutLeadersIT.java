@@ -5,9 +5,6 @@ import static io.kserf.operator.healing.HealingFixture.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.fixtures.HangingWebhook;
 import io.kserf.operator.fixtures.OwnOperator;
@@ -22,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The node that dies ran the leading operator, the controller-manager, or an admission webhook. */
 class HealingWithoutLeadersIT {
   @RegisterExtension final HealingFixture healing = new HealingFixture();
+  private final Applications apps = new Applications(healing);
 
   /** The role of an operator whose leader runs on node d. */
   private final class Standby implements Leadership {
@@ -48,8 +46,8 @@ class HealingWithoutLeadersIT {
   void aStandbyMarksOnlyThePodsOfTheLeadersNodeAndHealsOnceItLeads() {
     healing.policy(
         "heal", QUICK.replace("maxUnhealthy: 1", "maxUnhealthy: 2") + ", steps: [{cordon: {}}]");
-    readyPod("beside-leader", "d");
-    readyPod("elsewhere", "c");
+    apps.readyPod("beside-leader", "d");
+    apps.readyPod("elsewhere", "c");
     healing.stopOperator();
     var role = new Standby();
     var fixture = healing.fixture;
@@ -58,8 +56,8 @@ class HealingWithoutLeadersIT {
       healing.die("c");
       healing.die("d");
 
-      await().atMost(SOON).until(() -> !isReady("beside-leader"));
-      assertThat(isReady("elsewhere")).isTrue();
+      await().atMost(SOON).until(() -> !apps.isReady("beside-leader"));
+      assertThat(apps.isReady("elsewhere")).isTrue();
       assertThat(healing.healings()).isEmpty();
       assertThat(healing.status("heal").notReadyNodes()).isEmpty();
       assertThat(fixture.status().members().failed()).isZero();
@@ -67,7 +65,7 @@ class HealingWithoutLeadersIT {
       role.leads = true;
       standby.lead();
       healing.awaitSteps("heal", StepState.DONE);
-      await().atMost(SOON).until(() -> !isReady("elsewhere"));
+      await().atMost(SOON).until(() -> !apps.isReady("elsewhere"));
     }
   }
 
@@ -97,25 +95,25 @@ class HealingWithoutLeadersIT {
     var api = healing.fixture.api;
     api.kubectl("label", "node", healing.full("d"), "node-role.kubernetes.io/control-plane=");
     healing.policy("heal", QUICK);
-    var pods = List.of(readyPod("stays", "a"), readyPod("lost", "d"));
-    service("web", false, pods);
-    service("peers", true, pods);
+    var pods = List.of(apps.readyPod("stays", "a"), apps.readyPod("lost", "d"));
+    apps.service("web", "", pods);
+    apps.service("peers", "publishNotReadyAddresses: true", pods);
 
     healing.die("d");
     healing.awaitPolicy("heal", status -> !status.notReadyNodes().isEmpty());
-    assertThat(endpoints("web")).containsExactly(true, false);
-    assertThat(endpoints("peers")).containsExactly(true, true);
+    assertThat(apps.endpoints("web")).containsExactly(true, false);
+    assertThat(apps.endpoints("peers")).containsExactly(true, true);
 
     healing.comeBack("d");
     healing.patchStatus(
         "node/" + healing.full("d"), "{conditions: [{type: Ready, status: 'True'}]}");
-    await().atMost(SOON).until(() -> endpoints("web").equals(List.of(true, true)));
+    await().atMost(SOON).until(() -> apps.endpoints("web").equals(List.of(true, true)));
   }
 
   @Test
   void podsThatAWebhookOnTheLostNodeProtectsAreNotReportedAsMarked() {
     healing.policy("heal", QUICK);
-    var pod = readyPod("web", "d");
+    var pod = apps.readyPod("web", "d");
     var example =
         pod.edit()
             .withNewMetadata()
@@ -136,81 +134,6 @@ class HealingWithoutLeadersIT {
       assertThat(status.notReadyNodes()).isEmpty();
       assertThat(healing.eventNotes("PodsNotReady")).isEmpty();
     }
-    await().atMost(SOON).until(() -> !isReady("web"));
-  }
-
-  private Pod readyPod(String name, String node) {
-    healing.fixture.api.apply(
-        """
-        apiVersion: v1
-        kind: ServiceAccount
-        metadata: {name: default, namespace: %2$s}
-        ---
-        apiVersion: v1
-        kind: Pod
-        metadata: {name: %1$s, namespace: %2$s, labels: {kserf.io/interchangeable: "true"}}
-        spec: {nodeName: %3$s, containers: [{name: a, image: a}]}
-        """
-            .formatted(name, healing.fixture.namespace, healing.full(node)));
-    healing.patchStatus(
-        "pod/" + name,
-        "{conditions: [{type: ContainersReady, status: 'True'}, {type: Ready, status: 'True'}]}");
-    return pod(name);
-  }
-
-  private Pod pod(String name) {
-    return healing
-        .fixture
-        .client
-        .pods()
-        .inNamespace(healing.fixture.namespace)
-        .withName(name)
-        .get();
-  }
-
-  private boolean isReady(String pod) {
-    return Readiness.isPodReady(pod(pod));
-  }
-
-  /** A Service with the slice that the controller-manager would have written. */
-  private void service(String name, boolean publishesNotReady, List<Pod> pods) {
-    var endpoints =
-        pods.stream()
-            .map(
-                pod ->
-                    "{addresses: [10.1.0.%d], conditions: {ready: true}, targetRef: {kind: Pod, uid: %s}}"
-                        .formatted(pods.indexOf(pod) + 1, pod.getMetadata().getUid()))
-            .toList();
-    healing.fixture.api.apply(
-        """
-        apiVersion: v1
-        kind: Service
-        metadata: {name: %1$s, namespace: %2$s}
-        spec: {clusterIP: None, publishNotReadyAddresses: %3$s}
-        ---
-        apiVersion: discovery.k8s.io/v1
-        kind: EndpointSlice
-        metadata:
-          name: %1$s
-          namespace: %2$s
-          labels:
-            kubernetes.io/service-name: %1$s
-            endpointslice.kubernetes.io/managed-by: endpointslice-controller.k8s.io
-        addressType: IPv4
-        endpoints: %4$s
-        """
-            .formatted(name, healing.fixture.namespace, publishesNotReady, endpoints));
-  }
-
-  private List<Boolean> endpoints(String service) {
-    var slices =
-        healing
-            .fixture
-            .client
-            .resources(EndpointSlice.class)
-            .inNamespace(healing.fixture.namespace);
-    return slices.withName(service).get().getEndpoints().stream()
-        .map(endpoint -> endpoint.getConditions().getReady())
-        .toList();
+    await().atMost(SOON).until(() -> !apps.isReady("web"));
   }
 }

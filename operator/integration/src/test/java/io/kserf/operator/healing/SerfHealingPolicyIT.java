@@ -272,17 +272,28 @@ class SerfHealingPolicyIT {
   }
 
   @Test
-  void deletingAHealingUndoesItAndStartsTheCooldown() {
-    healing.policy("heal", QUICK.replace("cooldown: 0s", "cooldown: 10m") + ", " + STEPS);
+  void afterAHealingIsDeletedOnlyTheStepsThatCanBeUndoneRunAgain() {
+    healing.policy(
+        "heal",
+        QUICK.replace("cooldown: 0s", "cooldown: 10m")
+            + ", steps: [{taint: {}}, {after: 0s, taint: {key: evicts, effect: NoExecute}}]");
     healing.die("d");
     healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
 
     var name = healing.healing("heal").orElseThrow().getMetadata().getName();
     healing.fixture.api.kubectl("delete", "serfhealing", name, "--timeout=60s");
 
-    healing.assertUntouched("d");
-    healing.awaitPending("heal", BlockedBy.COOLDOWN);
-    assertThat(healing.healings()).isEmpty();
+    healing.awaitHealing("heal", status -> status.blockedBy() == BlockedBy.COOLDOWN);
+    assertThat(healing.kubectlNode("d", "{.spec.taints[?(@.key=='kserf.io/unreachable')].effect}"))
+        .isEqualTo("NoSchedule");
+    assertThat(healing.hasTaint("d", "evicts")).isFalse();
+  }
+
+  @Test
+  void healingIsAllowedOnlyAfterTheFirstProbe() {
+    healing.policy("heal", QUICK);
+
+    assertThat(healing.hasBeenProbed()).isTrue();
   }
 
   /** The new Node even has the address of the failed member, and its Lease is overdue. */

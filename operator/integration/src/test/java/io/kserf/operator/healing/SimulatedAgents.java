@@ -81,6 +81,11 @@ final class SimulatedAgents implements NodeMonitor.Agents {
   }
 
   @Override
+  public boolean hasProbed(Collection<String> nodes) {
+    return true;
+  }
+
+  @Override
   public void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> onResults) {
     var probers =
         connections.values().stream()

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -100,7 +101,6 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
         new PolicyController(
             new NodeMonitor(agents, this, leases, clock, trigger),
             new PodReadiness(this, clock, trigger));
-    controller.podReadiness().adopt(controlPlane.notReadyNodes);
     verdicts = new Verdicts(clock);
     verdicts.start(() -> Stream.of(policy));
     verdicts.onChange(healing -> workerOf(healing.getName()).trigger());
@@ -135,10 +135,6 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
         controller.onCreated(healing);
       }
       controlPlane.healings.keySet().forEach(this::workerOf);
-      var marked = controller.podReadiness().markedNodes();
-      if (!marked.equals(controlPlane.notReadyNodes)) {
-        await(() -> controlPlane.notReadyNodes = marked);
-      }
       return result.nextIn();
     } catch (NoAnswerException e) {
       leases.resetObservation();
@@ -175,15 +171,18 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
   }
 
   @Override
-  public void write(String node, PodReadiness.Scope scope, Consumer<List<String>> onDone) {
+  public void write(
+      String node, PodReadiness.Scope scope, Set<String> lostNodes, Consumer<List<String>> onDone) {
     request(
         () -> {
           if (cluster.machines.get(node) instanceof SimulatedMachine machine) {
-            for (var pod : PodReadinessMarker.toChange(controlPlane.of(machine).pods(), scope)) {
-              ControlPlane.setReady(
-                  pod, scope == PodReadiness.Scope.NONE, PodReadinessMarker.REASON);
-              oracle.onPodWritten(machine, pod);
+            var pods = controlPlane.of(machine).pods();
+            var changes = PodReadinessMarker.changes(pods, scope, Set.of());
+            for (var pod : changes.toMark()) {
+              ControlPlane.setReady(pod, false, PodReadinessMarker.REASON);
+              oracle.onPodMarked(machine, pod);
             }
+            changes.toRelease().forEach(pod -> ControlPlane.setReady(pod, true, ""));
           }
           return List.<String>of();
         },

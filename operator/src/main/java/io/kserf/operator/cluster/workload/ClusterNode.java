@@ -2,6 +2,7 @@ package io.kserf.operator.cluster.workload;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.fabric8.kubernetes.api.model.NodeSystemInfo;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.kserf.api.v1alpha1.cluster.NodePlacement;
@@ -95,6 +96,13 @@ public record ClusterNode(
     return node.getStatus().getConditions().stream()
         .filter(condition -> "Ready".equals(condition.getType()))
         .allMatch(condition -> "True".equals(condition.getStatus()));
+  }
+
+  /** Returns the kernel's random ID of the current boot; empty if it is unknown. */
+  public static String bootId(Node node) {
+    return Optional.ofNullable(node.getStatus().getNodeInfo())
+        .map(NodeSystemInfo::getBootID)
+        .orElse("");
   }
 
   private static boolean isTolerated(NodePlacement placement, Taint taint) {

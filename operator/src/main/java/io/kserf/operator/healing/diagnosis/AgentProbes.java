@@ -53,6 +53,15 @@ public final class AgentProbes implements NodeMonitor.Agents, AutoCloseable {
   }
 
   @Override
+  public boolean hasProbed(Collection<String> nodes) {
+    return target.port() == 0
+        || connections
+            .get()
+            .filter(agents -> agents.portProber().hasProbed(target, nodes))
+            .isPresent();
+  }
+
+  @Override
   public void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> onResults) {
     var _ =
         CompletableFuture.supplyAsync(

@@ -87,7 +87,12 @@ public final class NodeHealthEvaluator {
               ? Finding.of(Diagnosis.UNREACHABLE, "its agent has stopped answering the operator")
               : Finding.MEMBER_ALIVE;
       case UNREACHABLE ->
-          new Finding(Diagnosis.UNREACHABLE, observers(node), isSilent(node), false, false);
+          new Finding(
+              Diagnosis.UNREACHABLE,
+              observers(node),
+              isSilent(node, MemberState::isLost),
+              false,
+              false);
       case FAILED -> diagnoseFailed(node);
       case ABSENT -> diagnoseWithoutMember(node);
     };
@@ -125,7 +130,12 @@ public final class NodeHealthEvaluator {
                 .or(() -> isGivenUp ? Optional.empty() : missingSilence(node, isOverdue));
     missing = missing.or(() -> missingFromKubernetes(node, isOverdue));
     if (missing.isPresent()) {
-      return new Finding(Diagnosis.UNCONFIRMED, missing.get(), isSilent(node), false, isOverdue);
+      return new Finding(
+          Diagnosis.UNCONFIRMED,
+          missing.get(),
+          isSilent(node, MemberState::isLost),
+          false,
+          isOverdue);
     }
     var evidence =
         Stream.of(
@@ -147,6 +157,12 @@ public final class NodeHealthEvaluator {
 
   /** An agent leaves when its machine shuts down, and most such machines boot again. */
   private Finding diagnoseWithoutMember(NodeSnapshot node) {
+    if (node.isReady()
+        && isSilent(node, MemberState.ABSENT::equals)
+        && isSilentSinceRenewal(node)) {
+      var evidence = "its member has left, and " + silence(node).orElseThrow();
+      return new Finding(Diagnosis.REBOOTING, evidence, true, false, false);
+    }
     if (node.agentAnswers() || !isLeaseOverdue(node)) {
       return Finding.of(Diagnosis.HEALTHY, "it has no member, and its Lease is not overdue");
     }
@@ -172,9 +188,9 @@ public final class NodeHealthEvaluator {
    * Whether no other agent and no probe gets an answer, for however short a time. This is the first
    * rung of the ladder.
    */
-  private boolean isSilent(NodeSnapshot node) {
+  private boolean isSilent(NodeSnapshot node, Predicate<MemberState> agrees) {
     return !node.agentAnswers()
-        && missingObservers(node, MemberState::isLost).isEmpty()
+        && missingObservers(node, agrees).isEmpty()
         && isPortSilentFor(node, Duration.ZERO);
   }
 

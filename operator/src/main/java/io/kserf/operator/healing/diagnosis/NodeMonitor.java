@@ -57,6 +57,9 @@ public final class NodeMonitor {
   /** Gossip reports a silent machine within this time. */
   private static final Duration GOSSIP_DELAY = Duration.ofSeconds(10);
 
+  /** A machine is probed for this long after its member has left, because it may shut down. */
+  private static final Duration SHUTDOWN_TIME = Duration.ofMinutes(2);
+
   /** In larger clusters, only the agents of lost members are checked, to limit the load. */
   private static final int MAX_AGENTS_TO_VERIFY = 100;
 
@@ -77,6 +80,7 @@ public final class NodeMonitor {
   private final Instant startedAt;
   private final Map<String, History> historyByUid = new HashMap<>();
   private Instant lastObservedAt;
+  private boolean hasProbed;
   private boolean kubeletsReachApiServer = true;
   private Instant kubeletsReachableSince = Instant.MIN;
 
@@ -86,6 +90,9 @@ public final class NodeMonitor {
 
     /** Checks now whether the agents of these nodes still answer. */
     void verifyAlive(Collection<String> nodes);
+
+    /** Whether the regular probes have tried the machines of all these nodes. */
+    boolean hasProbed(Collection<String> nodes);
 
     /**
      * Makes agents probe the machines of these nodes.
@@ -109,9 +116,17 @@ public final class NodeMonitor {
    * @param nodes the selected nodes, sorted by name
    * @param agents the number of agents in the cluster
    * @param insufficientData why no node can be diagnosed; empty if diagnoses are possible
+   * @param hasProbed whether the first probe of the machines has ended. Before that, a silent port
+   *     is no evidence
+   * @param hasLeavingNodes whether any machine is probed because its member has just left
    */
   public record Findings(
-      Instant observedAt, List<NodeHealth> nodes, int agents, Optional<String> insufficientData) {}
+      Instant observedAt,
+      List<NodeHealth> nodes,
+      int agents,
+      Optional<String> insufficientData,
+      boolean hasProbed,
+      boolean hasLeavingNodes) {}
 
   private static final class History {
     final Instant firstSeen;
@@ -142,6 +157,12 @@ public final class NodeMonitor {
   private record Observed(Node node, History history, List<PeerReport> reports, String address) {
     String name() {
       return node.getMetadata().getName();
+    }
+
+    boolean hasJustLeft(Instant now) {
+      return history.member == MemberState.ABSENT
+          && !address.isEmpty()
+          && now.isBefore(history.memberSince.plus(SHUTDOWN_TIME));
     }
   }
 
@@ -184,7 +205,17 @@ public final class NodeMonitor {
     var lost = observed.stream().filter(node -> node.history.member.isLost()).toList();
     verifyAgents(lost, observed);
     portProbes.request(nodesToProbe(observed, all, policy.evidence()));
-    var leasesReadAt = readLeases(observed);
+    var alive =
+        observed.stream()
+            .filter(node -> node.history.member == MemberState.ALIVE)
+            .map(Observed::name)
+            .toList();
+    // Agents that have not joined each other yet have nothing to probe.
+    hasProbed =
+        hasProbed
+            || (firstViews.stream().anyMatch(view -> view.members().size() > 1)
+                && agents.hasProbed(alive));
+    var leasesReadAt = readLeases(observed, alive);
 
     // Reading the Leases may have taken long, and the agents' reports must be recent.
     var now = clock.instant();
@@ -228,7 +259,8 @@ public final class NodeMonitor {
               .orElseGet(() -> snapshot.map(evaluator::diagnose).orElse(Finding.MEMBER_ALIVE));
       nodes.add(record(node, snapshot, finding, evaluator, now));
     }
-    return new Findings(now, nodes, reports.size(), insufficientData);
+    boolean hasLeavingNodes = observed.stream().anyMatch(node -> node.hasJustLeft(now));
+    return new Findings(now, nodes, reports.size(), insufficientData, hasProbed, hasLeavingNodes);
   }
 
   private NodeSnapshot snapshotOf(
@@ -324,16 +356,19 @@ public final class NodeMonitor {
                         lease ->
                             now.isAfter(lease.lastRenewal().plus(lease.interval().multipliedBy(5))))
                     .isPresent();
+    Predicate<Observed> isSuspect = node -> node.history.member.isLost() || node.hasJustLeft(now);
     return observed.stream()
         .filter(node -> evidence.probePort() != 0 && !node.address.isEmpty())
         .filter(
-            node ->
-                evidence.addressTags().isEmpty()
-                    ? node.history.member.isLost() && !isGivenUp.test(node)
-                    : node.history.member.isLost() || isGivenUp.test(node))
+            evidence.addressTags().isEmpty()
+                ? isSuspect.and(isGivenUp.negate())
+                : isSuspect.or(isGivenUp))
         // Agents probe a limited number of nodes at once, so the most recently lost nodes come
         // first. The others are judged by their Leases.
-        .sorted(Comparator.comparing((Observed node) -> node.history.memberSince).reversed())
+        .sorted(
+            Comparator.comparing((Observed node) -> node.history.member.isLost())
+                .thenComparing(node -> node.history.memberSince)
+                .reversed())
         .filter(node -> all.stream().noneMatch(other -> hasTakenAddress(other, node)))
         .limit(RpcRequest.ProbePort.MAX_NODES)
         .map(Observed::name)
@@ -362,13 +397,8 @@ public final class NodeMonitor {
    * @return when they were requested; empty if no node is suspect, or if kubelets do not reach the
    *     API server
    */
-  private Optional<Instant> readLeases(List<Observed> observed) {
+  private Optional<Instant> readLeases(List<Observed> observed, List<String> alive) {
     var requestedAt = clock.instant();
-    var alive =
-        observed.stream()
-            .filter(node -> node.history.member == MemberState.ALIVE)
-            .map(Observed::name)
-            .toList();
     var suspect =
         observed.stream()
             .filter(

@@ -3,6 +3,7 @@ package io.kserf.operator.healing.steps;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.cluster.workload.ClusterNode;
 
 /**
  * Waits until a person confirms that the machine is off. The confirmation is an annotation on the
@@ -18,7 +19,7 @@ final class ManualFenceExecutor implements StepExecutor {
 
   @Override
   public StepOutcome execute(StepRequest request) {
-    var bootId = request.readNode(client).map(NodeMarkExecutor::bootId).orElse("");
+    var bootId = request.readNode(client).map(ClusterNode::bootId).orElse("");
     if (bootId.isEmpty()) {
       return new StepOutcome.Retry("the Node reports no boot ID");
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeSystemInfo;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.TaintBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,6 +17,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -322,7 +322,11 @@ public final class NodeMarkExecutor implements StepExecutor {
     metadata
         .putObject("annotations")
         .put(annotation.key(), annotation.text())
-        .put(BOOT_ID, annotation.has(RELEASE) ? bootIdAtRelease(node).orElse(bootId(node)) : null);
+        .put(
+            BOOT_ID,
+            annotation.has(RELEASE)
+                ? bootIdAtRelease(node).orElse(ClusterNode.bootId(node))
+                : null);
     return change;
   }
 
@@ -331,16 +335,11 @@ public final class NodeMarkExecutor implements StepExecutor {
         .map(annotations -> annotations.get(BOOT_ID));
   }
 
-  /** Returns the kernel's random ID of the current boot; empty if it is unknown. */
-  static String bootId(Node node) {
-    return Optional.ofNullable(node.getStatus().getNodeInfo())
-        .map(NodeSystemInfo::getBootID)
-        .orElse("");
-  }
-
   /** Whether the machine has kept running since its pods and volumes were released. */
   static boolean ranSinceRelease(Node node) {
-    return bootIdAtRelease(node).filter(id -> !id.isEmpty() && id.equals(bootId(node))).isPresent();
+    return bootIdAtRelease(node)
+        .filter(id -> !id.isEmpty() && id.equals(ClusterNode.bootId(node)))
+        .isPresent();
   }
 
   private JsonNode taints(NodeTaint wanted, Node node, boolean isApplied) {

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,10 +90,9 @@ final class EndpointReadiness {
                 client
                     .services()
                     .inNamespace(metadata.getNamespace())
-                    .withName(metadata.getLabels().getOrDefault(SERVICE_LABEL, metadata.getName()))
+                    .withName(serviceOf(slice))
                     .get());
-    // The endpoints of such a Service stay ready, whatever happens to their pods.
-    if (service == null || Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses())) {
+    if (service == null || ignoresReadiness(service)) {
       return false;
     }
     var patch = patch(slice, pods, ready).toString();
@@ -103,10 +103,10 @@ final class EndpointReadiness {
   /** A JSON patch that fails if the endpoints have moved; empty if nothing has to change. */
   private static ArrayNode patch(EndpointSlice slice, Set<String> pods, boolean ready) {
     var patch = JsonNodeFactory.instance.arrayNode();
-    var endpoints = Objects.requireNonNullElse(slice.getEndpoints(), List.<Endpoint>of());
+    var endpoints = endpointsOf(slice);
     for (int i = 0; i < endpoints.size(); i++) {
       var endpoint = endpoints.get(i);
-      var uid = endpoint.getTargetRef() == null ? null : endpoint.getTargetRef().getUid();
+      var uid = podOf(endpoint);
       if (uid != null && pods.contains(uid) && isReady(endpoint) != ready) {
         var path = "/endpoints/" + i;
         patch.addObject().put("op", "test").put("path", path + "/targetRef/uid").put("value", uid);
@@ -118,7 +118,26 @@ final class EndpointReadiness {
     return patch;
   }
 
-  private static boolean isReady(Endpoint endpoint) {
+  /** Whether the endpoints of the Service stay ready, whatever happens to their pods. */
+  static boolean ignoresReadiness(Service service) {
+    return Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses());
+  }
+
+  static String serviceOf(EndpointSlice slice) {
+    var metadata = slice.getMetadata();
+    return metadata.getLabels().getOrDefault(SERVICE_LABEL, metadata.getName());
+  }
+
+  static List<Endpoint> endpointsOf(EndpointSlice slice) {
+    return Objects.requireNonNullElse(slice.getEndpoints(), List.of());
+  }
+
+  /** Returns the UID of the endpoint's pod; null if it has none. */
+  static @Nullable String podOf(Endpoint endpoint) {
+    return endpoint.getTargetRef() == null ? null : endpoint.getTargetRef().getUid();
+  }
+
+  static boolean isReady(Endpoint endpoint) {
     return endpoint.getConditions() == null
         || !Boolean.FALSE.equals(endpoint.getConditions().getReady());
   }

@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
 
 /**
  * Writes the node condition {@value #TYPE}, on which other tools act. The condition is True while a
- * node is healthy, and False once all evidence of a policy shows that the node is down. In between
- * it keeps its value. It is removed from nodes on which no policy reports. The policy's limits do
- * not apply. Thread-safe.
+ * node is healthy, Unknown after it has shut down, and False once all evidence of a policy shows
+ * that the node is down. In between it keeps its value. It is removed from nodes on which no policy
+ * reports. The policy's limits do not apply. Thread-safe.
  */
 public final class NodeConditionReporter {
   public static final String TYPE = "SerfReachable";
@@ -60,6 +60,7 @@ public final class NodeConditionReporter {
     NODE_DOWN(
         "False", "NodeDown", "all evidence of a SerfHealingPolicy shows that the node is down"),
     AGENT_DOWN("True", "AgentDown", "the node is alive, but its agent is not"),
+    REBOOTING("Unknown", "Rebooting", "the node has shut down, and may come back"),
     MEMBER_ALIVE("True", "MemberAlive", "the node's member is alive"),
     /** The node has no such condition. */
     NONE("", "", "");
@@ -88,10 +89,13 @@ public final class NodeConditionReporter {
       if (health.member() == MemberState.ALIVE && health.upSince().isPresent()) {
         return Optional.of(MEMBER_ALIVE);
       }
+      if (health.diagnosis() == Diagnosis.REBOOTING) {
+        return Optional.of(REBOOTING).filter(_ -> !NODE_DOWN.isOn(health.node()));
+      }
       // An answer from the kernel alone does not clear the condition of a node that was reported
-      // down.
+      // down or rebooting.
       boolean isAlive =
-          NODE_DOWN.isOn(health.node())
+          NODE_DOWN.isOn(health.node()) || REBOOTING.isOn(health.node())
               ? health.upSince().isPresent()
               : health.diagnosis() == Diagnosis.AGENT_DOWN;
       return Optional.of(AGENT_DOWN).filter(_ -> isAlive);

@@ -7,36 +7,51 @@ import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import io.kserf.operator.healing.steps.StepDelays;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Decides which pods of one policy's nodes are marked not ready, so that Services send them no
+ * Decides when the pods of one policy's nodes are marked not ready, so that Services send them no
  * requests, and keeps the pods in that state. No limit applies. Thread-safe.
  *
  * <ul>
- *   <li>Interchangeable pods are marked as soon as their node is silent. A mistake costs capacity
+ *   <li>Spare pods are marked as soon as their node is silent. A pod is spare if it is
+ *       interchangeable and not one of the {@link LastEndpoints}, so a mistake only costs capacity
  *       for some seconds.
- *   <li>Other pods wait for {@code otherPodsAfter} or a fence, because their operators may fail
- *       over.
- *   <li>Pods are ready again as soon as the member or the kubelet is back. If the node flaps, they
- *       wait for {@code recovery.stableFor}.
+ *   <li>All other pods wait for the user's delay or a fence, because marking them makes requests
+ *       fail or databases fail over.
+ *   <li>Pods are ready again as soon as the node is back. If the node flaps, its spare pods wait
+ *       for {@code recovery.stableFor}.
+ *   <li>Every mark needs current evidence, and a pod is made ready only if it must still be
+ *       running. In all other cases, including marks of an earlier operator, the pod is left to its
+ *       kubelet, which corrects the condition within ten seconds.
  * </ul>
  */
 public final class PodReadiness {
   /**
-   * The time between two writes of the same state. A state is written again after a refusal, and
-   * while the kubelet of a flapping node undoes the marks.
+   * The time between two writes of the same scope. A write is repeated after a refusal, and for
+   * spare pods, because a pod stops being spare when the other endpoints of its Service go away.
    */
   private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(1);
+
+  /** If many nodes are lost, their writes are repeated less often, to protect the API server. */
+  private static final Duration REPEAT_INTERVAL_PER_NODE = Duration.ofMillis(100);
+
+  /** A kubelet that has just started may renew its Lease this long before it reports a reboot. */
+  private static final Duration BOOT_ID_DELAY = Duration.ofSeconds(2);
 
   private final Writer writer;
   private final InstantSource clock;
@@ -46,34 +61,43 @@ public final class PodReadiness {
   /** The pods of a node that are marked. */
   public enum Scope {
     NONE,
-    INTERCHANGEABLE,
+    SPARE,
     ALL
   }
 
   /** Writes to the pods. */
   public interface Writer {
     /**
-     * Marks the pods in scope, or with {@link Scope#NONE} marks all marked pods ready again. Does
-     * not block.
+     * Marks the pods in scope, and makes pods ready again as {@link PodReadinessMarker#changes}
+     * describes. Does not block.
      *
+     * @param lostNodes the nodes whose endpoints cannot be relied on, including this node
      * @param onDone is called later, exactly once, with a line for each pod that could not be
      *     written
      */
-    void write(String node, Scope scope, Consumer<List<String>> onDone);
+    void write(String node, Scope scope, Set<String> lostNodes, Consumer<List<String>> onDone);
   }
 
   private static final class State {
-    Scope wanted = Scope.INTERCHANGEABLE;
+    final String bootId;
+
+    /** Whether the pods may have stopped since they were marked, whatever their status says. */
+    boolean mayHaveStopped;
+
     Scope written = Scope.NONE;
     boolean isWriting;
     boolean isReported;
-    boolean mayBeOverwritten;
     List<String> problems = List.of();
     Instant lastWrite = Instant.MIN;
+
+    State(String bootId) {
+      this.bootId = bootId;
+    }
   }
 
   /**
-   * @param changed is called, on any thread, when a write has ended
+   * @param changed is called, on any thread, when a write has ended; the next {@link #update} then
+   *     starts the next write
    */
   public PodReadiness(Writer writer, InstantSource clock, Runnable changed) {
     this.writer = writer;
@@ -81,115 +105,118 @@ public final class PodReadiness {
     this.changed = changed;
   }
 
-  /** Takes over the nodes whose pods a previous leader has marked. */
-  public synchronized void adopt(List<String> marked) {
-    for (var name : marked) {
-      var state = new State();
-      state.written = Scope.INTERCHANGEABLE;
-      state.isReported = true;
-      state.mayBeOverwritten = true;
-      nodes.putIfAbsent(name, state);
-    }
-  }
-
-  /** Whether the pods of a node are marked, or are about to be. */
-  public synchronized boolean tracks(String node) {
-    return nodes.containsKey(node);
-  }
-
   /**
    * Applies the diagnoses.
    *
    * @param fenced the UIDs of the nodes whose machines are proven to be off
+   * @param isResponsible whether this operator may start to mark the pods of the named node
    */
   public synchronized void update(
-      SerfHealingPolicy policy, List<NodeHealth> findings, Set<String> fenced) {
-    var spec = policy.getSpec();
-    var now = clock.instant();
+      SerfHealingPolicy policy,
+      List<NodeHealth> findings,
+      Set<String> fenced,
+      Predicate<String> isResponsible) {
     nodes.keySet().retainAll(findings.stream().map(NodeHealth::name).collect(Collectors.toSet()));
+    var lostNodes =
+        findings.stream()
+            .filter(node -> node.isUnhealthy() || nodes.containsKey(node.name()))
+            .map(NodeHealth::name)
+            .collect(Collectors.toUnmodifiableSet());
     for (var node : findings) {
-      boolean mayMark =
-          spec.traffic().markPodsNotReady().enabled()
-              && !NodeExemption.isPaused(policy)
-              && !NodeExemption.isPaused(node.node());
-      var state = nodes.get(node.name());
-      boolean isHeld = false;
-      if (node.finding().isSilent() && mayMark) {
-        state = nodes.computeIfAbsent(node.name(), _ -> new State());
-        boolean isLongGone =
-            node.finding().isCertain()
-                && node.isAwayFor(
-                    Durations.parse(spec.traffic().markPodsNotReady().otherPodsAfter()), now);
-        state.wanted =
-            isLongGone || fenced.contains(node.uid()) ? Scope.ALL : Scope.INTERCHANGEABLE;
-      } else if (state == null) {
-        continue;
-      } else if (mayMark
-          && node.isFlapping()
-          && node.diagnosis() != Diagnosis.INSUFFICIENT_DATA
-          && !node.isUpFor(Durations.parse(spec.recovery().stableFor()), now)) {
-        isHeld = true;
-        state.wanted = Scope.INTERCHANGEABLE;
-      } else if (node.upSince().isPresent()) {
-        // The status of the pods is outdated until their kubelet reaches the API server.
-        state.wanted = ClusterNode.isReady(node.node()) ? Scope.NONE : Scope.INTERCHANGEABLE;
-      } else if (node.diagnosis() == Diagnosis.AGENT_DOWN
-          || node.diagnosis() == Diagnosis.PARTITIONED) {
-        // The machine answers, so its kubelet corrects the pods. The node stays tracked, because a
-        // returning member passes through this state, and its pods must then be released or held.
-        state.mayBeOverwritten = true;
-        continue;
+      if (node.finding().isSilent() && mayMark(policy, node) && isResponsible.test(node.name())) {
+        nodes.computeIfAbsent(node.name(), _ -> new State(ClusterNode.bootId(node.node())));
       }
-      if (spec.mode() == SerfHealingPolicySpec.Mode.OBSERVE) {
-        onWritten(node.name(), state, state.wanted, List.of());
-        state.mayBeOverwritten =
-            true; // After a change to Enforce mode, the state must really be written.
-      } else {
-        write(node.name(), state, isHeld);
+      if (nodes.get(node.name()) instanceof State state) {
+        // Nodes that are containers, as in kind, keep their boot ID when they restart.
+        state.mayHaveStopped |=
+            !ClusterNode.isReady(node.node())
+                || !ClusterNode.bootId(node.node()).equals(state.bootId);
+        if (!state.isWriting) {
+          update(policy, node, state, fenced.contains(node.uid()), lostNodes);
+        }
       }
     }
   }
 
-  /**
-   * Runs one write at a time for each node. When a write finishes, the state that is wanted by then
-   * is written.
-   */
-  private void write(String name, State state, boolean isHeld) {
+  private void update(
+      SerfHealingPolicy policy, NodeHealth node, State state, boolean isFenced, Set<String> lost) {
+    var spec = policy.getSpec();
     var now = clock.instant();
+    boolean isSilent = node.finding().isSilent();
+    boolean isHeld =
+        node.isFlapping()
+            && node.diagnosis() != Diagnosis.INSUFFICIENT_DATA
+            && !node.isUpFor(Durations.parse(spec.recovery().stableFor()), now);
+    boolean isBack =
+        node.isUpFor(node.member() == MemberState.ALIVE ? Duration.ZERO : BOOT_ID_DELAY, now);
+    boolean keepsMarks = (isSilent || isHeld) && mayMark(policy, node);
+    // A node that flaps keeps only the marks of its spare pods.
+    boolean hasMarksToRemove =
+        keepsMarks ? state.written == Scope.ALL : state.written != Scope.NONE;
+    if (isBack && hasMarksToRemove && !state.mayHaveStopped) {
+      write(node.name(), state, Scope.NONE, lost);
+    } else if (!keepsMarks) {
+      if (isBack) {
+        nodes.remove(node.name());
+      }
+    } else if (spec.mode() == SerfHealingPolicySpec.Mode.OBSERVE) {
+      state.isReported = true;
+    } else if (isSilent && (isFenced || isPastDelay(spec, node, now))) {
+      write(node.name(), state, Scope.ALL, lost);
+    } else if (ClusterNode.isReady(node.node()) && (state.written != Scope.ALL || isBack)) {
+      // If the node is not Ready, Kubernetes has marked all its pods.
+      write(node.name(), state, Scope.SPARE, lost);
+    }
+  }
+
+  private static boolean mayMark(SerfHealingPolicy policy, NodeHealth node) {
+    return policy.getSpec().traffic().markPodsNotReady().enabled()
+        && !NodeExemption.isPaused(policy)
+        && !NodeExemption.isPaused(node.node());
+  }
+
+  private static boolean isPastDelay(SerfHealingPolicySpec spec, NodeHealth node, Instant now) {
+    return node.finding().isCertain()
+        && otherPodsAfter(spec).filter(delay -> node.isAwayFor(delay, now)).isPresent();
+  }
+
+  /**
+   * Returns how long the user is willing to wait for a node: {@code otherPodsAfter}, or else the
+   * delay of the first step that cannot be undone. Empty if the policy has neither.
+   */
+  public static Optional<Duration> otherPodsAfter(SerfHealingPolicySpec spec) {
+    return Optional.ofNullable(spec.traffic().markPodsNotReady().otherPodsAfter())
+        .map(Durations::parse)
+        .or(() -> StepDelays.ofFirstIrreversible(spec.steps()));
+  }
+
+  /** Starts a write, unless this scope has been written and no repetition is due. */
+  private void write(String name, State state, Scope scope, Set<String> lostNodes) {
+    var now = clock.instant();
+    var interval =
+        Collections.max(
+            List.of(REPEAT_INTERVAL, REPEAT_INTERVAL_PER_NODE.multipliedBy(nodes.size())));
     boolean isRepeatDue =
-        (isHeld || !state.problems.isEmpty())
-            && !now.isBefore(state.lastWrite.plus(REPEAT_INTERVAL));
-    boolean isUpToDate = state.wanted == state.written && !state.mayBeOverwritten;
-    if (state.isWriting || (isUpToDate && !isRepeatDue)) {
+        (scope == Scope.SPARE || !state.problems.isEmpty())
+            && !now.isBefore(state.lastWrite.plus(interval));
+    if (scope == state.written && !isRepeatDue) {
       return;
     }
-    state.mayBeOverwritten = false;
-    var scope = state.wanted;
     state.isWriting = true;
     state.lastWrite = now;
     writer.write(
         name,
         scope,
+        lostNodes,
         problems -> {
           synchronized (this) {
             state.isWriting = false;
-            onWritten(name, state, scope, problems);
-            if (state.equals(nodes.get(name)) && state.wanted != state.written) {
-              write(name, state, false);
-            }
+            state.written = scope;
+            state.problems = problems;
+            state.isReported |= problems.isEmpty();
           }
           changed.run();
         });
-  }
-
-  private void onWritten(String name, State state, Scope scope, List<String> problems) {
-    state.written = scope;
-    state.problems = problems;
-    state.isReported |= problems.isEmpty();
-    // If the pods cannot be marked ready again, their kubelet does it.
-    if (scope == Scope.NONE && state.wanted == Scope.NONE) {
-      nodes.remove(name, state);
-    }
   }
 
   /** The nodes whose pods are marked, or in mode Observe would be, sorted by name. */

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodReadinessGate;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
@@ -14,15 +16,19 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -39,8 +45,11 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
 
   private static final String READY = "Ready";
   private static final Duration SLOW_POD = Duration.ofMillis(500);
+  private static final int CONCURRENT_NAMESPACES = 16;
 
   private final PodRequests podRequests = new PodRequests();
+  private final Map<String, CompletableFuture<NamespaceServices>> runningReads =
+      new ConcurrentHashMap<>();
   private final KubernetesClient client;
   private final Predicate<String> isControlPlane;
   private final Clock clock;
@@ -55,12 +64,23 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
     this.clock = clock;
   }
 
+  /**
+   * The pods whose condition has to be written.
+   *
+   * @param toMark the pods to mark not ready
+   * @param toRelease the pods to make ready again
+   */
+  public record Changes(List<Pod> toMark, List<Pod> toRelease) {}
+
+  private record NamespaceServices(List<Service> services, List<EndpointSlice> slices) {}
+
   @Override
-  public void write(String node, PodReadiness.Scope scope, Consumer<List<String>> onDone) {
-    Thread.ofVirtual().name("mark-pods").start(() -> onDone.accept(write(node, scope)));
+  public void write(
+      String node, PodReadiness.Scope scope, Set<String> lostNodes, Consumer<List<String>> onDone) {
+    Thread.ofVirtual().name("mark-pods").start(() -> onDone.accept(write(node, scope, lostNodes)));
   }
 
-  private List<String> write(String node, PodReadiness.Scope scope) {
+  private List<String> write(String node, PodReadiness.Scope scope, Set<String> lostNodes) {
     try {
       var pods =
           UrgentRequests.send(
@@ -71,35 +91,81 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
                           .withField("spec.nodeName", node)
                           .list(fromCache()))
               .getItems();
-      boolean ready = scope == PodReadiness.Scope.NONE;
+      var changes =
+          changes(
+              pods,
+              scope,
+              scope == PodReadiness.Scope.SPARE ? lastEndpoints(pods, lostNodes) : Set.of());
       // Another operator may have marked pods, and failed before it wrote their endpoints.
-      var written =
-          new ConcurrentLinkedQueue<>(
-              pods.stream().filter(pod -> !ready && isMarked(pod)).toList());
-      var problems =
-          CompletableFuture.supplyAsync(
-              () ->
-                  podRequests.forEach(
-                      toChange(pods, scope),
-                      pod -> {
-                        PodRequests.patchStatus(pod, patch(pod, ready), client);
-                        written.add(pod);
-                      }),
-              Thread::startVirtualThread);
-      if (isControlPlane.test(node)) {
-        // A webhook that hangs for one pod must not delay the endpoints of the others.
-        problems
-            .copy()
-            .completeOnTimeout(List.of(), SLOW_POD.toMillis(), TimeUnit.MILLISECONDS)
-            .join();
-        writeEndpoints(written, ready);
-        problems.join();
-        writeEndpoints(written, ready);
-      }
-      return problems.join();
+      var alreadyMarked =
+          pods.stream()
+              .filter(pod -> scope != PodReadiness.Scope.NONE && isMarked(pod))
+              .filter(pod -> !changes.toRelease().contains(pod))
+              .toList();
+      return Stream.concat(
+              write(node, changes.toRelease(), List.of(), true).stream(),
+              write(node, changes.toMark(), alreadyMarked, false).stream())
+          .toList();
     } catch (RuntimeException e) {
       return List.of(ApiServerErrors.of(e));
     }
+  }
+
+  /** Writes the pods, and for a control plane node also their endpoints. */
+  private List<String> write(String node, List<Pod> pods, List<Pod> alreadyWritten, boolean ready) {
+    var written = new ConcurrentLinkedQueue<>(alreadyWritten);
+    var problems =
+        CompletableFuture.supplyAsync(
+            () ->
+                podRequests.forEach(
+                    pods,
+                    pod -> {
+                      PodRequests.patchStatus(pod, patch(pod, ready), client);
+                      written.add(pod);
+                    }),
+            Thread::startVirtualThread);
+    if (isControlPlane.test(node)) {
+      // A webhook that hangs for one pod must not delay the endpoints of the others.
+      problems
+          .copy()
+          .completeOnTimeout(List.of(), SLOW_POD.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+      writeEndpoints(written, ready);
+      problems.join();
+      writeEndpoints(written, ready);
+    }
+    return problems.join();
+  }
+
+  private Set<String> lastEndpoints(List<Pod> pods, Set<String> lostNodes) {
+    return pods.stream()
+        .filter(PodReadinessMarker::isInterchangeable)
+        .map(pod -> pod.getMetadata().getNamespace())
+        .distinct()
+        .gather(Gatherers.mapConcurrent(CONCURRENT_NAMESPACES, this::servicesIn))
+        .flatMap(found -> LastEndpoints.of(found.services(), found.slices(), lostNodes).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Nodes that are lost together share one read, because a namespace may have many endpoints. */
+  private NamespaceServices servicesIn(String namespace) {
+    var read =
+        runningReads.computeIfAbsent(
+            namespace,
+            _ -> CompletableFuture.supplyAsync(() -> read(namespace), Thread::startVirtualThread));
+    try {
+      return read.join();
+    } finally {
+      runningReads.remove(namespace, read);
+    }
+  }
+
+  private NamespaceServices read(String namespace) {
+    var services = client.services().inNamespace(namespace);
+    var slices = client.resources(EndpointSlice.class).inNamespace(namespace);
+    return new NamespaceServices(
+        UrgentRequests.send(() -> services.list(fromCache())).getItems(),
+        UrgentRequests.send(() -> slices.list(fromCache())).getItems());
   }
 
   /** Removes the pods from the queue. */
@@ -116,17 +182,25 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
     return new ListOptionsBuilder().withResourceVersion("0").build();
   }
 
-  /** The pods to mark not ready, or with {@code NONE} the pods to mark ready again. Pure. */
-  public static List<Pod> toChange(List<Pod> pods, PodReadiness.Scope scope) {
-    return pods.stream()
-        .filter(
-            pod ->
-                switch (scope) {
-                  case NONE -> isMarked(pod) && mayBeReady(pod);
-                  case INTERCHANGEABLE -> isTrue(pod, READY) && isInterchangeable(pod);
-                  case ALL -> isTrue(pod, READY);
-                })
-        .toList();
+  /**
+   * Returns what a scope means for the pods of one node. {@code NONE} releases all marked pods, and
+   * {@code SPARE} releases the interchangeable pods that have become last endpoints. Pure.
+   *
+   * @param lastEndpoints the UIDs of the {@link LastEndpoints}; only {@code SPARE} uses them
+   */
+  public static Changes changes(
+      List<Pod> pods, PodReadiness.Scope scope, Set<String> lastEndpoints) {
+    Predicate<Pod> isLast = pod -> lastEndpoints.contains(pod.getMetadata().getUid());
+    var ready = pods.stream().filter(pod -> isTrue(pod, READY)).toList();
+    var marked = pods.stream().filter(pod -> isMarked(pod) && mayBeReady(pod)).toList();
+    return switch (scope) {
+      case NONE -> new Changes(List.of(), marked);
+      case SPARE ->
+          new Changes(
+              ready.stream().filter(pod -> isInterchangeable(pod) && !isLast.test(pod)).toList(),
+              marked.stream().filter(pod -> isInterchangeable(pod) && isLast.test(pod)).toList());
+      case ALL -> new Changes(ready, List.of());
+    };
   }
 
   private static boolean isInterchangeable(Pod pod) {

@@ -164,6 +164,20 @@ class NodeHealthEvaluatorTest {
   }
 
   @Test
+  void aNodeWhoseMemberHasLeftLosesItsTrafficOnlyWhenItsMachineIsSilent() {
+    var left = new PeerReport("b", MemberState.ABSENT);
+    var node = dead().member(MemberState.ABSENT).peerReports(List.of(left, left));
+
+    assertThat(finding("{}", node.port(probed(0, 1))))
+        .matches(Finding::isSilent)
+        .returns(Diagnosis.REBOOTING, Finding::diagnosis);
+    assertThat(finding("{}", node.port(probed(2, 0))).isSilent()).isFalse();
+    assertThat(finding("{}", node.port(probed(0, 9))).isSilent())
+        .as("it has renewed since")
+        .isFalse();
+  }
+
+  @Test
   void aNodeThatHasShutDownHasTimeToReboot() {
     var off = dead().member(MemberState.ABSENT).peerReports(List.of()).port(Optional.empty());
     assertThat(diagnosis(off)).isEqualTo(Diagnosis.HEALTHY);

@@ -2,9 +2,11 @@ package io.kserf.operator.healing.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.NodeStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.healing.Healings;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
@@ -15,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,45 +30,137 @@ class PodReadinessTest {
   private static final NodeHealth ALIVE = Healings.alive("n1", START);
 
   private Instant now = START;
+  private SerfHealingPolicy policy =
+      Healings.policy("steps: [{taint: {}}, {after: 30s, evict: {}}]");
+  private Set<String> lostNodes = Set.of();
   private final List<Scope> writes = new ArrayList<>();
   private final Deque<Consumer<List<String>>> unfinished = new ArrayDeque<>();
   private final PodReadiness readiness =
       new PodReadiness(
-          (_, scope, onDone) -> {
+          (_, scope, lost, onDone) -> {
+            lostNodes = lost;
             writes.add(scope);
             unfinished.add(onDone);
           },
           () -> now,
           () -> {});
 
-  private void observe(NodeHealth node) {
-    readiness.update(Healings.policy("{}"), List.of(node), Set.of());
+  private void observe(NodeHealth... nodes) {
+    readiness.update(policy, List.of(nodes), Set.of(), _ -> true);
   }
 
-  private void observeAndFinish(NodeHealth node) {
-    observe(node);
+  /** As in the operator, the end of a write triggers another pass. */
+  private void observeAndFinish(NodeHealth... nodes) {
+    observe(nodes);
     while (!unfinished.isEmpty()) {
       unfinished.poll().accept(List.of());
+      observe(nodes);
     }
   }
 
+  private static NodeHealth with(NodeHealth health, String bootId, String ready) {
+    var status = new NodeStatusBuilder().withNewNodeInfo().withBootID(bootId).endNodeInfo();
+    status.addNewCondition().withType("Ready").withStatus(ready).endCondition();
+    return NodeHealthBuilder.builder(health)
+        .node(health.node().edit().withStatus(status.build()).build())
+        .build();
+  }
+
   @Test
-  void interchangeablePodsAreMarkedAtOnceAndOthersLater() {
+  void sparePodsAreMarkedAtOnceAndOthersAfterTheUsersDelay() {
     observeAndFinish(UNREACHABLE);
     now = START.plusSeconds(29);
     observeAndFinish(DOWN);
-    assertThat(writes).containsExactly(Scope.INTERCHANGEABLE);
+    assertThat(writes).containsOnly(Scope.SPARE);
 
     now = START.plusSeconds(30);
     observeAndFinish(DOWN);
-    assertThat(writes).containsExactly(Scope.INTERCHANGEABLE, Scope.ALL);
+    assertThat(writes).endsWith(Scope.ALL);
+  }
+
+  @Test
+  void withoutADelayOfTheUserOtherPodsAreLeftToKubernetes() {
+    policy = Healings.policy("steps: [{taint: {}}]");
+    now = START.plusSeconds(3600);
+    observeAndFinish(DOWN);
+    assertThat(writes).containsExactly(Scope.SPARE);
+
+    policy = Healings.policy("traffic: {markPodsNotReady: {otherPodsAfter: 5s}}");
+    observeAndFinish(DOWN);
+    assertThat(writes).containsExactly(Scope.SPARE, Scope.ALL);
   }
 
   @Test
   void allPodsOfAFencedNodeAreMarkedAtOnce() {
-    readiness.update(Healings.policy("{}"), List.of(DOWN), Set.of("n1"));
+    readiness.update(policy, List.of(DOWN), Set.of("n1"), _ -> true);
 
     assertThat(writes).containsExactly(Scope.ALL);
+  }
+
+  @Test
+  void whichPodsAreSpareIsCheckedAgainWithTheNodesThatAreLostByThen() {
+    observeAndFinish(UNREACHABLE, Healings.alive("n2", START));
+    assertThat(lostNodes).containsExactly("n1");
+
+    now = START.plusSeconds(1);
+    observeAndFinish(UNREACHABLE, Healings.lost("n2", Diagnosis.UNCONFIRMED, now));
+    assertThat(writes).containsExactly(Scope.SPARE, Scope.SPARE);
+    assertThat(lostNodes).containsExactlyInAnyOrder("n1", "n2");
+  }
+
+  @Test
+  void noMarkIsWrittenAgainWithoutCurrentEvidence() {
+    observeAndFinish(UNREACHABLE);
+    now = START.plusSeconds(5);
+    observeAndFinish(Healings.lost("n1", Diagnosis.INSUFFICIENT_DATA, START));
+
+    assertThat(writes).containsExactly(Scope.SPARE);
+  }
+
+  @Test
+  void thePodsOfANodeThatHasRebootedAreLeftToItsKubelet() {
+    observeAndFinish(with(DOWN, "first", "True"));
+    observeAndFinish(with(ALIVE, "second", "True"));
+
+    assertThat(writes).containsExactly(Scope.SPARE);
+    assertThat(readiness.markedNodes()).isEmpty();
+  }
+
+  @Test
+  void thePodsOfANodeThatWasNotReadyAreLeftToItsKubelet() {
+    observeAndFinish(with(DOWN, "same", "True"));
+    now = START.plusSeconds(5);
+    observeAndFinish(with(DOWN, "same", "Unknown"));
+    observeAndFinish(with(ALIVE, "same", "True"));
+
+    assertThat(writes).containsExactly(Scope.SPARE);
+    assertThat(readiness.markedNodes()).isEmpty();
+  }
+
+  @Test
+  void aKubeletThatRenewsWithoutItsAgentHasTimeToReportAReboot() {
+    var kubeletOnly =
+        NodeHealthBuilder.builder(Healings.lost("n1", Diagnosis.AGENT_DOWN, START))
+            .upSince(Optional.of(START))
+            .build();
+    observeAndFinish(DOWN);
+    observeAndFinish(kubeletOnly);
+    assertThat(writes).containsExactly(Scope.SPARE);
+
+    now = START.plusSeconds(2);
+    observeAndFinish(kubeletOnly);
+    assertThat(writes).containsExactly(Scope.SPARE, Scope.NONE);
+  }
+
+  @Test
+  void aNodeThatFlapsGetsAllButItsSparePodsBackAtOnce() {
+    now = START.plusSeconds(30);
+    observeAndFinish(DOWN);
+    var answering = Healings.lost("n1", Diagnosis.AGENT_DOWN, START);
+    observeAndFinish(NodeHealthBuilder.builder(answering).isFlapping(true).build());
+    observeAndFinish(NodeHealthBuilder.builder(Healings.alive("n1", now)).isFlapping(true).build());
+
+    assertThat(writes).containsExactly(Scope.ALL, Scope.NONE, Scope.SPARE);
   }
 
   @Test
@@ -74,11 +169,11 @@ class PodReadinessTest {
     observeAndFinish(ALIVE);
     observeAndFinish(UNREACHABLE);
 
-    assertThat(writes).containsExactly(Scope.INTERCHANGEABLE, Scope.NONE, Scope.INTERCHANGEABLE);
+    assertThat(writes).containsExactly(Scope.SPARE, Scope.NONE, Scope.SPARE);
   }
 
   @Test
-  void aNodeThatFlapsGetsItsTrafficBackOnlyWhenItIsStable() {
+  void aNodeThatFlapsGetsItsSparePodsBackOnlyWhenItIsStable() {
     var flapping = NodeHealthBuilder.builder(ALIVE).isFlapping(true).build();
     observeAndFinish(DOWN);
     now = START.plusSeconds(59);
@@ -97,18 +192,18 @@ class PodReadinessTest {
         NodeHealthBuilder.builder(DOWN).finding(Finding.of(Diagnosis.AGENT_DOWN, "")).build());
     observeAndFinish(ALIVE);
 
-    assertThat(writes).containsExactly(Scope.INTERCHANGEABLE, Scope.NONE);
+    assertThat(writes).containsExactly(Scope.SPARE, Scope.NONE);
   }
 
   @Test
   void modeObserveOnlyListsTheNodeAndModeEnforceThenMarksIt() {
-    readiness.update(Healings.policy("mode: Observe"), List.of(DOWN), Set.of());
+    readiness.update(Healings.policy("mode: Observe"), List.of(DOWN), Set.of(), _ -> true);
 
     assertThat(writes).isEmpty();
     assertThat(readiness.markedNodes()).containsExactly("n1");
 
     observeAndFinish(DOWN);
-    assertThat(writes).containsExactly(Scope.INTERCHANGEABLE);
+    assertThat(writes).containsExactly(Scope.SPARE);
   }
 
   @Test
@@ -120,16 +215,17 @@ class PodReadinessTest {
             pod("primary", "ReplicaSet", "false"),
             pod("cache", "StatefulSet", "true"));
 
-    assertThat(PodReadinessMarker.toChange(pods, Scope.INTERCHANGEABLE))
+    assertThat(PodReadinessMarker.changes(pods, Scope.SPARE, Set.of()).toMark())
         .extracting(pod -> pod.getMetadata().getName())
         .containsExactly("web", "cache");
-    assertThat(PodReadinessMarker.toChange(pods, Scope.ALL)).isEqualTo(pods);
+    assertThat(PodReadinessMarker.changes(pods, Scope.ALL, Set.of()).toMark()).isEqualTo(pods);
   }
 
   private static Pod pod(String name, String owner, @Nullable String interchangeable) {
     return new PodBuilder()
         .withNewMetadata()
         .withName(name)
+        .withUid(name)
         .addToLabels("kserf.io/interchangeable", interchangeable)
         .addNewOwnerReference()
         .withKind(owner)

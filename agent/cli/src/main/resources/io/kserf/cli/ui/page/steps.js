@@ -2,7 +2,7 @@ import {parseDuration, parseTime} from './time.js';
 
 /** By the field of a step: how to name the step before, while and after it runs. */
 const ACTIONS = {
-  taint: ({effect}) => [`taint ${effect}`, `tainting ${effect}`, `tainted ${effect}`],
+  taint: ({effect = 'NoSchedule'}) => [`taint ${effect}`, `tainting ${effect}`, `tainted ${effect}`],
   cordon: () => ['cordon', 'cordoning', 'cordoned'],
   event: ({name}) => [`send event ${name}`, `sending event ${name}`, `event ${name} sent`],
   evict: () => ['evict pods', 'evicting pods', 'pods evicted'],
