@@ -1,4 +1,4 @@
-# Shared by cluster, machine, switch and node. Sourced, not run.
+# Shared by cluster, database, machine, switch and node. Sourced, not run.
 # shellcheck shell=bash disable=SC2034
 
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -59,6 +59,13 @@ enable_forwarding() {
 }
 
 # --- programs ----------------------------------------------------------------------------------------------------------
+
+# fetch NAME: prints the file or directory that deploy/binaries provides.
+fetch() {
+  local found
+  found=$("$ROOT/deploy/binaries/fetch" "$1") || exit 1
+  printf '%s\n' "${found#*=}"
+}
 
 # await SECONDS WHAT COMMAND...: waits until COMMAND succeeds, and prints a line every 5 s.
 await() {

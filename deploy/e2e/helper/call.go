@@ -1,46 +1,142 @@
 package main
 
 import (
+	"context"
 	"fmt"
-	"log"
+	"io"
+	"maps"
+	"net"
 	"net/http"
 	"os"
-	"os/signal"
+	"slices"
 	"sync"
-	"sync/atomic"
-	"syscall"
 	"time"
+
+	"github.com/jackc/pgx/v5/pgxpool"
 )
 
-// call sends twenty requests per second, each on a new connection. At the end it prints how many there were, and how many got no
-// answer within the timeout.
-func call(url, timeoutText string) error {
-	timeout, err := time.ParseDuration(timeoutText)
+const requestTimeout = 10 * time.Second
+
+// A request is identified by the time at which it starts, in milliseconds.
+type request func(ctx context.Context, id int64) error
+
+// call starts ten requests per second, whether or not earlier requests have ended. It appends the line "START" to the file when a
+// request starts, and "START END ok" or "START END failed: WHY" when it ends. Times are milliseconds since 1970.
+func call(kind, target, file string) error {
+	send, err := newRequest(kind, target)
 	if err != nil {
 		return err
 	}
-	ended := make(chan os.Signal, 1)
-	signal.Notify(ended, syscall.SIGINT, syscall.SIGTERM)
-	client := http.Client{Timeout: timeout, Transport: &http.Transport{DisableKeepAlives: true}}
-	var sent, lost atomic.Int64
-	var underWay sync.WaitGroup
-	for tick := time.NewTicker(50 * time.Millisecond); ; {
-		select {
-		case <-ended:
-			underWay.Wait()
-			fmt.Println(sent.Load(), lost.Load())
-			return nil
-		case <-tick.C:
-		}
-		sent.Add(1)
-		underWay.Go(func() {
-			answer, err := client.Get(url)
-			if err != nil {
-				lost.Add(1)
-				log.Println(time.Now().Format(time.StampMilli), err)
-				return
-			}
-			answer.Body.Close()
-		})
+	results, err := os.OpenFile(file, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644)
+	if err != nil {
+		return err
 	}
+	go exitOnSignal()
+	for range time.Tick(100 * time.Millisecond) {
+		start := time.Now().UnixMilli()
+		fmt.Fprintln(results, start)
+		go func() {
+			ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
+			defer cancel()
+			outcome := "ok"
+			if err := send(ctx, start); err != nil {
+				outcome = fmt.Sprintf("failed: %q", err)
+			}
+			fmt.Fprintln(results, start, time.Now().UnixMilli(), outcome)
+		}()
+	}
+	return nil
+}
+
+func newRequest(kind, target string) (request, error) {
+	switch kind {
+	case "http":
+		client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+		return func(ctx context.Context, _ int64) error {
+			_, err := get(ctx, client, target)
+			return err
+		}, nil
+	case "kept-http":
+		pool := &keptConnections{address: target, byNode: map[string]*http.Client{}}
+		go pool.fill()
+		return pool.request, nil
+	case "dns":
+		return func(ctx context.Context, _ int64) error {
+			// One resolver would merge concurrent look-ups of the same name.
+			_, err := new(net.Resolver).LookupHost(ctx, target)
+			return err
+		}, nil
+	case "postgres":
+		pool, err := pgxpool.New(context.Background(), "postgres://app@"+target+"/app?sslmode=disable&connect_timeout=10")
+		return func(ctx context.Context, id int64) error {
+			_, err := pool.Exec(ctx, "insert into writes values ($1)", id)
+			return err
+		}, err
+	}
+	return nil, fmt.Errorf("there are no requests of the kind %q", kind)
+}
+
+// get returns the answer of `helper hello`, which names the pod's node.
+func get(ctx context.Context, client *http.Client, address string) (string, error) {
+	question, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address, nil)
+	if err != nil {
+		return "", err
+	}
+	answer, err := client.Do(question)
+	if err != nil {
+		return "", err
+	}
+	defer answer.Body.Close()
+	node, err := io.ReadAll(answer.Body)
+	return string(node), err
+}
+
+// keptConnections keeps one connection through a Service to each node's pod, and uses them in turn. A pool of random connections
+// would make the result depend on how many of them happen to lead to the failing node.
+type keptConnections struct {
+	address string
+	lock    sync.Mutex
+	byNode  map[string]*http.Client
+	turn    int
+}
+
+// fill keeps opening connections, and keeps those that lead to a new node.
+func (pool *keptConnections) fill() {
+	for range time.Tick(200 * time.Millisecond) {
+		go func() {
+			ctx, cancel := context.WithTimeout(context.Background(), time.Second)
+			defer cancel()
+			dialer := &net.Dialer{Timeout: requestTimeout}
+			client := &http.Client{Transport: &http.Transport{DialContext: dialer.DialContext, MaxConnsPerHost: 1, IdleConnTimeout: time.Minute}}
+			node, err := get(ctx, client, pool.address)
+			pool.lock.Lock()
+			defer pool.lock.Unlock()
+			if err == nil && pool.byNode[node] == nil {
+				pool.byNode[node] = client
+			} else {
+				client.CloseIdleConnections()
+			}
+		}()
+	}
+}
+
+func (pool *keptConnections) request(ctx context.Context, _ int64) error {
+	pool.lock.Lock()
+	nodes := slices.Sorted(maps.Keys(pool.byNode))
+	if len(nodes) == 0 {
+		pool.lock.Unlock()
+		return fmt.Errorf("there is no connection to %s", pool.address)
+	}
+	pool.turn++
+	node := nodes[pool.turn%len(nodes)]
+	client := pool.byNode[node]
+	pool.lock.Unlock()
+
+	answering, err := get(ctx, client, pool.address)
+	pool.lock.Lock()
+	defer pool.lock.Unlock()
+	if answering != node && pool.byNode[node] == client {
+		delete(pool.byNode, node)
+	}
+	return err
 }

@@ -26,7 +26,7 @@ const usage = `usage: helper listen NUMBER ADDRESS COMMAND...   listens, and run
        helper hello PORT                  says over HTTP on which node it runs
        helper receive PORT FILE           prints the events that are posted to it, and each change of a file
        helper bmc PORT CERTIFICATE CLUSTER NODE UUID   is the Redfish BMC of a node; writes its certificate to a file
-       helper call URL TIMEOUT            sends 20 requests per second, and counts lost requests until a signal ends it
+       helper call http|kept-http|dns|postgres TARGET FILE   sends ten requests per second, and appends their results to a file
        helper write DIRECTORY PORT        adds ten numbered lines per second to a file; ends if one is missing
        helper wait DURATION               ends after that time`
 
@@ -54,8 +54,8 @@ func main() {
 		failure = hello(arguments[1])
 	case len(arguments) == 3 && arguments[0] == "receive":
 		failure = receive(arguments[1], arguments[2])
-	case len(arguments) == 3 && arguments[0] == "call":
-		failure = call(arguments[1], arguments[2])
+	case len(arguments) == 4 && arguments[0] == "call":
+		failure = call(arguments[1], arguments[2], arguments[3])
 	case len(arguments) == 6 && arguments[0] == "bmc":
 		failure = bmc(arguments[1], arguments[2], arguments[3], arguments[4], arguments[5])
 	case len(arguments) == 3 && arguments[0] == "write":
@@ -159,6 +159,11 @@ func pause() {
 	<-ended
 }
 
+func exitOnSignal() {
+	pause()
+	os.Exit(0)
+}
+
 func hello(port string) error {
 	return serve(port, func(answer http.ResponseWriter, _ *http.Request) {
 		fmt.Fprintln(answer, os.Getenv("NODE_NAME"))
@@ -167,9 +172,6 @@ func hello(port string) error {
 
 // serve answers HTTP requests until a signal stops the program.
 func serve(port string, handler http.HandlerFunc) error {
-	go func() {
-		pause()
-		os.Exit(0)
-	}()
+	go exitOnSignal()
 	return http.ListenAndServe(":"+port, handler)
 }

@@ -12,11 +12,11 @@ import java.util.Map;
  */
 interface Cluster extends AutoCloseable {
   /** Starts the cluster that {@code -De2e} names. Skips the calling test if that is impossible. */
-  static Cluster start() {
+  static Cluster start(int nodes) {
     var kind = System.getProperty("e2e");
     return switch (kind) {
-      case "namespaces" -> NamespaceCluster.up(3);
-      case "k3s" -> K3sCluster.up(3);
+      case "namespaces" -> NamespaceCluster.up(nodes);
+      case "k3s" -> K3sCluster.up(nodes);
       case "kubeconfig" -> new GivenCluster();
       default ->
           throw new IllegalArgumentException(
@@ -42,6 +42,16 @@ interface Cluster extends AutoCloseable {
   /** Runs containerd's client on a node. */
   default void ctr(String node, String... words) {
     throw cannot("its nodes' containerd is out of reach");
+  }
+
+  /** Runs a command of {@code deploy/e2e/cluster}. */
+  default void command(String... words) {
+    throw cannot("its machines are out of reach");
+  }
+
+  /** Runs {@code deploy/e2e/database}, and returns when the database is ready. */
+  default void startDatabase(String operatorNode, String firstNode, String secondNode) {
+    throw cannot("it has no disks for tests");
   }
 
   default void cutPower(String node) {

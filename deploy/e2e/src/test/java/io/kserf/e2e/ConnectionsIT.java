@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,7 +136,7 @@ final class ConnectionsIT {
   }
 
   @Test
-  void connectionsAreResetOnlyWhenTheMachineIsDead() throws IOException, InterruptedException {
+  void connectionsAreResetOnlyWhenTheMachineIsDead() throws IOException {
     theAgentFailsAndTheLinkDropsBriefly();
     for (var client : Stream.concat(KeptConnections.CLIENTS.stream(), Stream.of("idle")).toList()) {
       assertThat(first(withResets, client + " error", Instant.EPOCH)).as(client).isEmpty();
@@ -152,26 +151,14 @@ final class ConnectionsIT {
         POLICY);
     fleet.cluster.moveLeadersTo(victim);
     fleet.signal(resetterOn(without), "SIGSTOP");
-    var callers =
-        Stream.of(withResets, without)
-            .collect(
-                Collectors.toMap(
-                    node -> node,
-                    node ->
-                        start(
-                            node,
-                            "calls",
-                            List.of(
-                                fleet.cluster.helper().toString(),
-                                "call",
-                                "http://" + host + ":8080",
-                                "10s"))));
+    var callsWithResets = startCalls(withResets);
+    var callsWithout = startCalls(without);
     var cut = Instant.now();
     fleet.cluster.cutPower(victim);
     try {
       measure(cut, Instant.now());
-      assertThat(failedCalls(withResets, callers.get(withResets), "with resets")).isEmpty();
-      failedCalls(without, callers.get(without), "without");
+      assertThat(failedCalls(callsWithResets, cut, "with resets")).isZero();
+      failedCalls(callsWithout, cut, "without");
       await()
           .atMost(SOON)
           .ignoreExceptionsInstanceOf(KubernetesClientException.class)
@@ -274,17 +261,22 @@ final class ConnectionsIT {
     }
   }
 
-  /** Stops a caller, and returns the errors that it has printed. */
-  private List<String> failedCalls(String node, Process caller, String label)
-      throws IOException, InterruptedException {
-    caller.destroy();
-    caller.waitFor();
-    var lines = Files.readAllLines(directory.resolve(node + "-calls"));
-    var numbers = lines.getLast().split(" ");
+  /** Starts a client that opens a new connection for each request. */
+  private RequestLog startCalls(String node) {
+    var log = new RequestLog(directory.resolve(node + "-requests"));
+    var helper = fleet.cluster.helper().toString();
+    start(node, "calls", List.of(helper, "call", "http", host + ":8080", log.file().toString()));
+    await().atMost(SOON).until(log::isSteady);
+    return log;
+  }
+
+  private long failedCalls(RequestLog log, Instant since, String label) {
+    var requests = log.between(since, Instant.now());
+    long failed = requests.stream().filter(request -> !request.succeeded()).count();
     fleet.times.note(
         "power cut, %s: new connections that failed".formatted(label),
-        "%s of %s".formatted(numbers[1], numbers[0]));
-    return lines.subList(0, lines.size() - 1);
+        "%d of %d".formatted(failed, requests.size()));
+    return failed;
   }
 
   private static String seconds(Instant from, Instant to) {

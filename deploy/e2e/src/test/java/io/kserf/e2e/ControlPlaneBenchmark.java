@@ -42,7 +42,7 @@ final class ControlPlaneBenchmark {
     }
   }
 
-  private final Fleet fleet = Fleet.withoutKserf();
+  private final Fleet fleet = Fleet.withoutKserf(3);
   private final Map<Role, List<MeasuredCut>> alone = new EnumMap<>(Role.class);
   private final Map<Role, List<MeasuredCut>> withKserf = new EnumMap<>(Role.class);
   private String previousNode = "";
@@ -89,7 +89,7 @@ final class ControlPlaneBenchmark {
     fleet.apply("report-lost-nodes.yaml");
     fleet.patch(
         "serfhealingpolicy/report",
-        "spec: {steps: [cordon: {}], recovery: {stableFor: 1s}, limits: {cooldown: 0s}}");
+        "spec: {steps: [taint: {}], recovery: {stableFor: 1s}, limits: {cooldown: 0s}}");
     fleet.times.until("installed: all agents alive", fleet::isSettled);
   }
 
@@ -114,13 +114,13 @@ final class ControlPlaneBenchmark {
     var cut = MeasuredCut.of(fleet, node, true);
     withKserf.get(role).add(cut);
     System.out.printf(
-        "    Kserf, %s led %-10s  out of the EndpointSlices %5.1f s (%.3f), cordon %5.1f s,"
+        "    Kserf, %s led %-10s  out of the EndpointSlices %5.1f s (%.3f), taint %5.1f s,"
             + " %d connections lost%s%s%n",
         node,
         role.label,
         cut.outOfService(),
         ratio(role, cut),
-        cut.cordon(),
+        cut.taint(),
         cut.connections(),
         cut.isHealed() ? "" : ", NOT HEALED",
         cut.operatorExited() ? ", A LIVING OPERATOR EXITED" : "");
@@ -131,8 +131,7 @@ final class ControlPlaneBenchmark {
         && fleet.nodes().stream()
             .allMatch(
                 node ->
-                    !fleet.isCordoned(node)
-                        && fleet.condition(node, "SerfReachable").equals("True"))
+                    !fleet.isTainted(node) && fleet.condition(node, "SerfReachable").equals("True"))
         && fleet.api.resources(SerfHealing.class).list().getItems().stream()
             .allMatch(healing -> healing.getStatus().outcome() != null);
   }
@@ -183,7 +182,7 @@ final class ControlPlaneBenchmark {
       printRow("Kserf: EndpointSlices, s", "%.1f", cuts, MeasuredCut::outOfService);
       printRow(
           "ratio (the goal is at most " + role.goal + ")", "%.3f", cuts, cut -> ratio(role, cut));
-      printRow("Kserf: cordon, s", "%.1f", cuts, MeasuredCut::cordon);
+      printRow("Kserf: taint, s", "%.1f", cuts, MeasuredCut::taint);
     }
   }
 

@@ -186,7 +186,7 @@ final class Failover implements AutoCloseable {
         () ->
             !usesDisk(node)
                 && !isOutOfService(node)
-                && !fleet.isCordoned(node)
+                && !fleet.isTainted(node)
                 && healing(node).outcome() == HealingOutcome.RECOVERED);
     assertThat(healing(node).steps())
         .as("outOfService reports a machine that has not rebooted")

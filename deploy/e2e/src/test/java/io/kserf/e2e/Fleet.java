@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceList;
@@ -56,8 +57,8 @@ final class Fleet implements AutoCloseable {
   }
 
   /** Starts the cluster, and installs nothing. */
-  static Fleet withoutKserf() {
-    var cluster = Cluster.start();
+  static Fleet withoutKserf(int nodes) {
+    var cluster = Cluster.start(nodes);
     try {
       return new Fleet(cluster);
     } catch (RuntimeException | Error e) {
@@ -68,7 +69,7 @@ final class Fleet implements AutoCloseable {
 
   /** Starts the cluster, and returns when the operators are ready. */
   static Fleet install() {
-    var fleet = withoutKserf();
+    var fleet = withoutKserf(3);
     try {
       fleet.installKserf();
       return fleet;
@@ -78,8 +79,11 @@ final class Fleet implements AutoCloseable {
     }
   }
 
-  void installKserf() {
-    var chart = cluster.publish();
+  /**
+   * @param options further options of {@code helm install}
+   */
+  void installKserf(String... options) {
+    var chart = Stream.concat(cluster.publish().stream(), Stream.of(options)).toList();
     times.measure("helm install --wait", () -> install(chart));
   }
 
@@ -140,6 +144,16 @@ final class Fleet implements AutoCloseable {
 
   boolean isCordoned(String node) {
     return Boolean.TRUE.equals(api.nodes().withName(node).get().getSpec().getUnschedulable());
+  }
+
+  /** Whether the node has the taint that the step {@code taint} adds by default. */
+  boolean isTainted(String node) {
+    return api.nodes().withName(node).get().getSpec().getTaints().stream()
+        .anyMatch(Fleet::isKserfs);
+  }
+
+  static boolean isKserfs(Taint taint) {
+    return taint.getKey().equals("kserf.io/unreachable");
   }
 
   /** The nodes that receive connections to a Service. */
@@ -263,7 +277,7 @@ final class Fleet implements AutoCloseable {
    */
   void awaitRecovery(String node, Instant powerCut) {
     cluster.awaitControlPlane();
-    int apiServers = cluster.leaders().isEmpty() ? 1 : nodes().size();
+    int apiServers = cluster.leaders().isEmpty() ? 1 : 3;
     await("all pods are ready after the loss of " + node)
         .atMost(Duration.ofMinutes(5))
         .pollInterval(Duration.ofMillis(500))

@@ -100,9 +100,12 @@ final class LostNodeIT {
           .expect("SerfService without it", () -> !fleet.endpoints("web").contains(node))
           .expect(PODS_REMOVED, () -> !fleet.endpoints("requests").contains(node))
           .expect("SerfReachable=False", () -> isReachable(node, "False"))
-          .expect("cordoned", () -> fleet.isCordoned(node))
+          .expect("tainted", () -> fleet.isTainted(node))
           .expect(KUBERNETES_NOTICED, () -> fleet.condition(node, "Ready").equals("Unknown"))
           .await();
+      assertThat(fleet.isCordoned(node))
+          .as("a cordon, which makes databases switch over")
+          .isFalse();
     } finally {
       regain(what, node, restore);
     }
@@ -122,7 +125,7 @@ final class LostNodeIT {
         .expect("any Service with its pods", () -> fleet.endpoints("requests").contains(node))
         .expect("Kubernetes: Ready=True", () -> fleet.condition(node, "Ready").equals("True"))
         .expect("SerfReachable=True", () -> isReachable(node, "True"))
-        .expect("healing undone", () -> !fleet.isCordoned(node))
+        .expect("healing undone", () -> !fleet.isTainted(node))
         .await();
   }
 

@@ -20,7 +20,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * @param connections how many connections the operators on other nodes had to the node's API server
  * @param operatorExited whether an operator on another node exited
  */
-record MeasuredCut(double outOfService, double cordon, long connections, boolean operatorExited) {
+record MeasuredCut(double outOfService, double taint, long connections, boolean operatorExited) {
   static final Duration DEADLINE = Duration.ofSeconds(100);
 
   /**
@@ -28,20 +28,20 @@ record MeasuredCut(double outOfService, double cordon, long connections, boolean
    * off until the control plane has failed over, because a node that boots resets the connections
    * on which an operator may hang.
    */
-  static MeasuredCut of(Fleet fleet, String node, boolean expectsCordon) {
+  static MeasuredCut of(Fleet fleet, String node, boolean expectsTaint) {
     var operators = fleet.operatorContainersExceptOn(node);
     long connections = connectionsOfOperators(fleet, node);
     double outOfService;
-    double cordon;
+    double taint;
     var cutAt = Instant.now();
     try (var endpoints =
             new Transition<>(
                 fleet.endpointSlices("hello"),
                 slice -> Fleet.readyNodes(slice).noneMatch(node::equals));
-        var cordoned =
+        var tainted =
             new Transition<>(
                 fleet.api.nodes().withName(node),
-                found -> Boolean.TRUE.equals(found.getSpec().getUnschedulable()))) {
+                found -> found.getSpec().getTaints().stream().anyMatch(Fleet::isKserfs))) {
       long cut = System.nanoTime();
       fleet.cluster.cutPower(node);
       try {
@@ -52,23 +52,23 @@ record MeasuredCut(double outOfService, double cordon, long connections, boolean
             .until(
                 () ->
                     endpoints.holds()
-                        && (!expectsCordon || cordoned.holds())
+                        && (!expectsTaint || tainted.holds())
                         && hasFailedOver(fleet, node));
       } catch (ConditionTimeoutException e) {
         System.out.println("    not all changes happened within " + DEADLINE.toSeconds() + " s");
       }
       outOfService = endpoints.secondsAfter(cut);
-      cordon = cordoned.secondsAfter(cut);
+      taint = tainted.secondsAfter(cut);
     } finally {
       fleet.cluster.boot(node);
     }
     fleet.awaitRecovery(node, cutAt);
     boolean exited = !fleet.operatorContainersExceptOn(node).containsAll(operators);
-    return new MeasuredCut(outOfService, cordon, connections, exited);
+    return new MeasuredCut(outOfService, taint, connections, exited);
   }
 
   boolean isHealed() {
-    return Double.isFinite(cordon);
+    return Double.isFinite(taint);
   }
 
   private static long connectionsOfOperators(Fleet fleet, String node) {

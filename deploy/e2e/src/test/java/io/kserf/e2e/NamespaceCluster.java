@@ -91,6 +91,16 @@ final class NamespaceCluster implements Cluster {
   }
 
   @Override
+  public void command(String... words) {
+    run(words);
+  }
+
+  @Override
+  public void startDatabase(String operatorNode, String firstNode, String secondNode) {
+    run(process("database", List.of(operatorNode, firstNode, secondNode)));
+  }
+
+  @Override
   public void cutPower(String node) {
     run("node", "kill", node);
   }
@@ -254,7 +264,11 @@ final class NamespaceCluster implements Cluster {
   }
 
   private static ProcessBuilder process(List<String> words) {
-    var script = FOLDER.resolve("cluster").toString();
+    return process("cluster", words);
+  }
+
+  private static ProcessBuilder process(String name, List<String> words) {
+    var script = FOLDER.resolve(name).toString();
     var builder = new ProcessBuilder(Stream.concat(Stream.of(script), words.stream()).toList());
     builder.environment().put("KSERF_E2E", STATE.toString());
     try {

@@ -1,0 +1,67 @@
+# Part of cluster: the faults of a node that are not a plain loss of its power or its link. Sourced, not run.
+# shellcheck shell=bash
+
+# signal_program NODE SIGNAL NAME...: signals these programs of a node.
+signal_program() {
+  local first signal=$2 program
+  first=$(first_process_of "$1")
+  for program in "${@:3}"; do kill "-$signal" "$(pgrep --ns "$first" --nslist pid --oldest --exact "$program")"; done
+}
+
+# set_frozen NODE 1|0: stops or continues all processes of the node, with control groups of either version.
+set_frozen() {
+  local group states=(THAWED FROZEN)
+  [[ -e $RUN/cgroups/$1 ]] || return 0
+  while read -r group; do
+    [[ ! -e $group/freezer.state ]] || echo "${states[$2]}" >"$group/freezer.state"
+    [[ ! -e $group/cgroup.freeze ]] || echo "$2" >"$group/cgroup.freeze"
+  done <"$RUN/cgroups/$1"
+}
+
+# The kernel of a paused virtual machine does not answer either, so the link goes down, too.
+pause_node() { switch_link "$1" down && set_frozen "$1" 1; }
+
+resume_node() { set_frozen "$1" 0 && switch_link "$1" up; }
+
+# Shuts down as systemd does if the kubelet does not delay it: the kubelet stops first, so Kubernetes learns nothing about the pods.
+shut_down_node() {
+  local task
+  runs "$1" || die "$1 is off"
+  : >"/proc/$(first_process_of "$1")/root/run/kubelet.hold"
+  signal_program "$1" TERM kubelet
+  for task in $(containerd "$1" tasks list --quiet); do containerd "$1" tasks kill "$task" 2>/dev/null || true; done
+  await 10 "the containers of $1 to stop" has_no_containers "$1" || true
+  stop_machine "$1"
+}
+
+has_no_containers() { [[ $(containerd "$1" tasks list) != *RUNNING* ]]; }
+
+# degrade NODE KIND [PEER]: replaces the node's gray failure by this one. The node's kubelet keeps its connection to the API server.
+degrade() {
+  local ip=ip kubelet=CONT incoming='' outgoing='' forwarded=''
+  runs "$1" || die "$1 is off"
+  ! is_ipv6 || ip=ip6
+  case $2 in
+    no-forwarding) forwarded=drop ;;
+    cut-from) known_node "${3-}" && incoming="$ip saddr { $(address_of "$3"), $(pod_network_of "$3") } drop" ;;
+    packet-loss) incoming='iifname eth0 numgen random mod 100 < 40 drop' outgoing='oifname eth0 numgen random mod 100 < 40 drop' ;;
+    no-new-connections) incoming='iifname eth0 ct state new drop' outgoing='oifname eth0 ct state new drop' ;;
+    only-api-server) incoming="iifname eth0 meta l4proto != ipv6-icmp $ip saddr != $SWITCH drop" ;;
+    hung-kubelet) kubelet=STOP ;;
+    none) ;;
+    *) wrong_usage "there is no gray failure '$2'" ;;
+  esac
+  signal_program "$1" "$kubelet" kubelet containerd
+  on_network_of "$1" "$RUN/nft/nft" -f - <<RULES
+add table inet fault
+delete table inet fault
+table inet fault {
+  chain incoming { type filter hook prerouting priority -150; $incoming
+  }
+  chain forwarded { type filter hook forward priority 0; $forwarded
+  }
+  chain outgoing { type filter hook postrouting priority 0; $outgoing
+  }
+}
+RULES
+}
