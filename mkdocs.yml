@@ -67,6 +67,7 @@ nav:
       - reference/images.md
       - reference/troubleshooting.md
       - reference/metrics.md
+      - reference/faults.md
       - reference/performance.md
       - reference/healing-matrix.md
       - reference/serf-compatibility.md

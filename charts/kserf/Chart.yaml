@@ -104,8 +104,8 @@ annotations:
       spec:
         clusterRef: {namespace: kserf-system, name: fleet}
         steps:
-          - cordon: {}
+          - taint: {}
           - event: {name: node-lost, undoName: node-back}
           - after: 1m
-            taint: {key: kserf.io/unreachable, effect: NoExecute}
+            evict: {}
         mode: Observe

@@ -1,4 +1,4 @@
-# The policy of deploy/local/drill. It cordons a node that is down, and evicts its pods when it has been down for 10 s.
+# The policy of deploy/local/drill. It taints a node that is down, and evicts its pods when it has been down for 10 s.
 # For a real cluster, start from deploy/samples/serfhealingpolicy.yaml.
 apiVersion: kserf.io/v1alpha1
 kind: SerfHealingPolicy
@@ -9,8 +9,8 @@ spec:
   limits: {maxUnhealthy: 1, cooldown: 0s}
   recovery: {stableFor: 5s}
   steps:
-    - cordon: {}
+    - taint: {}
     - event: {name: node-lost, undoName: node-back}
     - after: 10s
-      taint: {key: kserf.io/unreachable, effect: NoExecute}
+      evict: {}
   mode: Enforce

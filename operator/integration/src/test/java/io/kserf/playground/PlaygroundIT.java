@@ -328,7 +328,7 @@ class PlaygroundIT {
 
     awaitThat("one member failed", () -> members("failed") == 1);
 
-    // The page's commands wait until the node is cordoned, and then turn it on.
+    // The page's commands wait until the node is tainted, and then turn it on.
     playground.shell(DocumentedCommands.of("guides/heal-nodes.md", "deploy/local/node off node-1"));
     playground.shell("kubectl delete serfhealingpolicy/heal; kubectl delete serfhealings --all");
     awaitThat("it is back", () -> members("alive") == 3 && members("failed") == 0);
