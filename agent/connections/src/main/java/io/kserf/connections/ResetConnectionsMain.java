@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +71,7 @@ public final class ResetConnectionsMain {
       // The process keeps running, so that the operator can show the reason in the policy's status.
       log("connections cannot be reset on this node: " + e.getMessage());
       try (var _ =
-          new SyncServer(socketAddress(listen), key, new Receiver(_ -> Map.of(), e.getMessage()))) {
+          new SyncServer(socketAddress(listen), key, new UnsupportedNode(e.getMessage()))) {
         Thread.currentThread().join();
         return;
       }
@@ -90,18 +89,16 @@ public final class ResetConnectionsMain {
     var members = new AgentMembers(node, controller);
     try (netfilter;
         var _ = RpcReconnector.start(options, members);
-        var _ = new SyncServer(socketAddress(listen), key, new Receiver(controller::sync, null))) {
+        var _ = new SyncServer(socketAddress(listen), key, controller)) {
       log("the rehearsal has passed; waiting for the operator on " + listen);
       controller.run();
     }
   }
 
-  private record Receiver(
-      Function<SyncRequest, Map<String, Integer>> target, @Nullable String problem)
-      implements SyncServer.Receiver {
+  private record UnsupportedNode(@Nullable String problem) implements SyncServer.Receiver {
     @Override
     public Map<String, Integer> sync(SyncRequest request) {
-      return target.apply(request);
+      return Map.of();
     }
   }
 

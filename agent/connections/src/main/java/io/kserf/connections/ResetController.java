@@ -3,6 +3,7 @@ package io.kserf.connections;
 import io.kserf.connections.netfilter.Connection;
 import io.kserf.connections.netfilter.DataPath;
 import io.kserf.connections.sync.SyncRequest;
+import io.kserf.connections.sync.SyncServer;
 import io.kserf.connections.sync.WatchedNode;
 import io.kserf.swim.Address;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,14 +37,16 @@ import org.jspecify.annotations.Nullable;
  *       silent rounds.
  *   <li>Connections to a node whose member has failed are reset after {@value #ROUNDS_TO_RESET}
  *       silent rounds.
- *   <li>Nothing is done while more members are lost than alive.
+ *   <li>Nothing is done while more members are lost than alive, because this node may be cut off.
+ *       Only members that have a Node count: the member of a deleted Node stays failed for a long
+ *       time.
  *   <li>A node's rules are removed at its first sign of life, when the operator no longer lists it,
  *       and after {@link #RULE_LIFETIME} in any case.
  * </ul>
  *
  * <p>Thread-safe, but only one thread may call {@link #tick}.
  */
-final class ResetController {
+final class ResetController implements SyncServer.Receiver {
   private static final Duration PROBE_INTERVAL = Duration.ofMillis(500);
 
   /** Two rounds of probes span 0.5 s. */
@@ -152,8 +154,8 @@ final class ResetController {
     this.log = log;
   }
 
-  /** Applies the operator's request, and returns the resets since the previous request, by node. */
-  synchronized Map<String, Integer> sync(SyncRequest request) {
+  @Override
+  public synchronized Map<String, Integer> sync(SyncRequest request) {
     if (request.isComplete()) {
       watched.clear();
     }
@@ -168,6 +170,41 @@ final class ResetController {
     unreported.clear();
     notifyAll();
     return resets;
+  }
+
+  @Override
+  public synchronized @Nullable String problem() {
+    if (members.isEmpty()) {
+      return "the local agent does not answer, or knows no other member";
+    }
+    int alive = membersWithNode(State.ALIVE).size();
+    int lost = membersWithNode(State.UNREACHABLE, State.FAILED).size();
+    if (alive < 2) {
+      return "too few witnesses: at least 2 other nodes must be alive, but the agent sees " + alive;
+    }
+    if (mayBeCutOff(alive - 1, lost + 1)) {
+      return "%d of %d other nodes are lost, so after one more failure the node would assume that it is cut off: repair or delete the lost Nodes"
+          .formatted(lost, alive + lost);
+    }
+    boolean needsWitnesses =
+        incidents.values().stream()
+            .anyMatch(incident -> incident.phase != Phase.EXPIRED && incident.answeredAt == null);
+    return needsWitnesses && unwitnessedRounds > MAX_UNWITNESSED_ROUNDS
+        ? "too few witnesses answer: check that the gossip port of the other nodes is open for TCP"
+        : null;
+  }
+
+  private static boolean mayBeCutOff(int alive, int lost) {
+    return lost > alive;
+  }
+
+  private List<Member> membersWithNode(State... states) {
+    var wanted = List.of(states);
+    return members.entrySet().stream()
+        .filter(entry -> watched.containsKey(entry.getKey()))
+        .map(Map.Entry::getValue)
+        .filter(member -> wanted.contains(member.state()))
+        .toList();
   }
 
   /** Replaces the members. The local member is not among them. */
@@ -213,12 +250,16 @@ final class ResetController {
     var lost = new HashMap<String, WatchedNode>();
     members.forEach(
         (name, member) -> {
-          if (member.state() != State.ALIVE && watched.get(name) instanceof WatchedNode node) {
+          if (member.state() != State.ALIVE
+              && watched.get(name) instanceof WatchedNode node
+              && !node.isSpared()) {
             lost.put(name, node);
           }
         });
-    long alive = members.values().stream().filter(member -> member.state() == State.ALIVE).count();
-    if (members.size() - alive > alive || now.isAfter(syncedAt.plus(LIST_LIFETIME))) {
+    if (mayBeCutOff(
+            membersWithNode(State.ALIVE).size(),
+            membersWithNode(State.UNREACHABLE, State.FAILED).size())
+        || now.isAfter(syncedAt.plus(LIST_LIFETIME))) {
       lost.clear();
     }
     for (var incident : List.copyOf(incidents.values())) {
@@ -378,10 +419,7 @@ final class ResetController {
     if (++unwitnessedRounds > MAX_UNWITNESSED_ROUNDS) {
       silent.forEach(incident -> incident.silentRounds = 0);
     }
-    var alive =
-        members.values().stream()
-            .filter(member -> member.state() == State.ALIVE)
-            .collect(Collectors.toCollection(ArrayList::new));
+    var alive = new ArrayList<>(membersWithNode(State.ALIVE));
     Collections.shuffle(alive, random);
     var witnesses = alive.subList(0, Math.min(WITNESSES, alive.size()));
     var missing = new AtomicInteger(witnesses.size() / 2 + 1);

@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -107,8 +108,13 @@ class ResetControllerTest {
     connect(1, POD, true, false);
   }
 
+  /** The Nodes n2 to n5 exist, and all but the given nodes are spared. */
   private Map<String, Integer> sync(boolean isEnforced, WatchedNode... nodes) {
-    return controller.sync(new SyncRequest(isEnforced, true, List.of(nodes), List.of()));
+    var all = new HashMap<String, WatchedNode>();
+    Stream.of("n2", "n3", "n4", "n5").forEach(name -> all.put(name, WatchedNode.spared(name)));
+    Stream.of(nodes).forEach(node -> all.put(node.name(), node));
+    var request = new SyncRequest(isEnforced, true, List.copyOf(all.values()), List.of());
+    return controller.sync(SyncRequest.decode(request.encode()));
   }
 
   private void gossip(int number, State state) {
@@ -262,11 +268,43 @@ class ResetControllerTest {
   }
 
   @Test
+  void failedMembersOfDeletedNodesDoNotCount() {
+    IntStream.rangeClosed(6, 12).forEach(number -> gossip(number, State.FAILED));
+    assertThat(controller.problem()).isNull();
+    cutPower(2);
+    gossip(2, State.FAILED);
+
+    run(4);
+
+    assertThat(kernel.reset).containsExactly(1);
+  }
+
+  @Test
+  void aNodeReportsWhyItWouldNotActOnTheNextFailure() {
+    gossip(3, State.FAILED);
+    assertThat(controller.problem()).isNull();
+    gossip(4, State.FAILED);
+    assertThat(controller.problem()).startsWith("2 of 4 other nodes are lost");
+    gossip(5, State.FAILED);
+    assertThat(controller.problem()).startsWith("too few witnesses");
+    controller.setMembers(Map.of());
+    assertThat(controller.problem()).startsWith("the local agent does not answer");
+  }
+
+  @Test
+  void aNodeOfAClusterOfThreeReportsNoProblem() {
+    controller.sync(new SyncRequest(true, false, List.of(), List.of("n4", "n5")));
+
+    assertThat(controller.problem()).isNull();
+  }
+
+  @Test
   void silenceDoesNotCountWhileTheWitnessesAreSilentToo() {
     IntStream.of(2, 3, 4).forEach(this::cutPower);
     gossip(2, State.FAILED);
     run(30);
     assertThat(kernel.hadRules).isFalse();
+    assertThat(controller.problem()).startsWith("too few witnesses answer");
 
     silent.removeIf(host -> host.ipText().matches("10.0.0.[34]"));
     run(2.5);

@@ -121,7 +121,8 @@ final class FencePreflight implements AutoCloseable {
   }
 
   /**
-   * Starts the checks that are due. Returns empty if the policy has no method that can be checked.
+   * Starts the checks that are due. Returns empty if the policy selects no node, or has no method
+   * that can be checked.
    */
   Optional<Summary> check(SerfHealingPolicy policy, List<NodeHealth> nodes) {
     var healthy =
@@ -178,7 +179,7 @@ final class FencePreflight implements AutoCloseable {
               .tag("policy", ResourceNames.nameOf(policy))
               .register(Metrics.globalRegistry);
     }
-    return keys.isEmpty()
+    return keys.isEmpty() && keysOf(policy, nodes, mayRunJobs).isEmpty()
         ? Optional.empty()
         : Optional.of(new Summary(healthy.size(), pending, failures, unfenceable));
   }

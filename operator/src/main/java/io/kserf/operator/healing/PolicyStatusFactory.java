@@ -77,6 +77,17 @@ final class PolicyStatusFactory {
           } else if (summary.pending() > 0) {
             conditions.setUnknown(
                 FENCING_READY, "Checking", "the power states of the nodes are being read");
+          } else if (!unfenceableNodes.isEmpty()) {
+            conditions.setFalse(
+                FENCING_READY,
+                "PreflightFailed",
+                "a method reported these nodes as off while they were running, and has not passed a check since: "
+                    + Listing.ofFirst(3, unfenceableNodes, ", "));
+          } else if (summary.nodes() == 0) {
+            conditions.setFalse(
+                FENCING_READY,
+                "NoRunningNodes",
+                "no selected node has a member that is alive, so no method could be checked");
           } else {
             conditions.setTrue(
                 FENCING_READY,

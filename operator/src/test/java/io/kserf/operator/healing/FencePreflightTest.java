@@ -7,9 +7,14 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
+import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.steps.StepExecutors;
 import io.kserf.operator.healing.steps.StubBmc;
 import io.kserf.operator.leadership.Leadership;
@@ -41,9 +46,7 @@ class FencePreflightTest {
         Healings.policy(
             "mode: Observe\nsteps: [{after: 0s, fence: {methods: [{redfish: {secretRef: {name: bmc}}}, %s]}}]"
                 .formatted(secondMethod));
-    policy.setStatus(
-        JSON.convertValue(
-            Map.of("unfenceableNodes", List.of("n1")), SerfHealingPolicyStatus.class));
+    rememberAsUnfenceable(policy, "n1");
     var nodes = List.of(Healings.alive("n1", Instant.EPOCH));
     try (var bmc = new StubBmc("localhost")) {
       bmc.uuids.put("n1", "");
@@ -51,13 +54,7 @@ class FencePreflightTest {
       var config = Config.empty();
       config.setMasterUrl("http://127.0.0.1:" + api.getAddress().getPort());
       try (var client = new KubernetesClientBuilder().withConfig(config).build();
-          var preflight =
-              new FencePreflight(
-                  new StepExecutors("kserf"),
-                  client,
-                  Leadership.SOLE,
-                  Clock.systemUTC(),
-                  () -> {})) {
+          var preflight = preflight(client)) {
         await()
             .atMost(Duration.ofSeconds(30))
             .until(() -> preflight.check(policy, nodes).orElseThrow().pending() == 0);
@@ -69,6 +66,39 @@ class FencePreflightTest {
         api.stop(0);
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"other, NoRunningNodes", "n1, PreflightFailed"})
+  void fencingIsNotReadyWithoutARunningNodeOrWithAnUnfenceableNode(
+      String unfenceable, String reason) {
+    var policy =
+        Healings.policy(
+            "steps: [{after: 0s, fence: {methods: [{redfish: {secretRef: {name: a}}}]}}]");
+    rememberAsUnfenceable(policy, unfenceable);
+    var nodes = List.of(Healings.lost("n1", Diagnosis.NODE_DOWN, Instant.EPOCH));
+    try (var client = new KubernetesClientBuilder().withConfig(Config.empty()).build();
+        var preflight = preflight(client)) {
+      var status =
+          new PolicyStatusFactory(policy, Instant.EPOCH)
+              .fencing(preflight.check(policy, nodes))
+              .notReady(Problem.temporary("Any", "any"));
+
+      assertThat(status.condition("FencingReady").orElseThrow())
+          .returns(Condition.Status.FALSE, Condition::status)
+          .returns(reason, Condition::reason);
+    }
+  }
+
+  private static void rememberAsUnfenceable(SerfHealingPolicy policy, String node) {
+    policy.setStatus(
+        JSON.convertValue(
+            Map.of("unfenceableNodes", List.of(node)), SerfHealingPolicyStatus.class));
+  }
+
+  private static FencePreflight preflight(KubernetesClient client) {
+    return new FencePreflight(
+        new StepExecutors("kserf"), client, Leadership.SOLE, Clock.systemUTC(), () -> {});
   }
 
   private static HttpServer serveSecret(Map<String, String> texts) throws IOException {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param challenge the ID with which the next request must be signed. It changes with every
  *     accepted request, so a request cannot be replayed, and changes are never applied to a list
  *     that the operator does not know
- * @param problem why this node cannot reset connections; null if it can
+ * @param problem why this node would not reset its connections if another node failed now; null if
+ *     it would
  * @param resets the number of connections reset since the last accepted request, by the dead node
  */
 public record SyncReport(String challenge, @Nullable String problem, Map<String, Integer> resets) {

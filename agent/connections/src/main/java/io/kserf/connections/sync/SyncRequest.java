@@ -20,8 +20,9 @@ import java.util.stream.Stream;
  * node-3
  * </pre>
  *
- * <p>A line with only a name removes that node. The request is signed as a Standard Webhook whose
- * ID is the receiver's current {@link SyncReport#challenge}.
+ * <p>A line with only a name removes that node, and a line with empty fields lists a {@link
+ * WatchedNode#spared} node. The request is signed as a Standard Webhook whose ID is the receiver's
+ * current {@link SyncReport#challenge}.
  *
  * @param isEnforced false if connections are only counted
  * @param isComplete whether the request replaces the list; otherwise it changes the list

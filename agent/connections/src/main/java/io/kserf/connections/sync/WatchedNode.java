@@ -5,18 +5,27 @@ import io.kserf.swim.Cidr;
 import java.util.List;
 
 /**
- * A node whose connections may be reset. The operator derives it from the Node object, so nothing
- * in it comes from gossip.
+ * A node of the Kubernetes cluster. The operator derives it from the Node object, so nothing in it
+ * comes from gossip.
  *
  * @param name the name of the node and of its member
  * @param probes TCP ports at each of the node's addresses. An answer from any of them is a sign of
- *     life
+ *     life. Empty if the node is {@link #spared}
  * @param pods the addresses of the node's pods; empty while they are not known
  */
 public record WatchedNode(String name, List<Address> probes, List<Cidr> pods) {
   public WatchedNode {
     probes = List.copyOf(probes);
     pods = List.copyOf(pods);
+  }
+
+  /** Returns a node whose connections are never reset. Its member still counts as alive or lost. */
+  public static WatchedNode spared(String name) {
+    return new WatchedNode(name, List.of(), List.of());
+  }
+
+  public boolean isSpared() {
+    return probes.isEmpty();
   }
 
   /** Returns the node's own addresses, which its pods on the host network use. */

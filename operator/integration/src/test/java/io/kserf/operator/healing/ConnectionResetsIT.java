@@ -97,7 +97,7 @@ class ConnectionResetsIT implements SyncServer.Receiver {
       healing.silenceKubelet("d");
       healing.hangAgent("d");
 
-      assertThat(healing.awaitCondition("heal", "ConnectionResetReady", "Unsupported").toString())
+      assertThat(healing.awaitCondition("heal", "ConnectionResetReady", "CannotReset").toString())
           .contains(problem);
       await()
           .atMost(SOON)

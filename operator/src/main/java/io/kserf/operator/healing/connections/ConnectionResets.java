@@ -11,10 +11,12 @@ import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.connections.sync.SyncReport;
+import io.kserf.connections.sync.WatchedNode;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.conditions.Listing;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.steps.PodRequests;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -24,12 +26,13 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -56,6 +59,9 @@ public final class ConnectionResets implements AutoCloseable {
 
   private static final Duration BUSY_FOR = Duration.ofMinutes(1);
   private static final long SAMPLED_PODS = 500;
+
+  private static final String OBSERVING = "Observing";
+  private static final String NO_NODES_WATCHED = "NoNodesWatched";
 
   private final KubernetesClient client;
   private final InstantSource clock;
@@ -86,6 +92,11 @@ public final class ConnectionResets implements AutoCloseable {
   public record Readiness(boolean isReady, String reason, String message) {
     /** The DaemonSet has been deleted. */
     public static final Readiness DISABLED = new Readiness(false, "Disabled", "");
+
+    /** Whether the nodes need no attention, so that rounds may be rare. */
+    private boolean isSettled() {
+      return isReady || reason.equals(OBSERVING) || reason.equals(NO_NODES_WATCHED);
+    }
   }
 
   /** What a round needs from the API server. It is read in advance, and again at intervals. */
@@ -183,16 +194,18 @@ public final class ConnectionResets implements AutoCloseable {
     if (syncClient == null) {
       syncClient = new SyncClient();
     }
+    var names = all.stream().map(ResourceNames::nameOf).collect(Collectors.toSet());
     var watched =
         WatchedNodes.of(
             policy,
             nodes,
+            names,
             current.gossipPort(),
             current.followsPodCidrs() ? null : this::podsOn,
             now);
     boolean isChanged = syncClient.isNew(watched);
     boolean isBusy =
-        isUrgent || !unrecorded.isEmpty() || readiness.filter(Readiness::isReady).isEmpty();
+        isUrgent || !unrecorded.isEmpty() || readiness.filter(Readiness::isSettled).isEmpty();
     var pause =
         PAUSE_PER_NODE
             .multipliedBy(agents.size())
@@ -209,7 +222,7 @@ public final class ConnectionResets implements AutoCloseable {
     var receivers = new TreeMap<String, Address>();
     agents.stream()
         .map(AgentReport::agent)
-        .filter(agent -> !lost.contains(agent.name()))
+        .filter(agent -> names.contains(agent.name()) && !lost.contains(agent.name()))
         .forEach(
             agent -> receivers.put(agent.name(), Address.parse(agent.rpcAddress()).withPort(port)));
     var reports =
@@ -223,7 +236,12 @@ public final class ConnectionResets implements AutoCloseable {
     readiness =
         Optional.of(
             setupFailure.orElse(
-                readinessOf(policy, receivers.keySet(), reports, current.followsPodCidrs())));
+                readinessOf(
+                    policy,
+                    watched.values(),
+                    receivers.keySet(),
+                    reports,
+                    current.followsPodCidrs())));
     record(policy, nodes, reports.values());
   }
 
@@ -286,26 +304,42 @@ public final class ConnectionResets implements AutoCloseable {
     return PodRequests.podsOn(node, client);
   }
 
-  private static Readiness readinessOf(
+  /**
+   * @param nodes the nodes that should reset connections
+   */
+  static Readiness readinessOf(
       SerfHealingPolicy policy,
+      Collection<WatchedNode> watched,
       Set<String> nodes,
       Map<String, SyncReport> reports,
       boolean followsPodCidrs) {
-    var unsupported =
-        nodes.stream()
-            .filter(
-                node -> reports.get(node) instanceof SyncReport report && report.problem() != null)
-            .toList();
-    if (!unsupported.isEmpty()) {
+    if (nodes.isEmpty()) {
       return new Readiness(
           false,
-          "Unsupported",
-          "%d of %d nodes cannot reset connections, such as %s: %s"
+          "NotRunning",
+          "no healthy node runs an agent: check SerfCluster "
+              + policy.getSpec().clusterRef().name());
+    }
+    var nodesByProblem = new LinkedHashMap<String, List<String>>();
+    for (var node : nodes) {
+      if (reports.get(node) instanceof SyncReport report
+          && report.problem() instanceof String problem) {
+        nodesByProblem.computeIfAbsent(problem, _ -> new ArrayList<>()).add(node);
+      }
+    }
+    if (!nodesByProblem.isEmpty()) {
+      var lines =
+          nodesByProblem.entrySet().stream()
+              .map(entry -> Listing.ofFirst(3, entry.getValue(), ", ") + ": " + entry.getKey())
+              .toList();
+      return new Readiness(
+          false,
+          "CannotReset",
+          "%d of %d nodes would not reset connections: %s"
               .formatted(
-                  unsupported.size(),
+                  nodesByProblem.values().stream().mapToInt(List::size).sum(),
                   nodes.size(),
-                  unsupported.getFirst(),
-                  Objects.requireNonNull(reports.get(unsupported.getFirst())).problem()));
+                  Listing.ofFirst(3, lines, "; ")));
     }
     var silent = nodes.stream().filter(node -> !reports.containsKey(node)).toList();
     if (!silent.isEmpty()) {
@@ -319,6 +353,21 @@ public final class ConnectionResets implements AutoCloseable {
                   policy.getSpec().traffic().resetConnections().port(),
                   Listing.ofFirst(3, silent, ", "),
                   ResetDaemonSet.nameOf(policy)));
+    }
+    if (watched.stream().allMatch(WatchedNode::isSpared)) {
+      return new Readiness(
+          false,
+          NO_NODES_WATCHED,
+          NodeExemption.isPaused(policy)
+              ? "annotation %s of this policy is true".formatted(NodeExemption.PAUSED_ANNOTATION)
+              : "no node matches spec.nodeSelector, or every selected node is paused, is exempt or lacks an address to probe");
+    }
+    if (policy.getSpec().mode() == SerfHealingPolicySpec.Mode.OBSERVE) {
+      return new Readiness(
+          false,
+          OBSERVING,
+          "%d nodes only count connections, and would reset them in mode Enforce"
+              .formatted(nodes.size()));
     }
     return followsPodCidrs
         ? new Readiness(

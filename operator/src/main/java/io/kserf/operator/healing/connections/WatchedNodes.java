@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Decides to which nodes connections may be reset, and which addresses belong to them. Pure.
  *
  * <ul>
- *   <li>A node that is paused or exempt is not listed, nor is one that the operator knows to be
- *       alive although its member has failed.
+ *   <li>Every Node is listed, so that the nodes can ignore the members of deleted Nodes.
+ *   <li>A node is spared if it is not selected, is paused or exempt, or if the operator knows it to
+ *       be alive although its member has failed.
  *   <li>If the network plugin follows {@code spec.podCIDRs}, the ranges are listed in advance, and
  *       a failure needs neither the operator nor the API server.
  *   <li>Otherwise the addresses of a node's pods are listed only while the node is silent.
@@ -65,18 +67,22 @@ final class WatchedNodes {
   }
 
   /**
-   * Returns the nodes to watch, by name.
+   * Returns an entry for every Node, by name.
    *
+   * @param nodes the nodes that the policy selects
+   * @param all the names of all Nodes
    * @param podsOn lists the pods of a node; null if the network plugin follows {@code
    *     spec.podCIDRs}
    */
   static Map<String, WatchedNode> of(
       SerfHealingPolicy policy,
       List<NodeHealth> nodes,
+      Set<String> all,
       int gossipPort,
       @Nullable Function<String, List<Pod>> podsOn,
       Instant now) {
     var watched = new HashMap<String, WatchedNode>();
+    all.forEach(name -> watched.put(name, WatchedNode.spared(name)));
     for (var node : NodeExemption.isPaused(policy) ? List.<NodeHealth>of() : nodes) {
       var probes = probes(node.node(), policy.getSpec().evidence(), gossipPort);
       if (probes.isEmpty() || isSpared(node, now)) {

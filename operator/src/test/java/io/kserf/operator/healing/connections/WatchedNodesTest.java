@@ -15,6 +15,7 @@ import io.kserf.swim.Cidr;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WatchedNodesTest {
@@ -56,7 +57,7 @@ class WatchedNodesTest {
 
   @Test
   void aNodeIsListedInAdvanceWithItsPortsAndRanges() {
-    assertThat(WatchedNodes.of(POLICY, List.of(alive(1)), 7946, null, NOW).values())
+    assertThat(WatchedNodes.of(POLICY, List.of(alive(1)), Set.of(), 7946, null, NOW).values())
         .containsExactly(
             new WatchedNode(
                 "n1",
@@ -65,7 +66,7 @@ class WatchedNodesTest {
   }
 
   @Test
-  void nodesThatArePausedExemptOrKnownToBeAliveAreNotListed() {
+  void nodesThatArePausedExemptOrKnownToBeAliveAreNotWatched() {
     var paused = alive(1);
     paused.node().getMetadata().setAnnotations(Map.of("kserf.io/paused", "true"));
     var exempt = alive(2);
@@ -83,17 +84,25 @@ class WatchedNodesTest {
     var pausedPolicy = Healings.policy("{}");
     pausedPolicy.getMetadata().setAnnotations(Map.of("kserf.io/paused", "true"));
 
-    assertThat(WatchedNodes.of(POLICY, nodes, 7946, null, NOW)).containsOnlyKeys("n5");
-    assertThat(WatchedNodes.of(pausedPolicy, nodes, 7946, null, NOW)).isEmpty();
+    assertThat(WatchedNodes.of(POLICY, nodes, Set.of(), 7946, null, NOW)).containsOnlyKeys("n5");
+    assertThat(WatchedNodes.of(pausedPolicy, nodes, Set.of(), 7946, null, NOW)).isEmpty();
   }
 
   @Test
-  void withAddressTagsANodeIsProbedOnEveryNetworkOrNotListed() {
+  void aNodeThatIsNotWatchedIsListedAsSpared() {
+    var watched = WatchedNodes.of(POLICY, List.of(alive(1)), Set.of("n1", "n2"), 7946, null, NOW);
+
+    assertThat(watched.get("n1").isSpared()).isFalse();
+    assertThat(watched.get("n2")).isEqualTo(WatchedNode.spared("n2"));
+  }
+
+  @Test
+  void withAddressTagsANodeIsProbedOnEveryNetworkOrNotWatched() {
     var policy = Healings.policy("evidence: {addressTags: [storage]}");
     var labelled = alive(1);
     labelled.node().getMetadata().setLabels(Map.of("storage", "172.16.0.1"));
 
-    var watched = WatchedNodes.of(policy, List.of(labelled, alive(2)), 7946, null, NOW);
+    var watched = WatchedNodes.of(policy, List.of(labelled, alive(2)), Set.of(), 7946, null, NOW);
 
     assertThat(watched).containsOnlyKeys("n1");
     assertThat(watched.get("n1").probes()).contains(Address.parse("172.16.0.1:10250"));
@@ -109,7 +118,12 @@ class WatchedNodesTest {
 
     var watched =
         WatchedNodes.of(
-            POLICY, List.of(alive(1), lost(2, Diagnosis.UNREACHABLE)), 7946, _ -> pods, NOW);
+            POLICY,
+            List.of(alive(1), lost(2, Diagnosis.UNREACHABLE)),
+            Set.of(),
+            7946,
+            _ -> pods,
+            NOW);
 
     assertThat(watched.get("n1").pods()).isEmpty();
     assertThat(watched.get("n2").pods()).containsExactly(Cidr.parse("10.9.0.1"));
