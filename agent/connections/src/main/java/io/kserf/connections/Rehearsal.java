@@ -26,7 +26,7 @@ final class Rehearsal {
   private static final Map<String, String> BYPASSING_DEVICES =
       Map.of(
           "cilium_host",
-          "Cilium bypasses connection tracking: use its own flag --lb-sock-terminate-all-protos instead",
+          "Cilium bypasses connection tracking",
           "bpfin.cali",
           "Calico's eBPF data plane bypasses connection tracking",
           "kube-ipvs0",

@@ -111,10 +111,12 @@ class NetfilterTest {
   }
 
   @Test
-  void theRehearsalNamesCiliumsOwnFlag() throws IOException, InterruptedException {
+  void theRehearsalNamesCiliumAndAdvisesNoFlag() throws IOException, InterruptedException {
     start(List.of("ip", "link", "add", "cilium_host", "type", "veth", "peer", "name", "cilium_net"))
         .waitFor();
 
-    assertThat(resultOf(startScenario("rehearse"))).contains("--lb-sock-terminate-all-protos");
+    assertThat(resultOf(startScenario("rehearse")))
+        .contains("Cilium bypasses")
+        .doesNotContain("--lb-sock");
   }
 }
