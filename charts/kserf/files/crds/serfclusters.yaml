@@ -638,16 +638,16 @@ spec:
                 type: "integer"
               ports:
                 default:
-                  gossip: 7946
+                  gossip: 9747
                   rpc: 7373
                   http: 9746
                 description: "The ports that each agent opens on its node. Two SerfClusters\
                   \ that share a node need different ports."
                 properties:
                   gossip:
-                    default: 7946
+                    default: 9747
                     description: "The gossip port (UDP and TCP). Every node and every\
-                      \ machine that joins from outside must reach it. Default: 7946."
+                      \ machine that joins from outside must reach it. Default: 9747."
                     format: "int32"
                     maximum: 65535
                     minimum: 1

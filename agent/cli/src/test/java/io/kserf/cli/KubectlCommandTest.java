@@ -90,7 +90,7 @@ class KubectlCommandTest {
     try (var served = new ScriptedAgent(LISTING, TlsServer.load(tls, warning -> {})::handshake)) {
       kubectl(
           """
-          *pods*) printf 'ns\\tfleet\\tfleet-agent-x\\tnode-1\\t7373\\tfalse\\nns\\tfleet\\tfleet-agent-y\\tnode-2\\t7373\\ttrue\\n' ;;
+          *pods*) printf 'ns\\tfleet\\tfleet-agent-x\\tnode-1\\t["-rpc-addr","[::1]:7373"]\\tfalse\\nns\\tfleet\\tfleet-agent-y\\tnode-2\\t["-rpc-addr","[::1]:7373"]\\ttrue\\n' ;;
           *secret*) cat secret ;;
           *port-forward*) echo $$ > forwarding; echo 'Forwarding from %s -> 7373'; exec sleep 50 ;;"""
               .formatted(served.address()));
@@ -126,7 +126,7 @@ class KubectlCommandTest {
   void aUserWithoutAccessToTheSecretSeesTheErrorOfKubernetes() throws Exception {
     kubectl(
         """
-        *pods*) printf 'ns\\tfleet\\tfleet-agent-x\\tnode-1\\t7373\\ttrue\\n' ;;
+        *pods*) printf 'ns\\tfleet\\tfleet-agent-x\\tnode-1\\t["-rpc-addr","[::1]:7373"]\\ttrue\\n' ;;
         *) echo 'Error from server (Forbidden): secrets "fleet-client" is forbidden' >&2; exit 1 ;;""");
 
     assertThat(kserf.run(List.of("kubectl", "members"))).isEqualTo(1);
@@ -139,7 +139,7 @@ class KubectlCommandTest {
     kubectl("*) ;;");
     assertThat(kserf.run(List.of("kubectl", "members"))).isEqualTo(1);
     kubectl(
-        "*) printf 'ns\\ta\\tx\\tnode-1\\t7373\\ttrue\\nns\\tb\\ty\\tnode-1\\t7373\\ttrue\\n' ;;");
+        "*) printf 'ns\\ta\\tx\\tnode-1\\t[\"-rpc-addr\",\"[::1]:7373\"]\\ttrue\\nns\\tb\\ty\\tnode-1\\t[\"-rpc-addr\",\"[::1]:7373\"]\\ttrue\\n' ;;");
     assertThat(kserf.run(List.of("kubectl", "members"))).isEqualTo(1);
 
     assertThat(kserf.out())

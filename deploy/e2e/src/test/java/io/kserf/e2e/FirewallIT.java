@@ -35,7 +35,7 @@ final class FirewallIT {
 
   @Test
   void datagramsAreDropped() {
-    fleet.cluster.drop(node, "udp dport 7946");
+    fleet.cluster.drop(node, "udp dport 9747");
 
     fleet.times.until(
         "UDP dropped: DatagramsBlocked names the node",
@@ -47,14 +47,14 @@ final class FirewallIT {
 
   @Test
   void allGossipIsDropped() {
-    fleet.cluster.drop(node, "udp dport 7946", "tcp dport 7946");
+    fleet.cluster.drop(node, "udp dport 9747", "tcp dport 9747");
 
     fleet.times.until("UDP and TCP dropped: GossipBlocked", () -> says("GossipBlocked"));
     // The agent can still send, so it occasionally refutes its failure.
     fleet.times.until(
         "the member is back for a moment: still GossipBlocked",
         () -> !fleet.isUnhealthy(node) && says("GossipBlocked"));
-    assertThat(degradedMessage()).contains("on node " + node, "blocks port 7946 (UDP and TCP)");
+    assertThat(degradedMessage()).contains("on node " + node, "blocks port 9747 (UDP and TCP)");
   }
 
   private boolean says(String reason) {

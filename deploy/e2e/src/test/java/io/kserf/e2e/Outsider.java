@@ -88,7 +88,8 @@ final class Outsider implements AutoCloseable {
   }
 
   private static String addressOfANode(Fleet fleet) {
-    return fleet.agents().getFirst().getStatus().getHostIP();
+    var ip = fleet.agents().getFirst().getStatus().getHostIP();
+    return (ip.contains(":") ? "[" + ip + "]" : ip) + ":9747";
   }
 
   private static String read(Path file) {

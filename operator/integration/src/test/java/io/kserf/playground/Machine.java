@@ -39,7 +39,7 @@ final class Machine implements AutoCloseable {
                 "-bind=" + address + ":7946",
                 "-rpc-addr=" + address + ":7373",
                 "-tag=role=vm",
-                "-retry-join=" + playground.address(1) + ":7946",
+                "-retry-join=" + playground.address(1) + ":9747",
                 "-retry-interval=1s"));
     key.ifPresent(text -> command.add("-encrypt=" + text));
     try {

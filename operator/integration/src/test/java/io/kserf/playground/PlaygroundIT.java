@@ -388,6 +388,15 @@ class PlaygroundIT {
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   @Order(12)
+  void agentsLeaveAPortToAnotherPodAndMoveToOtherPorts() throws IOException {
+    var changes = new PortChanges(playground);
+    changes.moveToAPortOfAnotherPod();
+    changes.moveToFreePorts();
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  @Order(13)
   void deletingTheClusterMakesItsAgentsLeave() throws Exception {
     try {
       playground.kubectl("delete", "serfcluster", "fleet", "--wait=false");

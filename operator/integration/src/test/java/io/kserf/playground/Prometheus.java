@@ -49,7 +49,7 @@ final class Prometheus implements AutoCloseable {
           - job_name: kserf-system/kserf-operator
             metrics_path: /metrics
             static_configs:
-              - {targets: ["%1$s:9747"], labels: {namespace: kserf-system}}
+              - {targets: ["%1$s:9745"], labels: {namespace: kserf-system}}
         """
             .formatted(playground.address(1), playground.address(2), playground.address(3));
     var address = "127.0.0.1:" + FreePorts.free();

@@ -34,6 +34,7 @@ import io.kserf.operator.cluster.workload.AgentCredentials;
 import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.cluster.workload.DesiredState;
+import io.kserf.operator.cluster.workload.HostPortLookup;
 import io.kserf.operator.cluster.workload.OwnedResources;
 import io.kserf.operator.cluster.workload.PodTemplateRevision;
 import io.kserf.operator.cluster.workload.PortConflict;
@@ -95,6 +96,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final CertificateRotation certificateRotation;
   private final OwnedResources owned;
   private final RejectedWrites rejectedWrites = new RejectedWrites(System::nanoTime);
+  private final HostPortLookup hostPorts = new HostPortLookup();
   private final StatusWriter statusWriter;
   private final KeyringPlanExecutor keyringPlanExecutor;
 
@@ -317,7 +319,12 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         .rejectedWrite(rejectedWrites.lastProblem(cluster))
         .portConflict(
             PortConflict.of(cluster, context.getPrimaryCache().list(), resources.allNodes()))
-        .seeds(SeedList.of(cluster, resources.nodes(), knownMembers))
+        .hostPortConflicts(
+            hostPorts.conflicts(
+                HostPortLookup.suspects(resources.pods(), resources.nodes(), reports, view),
+                node -> HostPortLookup.podsOn(node, context.getClient()),
+                resources.now()))
+        .seeds(SeedList.of(cluster, resources.nodes(), resources.pods(), knownMembers))
         .knownMembers(knownMembers)
         .build();
   }

@@ -2,6 +2,7 @@ package io.kserf.cli.kubectl;
 
 import io.kserf.cli.command.CommandException;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,10 +21,13 @@ public record TargetPod(
               ".metadata.labels.app\\.kubernetes\\.io/instance",
               ".metadata.name",
               ".spec.nodeName",
-              ".spec.containers[0].ports[?(@.name==\"rpc\")].containerPort",
+              ".spec.containers[0].args",
               ".status.containerStatuses[0].ready")
           .map(field -> "{" + field + "}")
           .collect(Collectors.joining("{\"\\t\"}", "{range .items[*]}", "{\"\\n\"}{end}"));
+
+  /** Finds the RPC port in the JSON list of the agent's arguments. Its pod declares no ports. */
+  private static final Pattern RPC_PORT = Pattern.compile("\"-rpc-addr\",\"[^\"]*:(\\d+)\"");
 
   /**
    * Chooses an agent to connect to, preferring one that is ready.
@@ -48,8 +52,8 @@ public record TargetPod(
             .run("get", "pods", "--selector=" + selector, "--output=jsonpath=" + FIELDS)
             .lines()
             .map(line -> line.split("\t", -1))
-            .filter(fields -> fields.length == 6 && !fields[3].isEmpty() && !fields[4].isEmpty())
-            .map(TargetPod::of)
+            .filter(fields -> fields.length == 6 && !fields[3].isEmpty())
+            .flatMap(TargetPod::of)
             .filter(pod -> node.isEmpty() || pod.node.equals(node))
             .toList();
     List<String> clusters = pods.stream().map(TargetPod::cluster).distinct().sorted().toList();
@@ -67,13 +71,18 @@ public record TargetPod(
     return ready.isEmpty() ? pods : ready;
   }
 
-  private static TargetPod of(String[] fields) {
-    return new TargetPod(
-        fields[0],
-        fields[1],
-        fields[2],
-        fields[3],
-        Integer.parseInt(fields[4]),
-        fields[5].equals("true"));
+  private static Stream<TargetPod> of(String[] fields) {
+    return RPC_PORT
+        .matcher(fields[4])
+        .results()
+        .map(
+            port ->
+                new TargetPod(
+                    fields[0],
+                    fields[1],
+                    fields[2],
+                    fields[3],
+                    Integer.parseInt(port.group(1)),
+                    fields[5].equals("true")));
   }
 }

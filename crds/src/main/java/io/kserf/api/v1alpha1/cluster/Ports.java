@@ -19,8 +19,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 public record Ports(
     @JsonPropertyDescription(
             "The gossip port (UDP and TCP). Every node and every machine that joins from"
-                + " outside must reach it. Default: 7946.")
-        @Default("7946")
+                + " outside must reach it. Default: 9747.")
+        @Default("9747")
         @Min(1)
         @Max(65535)
         int gossip,
@@ -39,11 +39,11 @@ public record Ports(
         @Max(65535)
         int http) {
 
-  /** The default ports. Gossip and RPC use the same ports as Serf. */
-  public static final Ports DEFAULT = new Ports(7946, 7373, 9746);
+  /** The default ports. Gossip avoids Serf's port 7946, because MetalLB and Docker Swarm use it. */
+  public static final Ports DEFAULT = new Ports(9747, 7373, 9746);
 
   public Ports {
-    gossip = gossip == 0 ? 7946 : gossip;
+    gossip = gossip == 0 ? 9747 : gossip;
     rpc = rpc == 0 ? 7373 : rpc;
     http = http == 0 ? 9746 : http;
   }

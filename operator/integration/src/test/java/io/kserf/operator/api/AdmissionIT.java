@@ -53,7 +53,7 @@ class AdmissionIT {
   @Test
   void aClusterWithoutASpecGetsEveryDefault() {
     assertThat(api.accepted(cluster("{}")))
-        .contains("gossip: 7946", "rpc: 7373", "http: 9746")
+        .contains("gossip: 9747", "rpc: 7373", "http: 9746")
         .contains("profile: LAN", "mode: Managed", "count: 5", "suspend: false")
         .contains("kubernetes.io/os: linux", "operator: Exists")
         .contains("priorityClassName: system-node-critical", "memory: 256Mi", "logLevel: INFO");

@@ -83,7 +83,7 @@ class MembershipIT {
     nodes.forEach(node -> fixture.fakeNodes.agent(node).sees(members));
 
     var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 3, 0));
-    assertThat(status.seeds()).containsExactly("[::1]:7946", "127.0.0.1:7946");
+    assertThat(status.seeds()).containsExactly("[::1]:9747", "127.0.0.1:9747");
     assertThat(await().atMost(SOON).until(this::members, all -> all.size() == 3))
         .extracting(ObservedMember::address)
         .containsExactly("[::1]:7946", "127.0.0.1:7946", "[::1]:7946");

@@ -78,7 +78,7 @@ class PodMonitorIT {
             () ->
                 assertThat(get(monitor, "{.spec}"))
                     .contains("\"app.kubernetes.io/instance\":\"fleet\"")
-                    .contains("\"path\":\"/metrics\",\"port\":\"http\""));
+                    .contains("\"path\":\"/metrics\"", "\"$1:9746\""));
     assertThat(
             get(
                 monitor,

@@ -82,7 +82,7 @@ class SerfClusterIT {
                           assertThat(manager.getManager()).isEqualTo("kserf-operator");
                           assertThat(manager.getOperation()).isEqualTo("Apply");
                         }));
-    fixture.awaitStatus(SOON, status -> List.of("127.0.0.1:7946").equals(status.seeds()));
+    fixture.awaitStatus(SOON, status -> List.of("127.0.0.1:9747").equals(status.seeds()));
   }
 
   @Test
@@ -227,7 +227,7 @@ class SerfClusterIT {
 
     await().atMost(SOON).until(() -> !b.requests(RpcRequest.Join.class).isEmpty());
     assertThat(b.requests(RpcRequest.Join.class).getFirst().existing())
-        .containsExactly("127.0.0.1:7946");
+        .containsExactly("127.0.0.1:9747");
     assertThat(a.requests(RpcRequest.Join.class)).isEmpty();
   }
 

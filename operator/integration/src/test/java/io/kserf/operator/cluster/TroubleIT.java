@@ -207,64 +207,32 @@ class TroubleIT {
 
   @Test
   void aPortThatAnotherPodOfTheNodeHas() {
-    var node = fixture.fakeNodes.node("a");
-    fixture.cluster("");
-    fixture.fakeNodes.agent(node).sees(alive(node));
-    says("Ready", "MostAgentsAlive", "1 of 1");
-    var other = fixture.fakeNodes.node("b");
-    fixture
-        .client
-        .resource(
-            new PodBuilder(fixture.pod(node))
-                .withNewMetadata()
-                .withName("unplaced")
-                .withLabels(fixture.pod(node).getMetadata().getLabels())
-                .endMetadata()
-                .editSpec()
-                .withNodeName(null)
-                .withNewAffinity()
-                .withNewNodeAffinity()
-                .withNewRequiredDuringSchedulingIgnoredDuringExecution()
-                .addNewNodeSelectorTerm()
-                .addNewMatchField()
-                .withKey("metadata.name")
-                .withOperator("In")
-                .withValues(other)
-                .endMatchField()
-                .endNodeSelectorTerm()
-                .endRequiredDuringSchedulingIgnoredDuringExecution()
-                .endNodeAffinity()
-                .endAffinity()
-                .endSpec()
-                .withStatus(null)
-                .build())
-        .inNamespace(fixture.namespace)
-        .create();
-    fixture
-        .client
-        .pods()
-        .inNamespace(fixture.namespace)
-        .withName("unplaced")
-        .editStatus(
-            pod ->
-                new PodBuilder(pod)
-                    .editOrNewStatus()
-                    .addNewCondition()
-                    .withType("PodScheduled")
-                    .withStatus("False")
-                    .withReason("Unschedulable")
-                    .withMessage("1 node(s) didn't have free ports for the requested pod ports.")
-                    .endCondition()
-                    .endStatus()
-                    .build());
+    var agent = fixture.clusterOfOne();
+    var node = agent.agent().name();
+    fixture.apply(
+        """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: web, namespace: %s}
+        spec:
+          nodeName: %s
+          serviceAccountName: fleet-agent
+          containers: [{name: web, image: web, ports: [{containerPort: 80, hostPort: 9746}]}]
+        """
+            .formatted(fixture.namespace, node));
+    agent.close();
 
-    says("Degraded", "PortInUse", "node " + other, "free ports", "MetalLB");
+    says(
+        "Degraded",
+        "PortInUse",
+        "pod %s/web on node %s uses port 9746".formatted(fixture.namespace, node),
+        "change spec.ports.http");
 
     fixture
         .client
         .pods()
         .inNamespace(fixture.namespace)
-        .withName("unplaced")
+        .withName("web")
         .withGracePeriod(0)
         .delete();
     isOver("PortInUse");
@@ -284,7 +252,7 @@ class TroubleIT {
         "Degraded",
         "GossipBlocked",
         "agent on node " + lost + " answers the operator",
-        "blocks port 7946 (UDP and TCP)");
+        "blocks port 9747 (UDP and TCP)");
 
     healthy(agents);
     isOver("GossipBlocked");
@@ -305,7 +273,7 @@ class TroubleIT {
                   .contains(
                       "UDP probes between %s and %s get no answer"
                           .formatted(unreachable, name(agents, 0)),
-                      "blocks port 7946/udp");
+                      "blocks port 9747/udp");
             });
   }
 

@@ -254,7 +254,6 @@ public final class FakeNodes implements AutoCloseable {
   }
 
   private Pod pod(String node, FakeAgent agent) {
-    var address = agent.address();
     return new PodBuilder()
         .withNewMetadata()
         .withName(podOn(node))
@@ -274,11 +273,7 @@ public final class FakeNodes implements AutoCloseable {
         .addNewContainer()
         .withName("agent")
         .withImage("example.org/agent:1.2.3")
-        .withArgs("agent", "-rpc-tls-cert", "/etc/kserf/rpc/tls.crt")
-        .addNewPort()
-        .withName("rpc")
-        .withContainerPort(Integer.valueOf(address.substring(address.lastIndexOf(':') + 1)))
-        .endPort()
+        .withArgs("agent", "-rpc-addr", agent.address(), "-rpc-tls-cert", "/etc/kserf/rpc/tls.crt")
         .endContainer()
         .endSpec()
         .build();

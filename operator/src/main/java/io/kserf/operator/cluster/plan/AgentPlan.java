@@ -86,11 +86,9 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
   }
 
   private static List<String> addressOf(String agent, ObservedState observed) {
-    int port = observed.cluster().getSpec().ports().gossip();
     return observed.pods().stream()
         .filter(pod -> pod.node().equals(agent))
-        .flatMap(pod -> pod.address().stream())
-        .map(ip -> HostAndPort.of(ip, port))
+        .flatMap(pod -> pod.address().map(ip -> HostAndPort.of(ip, pod.ports().gossip())).stream())
         .toList();
   }
 

@@ -52,6 +52,7 @@ import java.util.stream.Collectors;
  * @param certificates of agents and operator
  * @param conflictingObjects objects of other owners with names that the cluster needs
  * @param rejectedWrite why the API server rejects an object that the cluster should own
+ * @param hostPortConflicts other pods that have a port of an agent, by node
  * @param knownMembers the members as they were last written to slices
  */
 @RecordBuilder
@@ -77,6 +78,7 @@ public record ObservedState(
     List<HasMetadata> conflictingObjects,
     Optional<Problem> rejectedWrite,
     Optional<Problem> portConflict,
+    SortedMap<String, Problem> hostPortConflicts,
     List<String> seeds,
     Collection<ObservedMember> knownMembers) {
 

@@ -6,6 +6,7 @@ import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.plan.ObservedState;
 import io.kserf.operator.cluster.plan.Rollout;
+import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.conditions.Listing;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -45,8 +46,9 @@ public final class DegradedReasons {
             problems.add(problem);
           }
         };
+    observed.hostPortConflicts().forEach(report);
     for (var pod : observed.pods()) {
-      pod.failure().ifPresent(message -> report.accept(pod.node(), stopped(pod.node(), message)));
+      pod.failure().ifPresent(message -> report.accept(pod.node(), stopped(pod, message)));
     }
     if (rollout.isOverdue(observed)) {
       rollout
@@ -112,18 +114,18 @@ public final class DegradedReasons {
             .formatted(object.getKind(), ResourceNames.nameOf(object)));
   }
 
-  /** The agent and the scheduler have different messages for a port that is in use. */
-  private static Problem stopped(String node, String message) {
+  private static Problem stopped(AgentPod pod, String message) {
+    var node = pod.node();
     if (IMAGE_PROBLEM.matcher(message).lookingAt()) {
       return Problem.temporary(
           "ImageNotPulled",
           "node %s cannot pull the agent's image: %s; correct spec.agent.image, or add the registry's credentials to spec.agent.imagePullSecrets"
               .formatted(node, message));
     }
-    return message.contains("address already in use") || message.contains("free ports")
+    return pod.cannotBind()
         ? Problem.temporary(
             "PortInUse",
-            "the agent on node %s cannot use its port: %s; stop the program that uses it there (7946 is also the port of MetalLB and Docker Swarm), or change spec.ports"
+            "the agent on node %s cannot use its port: %s; stop the program that uses it there, or change spec.ports"
                 .formatted(node, message))
         : Problem.temporary(
             "AgentStopped", "the agent on node %s stopped: %s".formatted(node, message));

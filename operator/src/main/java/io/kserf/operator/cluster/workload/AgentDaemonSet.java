@@ -5,8 +5,6 @@ import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.ContainerPort;
-import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -23,7 +21,6 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
-import io.kserf.api.v1alpha1.cluster.Ports;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.encryption.EncryptionStage;
 import io.kserf.operator.encryption.GossipKeyring;
@@ -38,10 +35,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the DaemonSet that runs one agent with minimal privileges on the host network of every
  * selected node.
+ *
+ * <p>The pod must not declare its ports. On the host network, every declared port is a host port,
+ * and the scheduler would preempt a pod of lower priority that has the same port. An agent whose
+ * port is in use exits instead, and {@link HostPortLookup} finds the other pod.
  */
 final class AgentDaemonSet {
-  static final String RPC_PORT = "rpc";
-  static final String HTTP_PORT = "http";
+  static final String CONTAINER = "agent";
+  static final String GOSSIP_FLAG = "-bind";
+  static final String RPC_FLAG = "-rpc-addr";
+  static final String HTTP_FLAG = "-http-addr";
 
   /** With this flag an agent accepts only TLS on its RPC port. */
   static final String RPC_TLS_FLAG = "-rpc-tls-cert";
@@ -117,23 +120,23 @@ final class AgentDaemonSet {
 
   private static Container container(DesiredState desired) {
     var spec = desired.cluster().getSpec();
+    int httpPort = spec.ports().http();
     return new ContainerBuilder()
-        .withName("agent")
+        .withName(CONTAINER)
         .withImage(Optional.ofNullable(spec.agent().image()).orElse(desired.image()))
         .withCommand("/opt/kserf/bin/kserf")
         .withArgs(args(desired))
         .withEnv(
             downward("KSERF_NODE_NAME", "spec.nodeName"),
             downward("KSERF_HOST_IP", "status.hostIP"))
-        .withPorts(ports(spec.ports()))
         .withNewResources()
         .withRequests(spec.agent().resources().requests())
         .withLimits(spec.agent().resources().limits())
         .endResources()
         // A JVM starts within 2 s, but may take longer on a loaded node.
-        .withStartupProbe(probe("/q/health/live", 2, 30))
-        .withLivenessProbe(probe("/q/health/live", 10, 3))
-        .withReadinessProbe(probe("/q/health/ready", 5, 2))
+        .withStartupProbe(probe(httpPort, "/q/health/live", 2, 30))
+        .withLivenessProbe(probe(httpPort, "/q/health/live", 10, 3))
+        .withReadinessProbe(probe(httpPort, "/q/health/ready", 5, 2))
         // This makes the pod's status show why the agent stopped.
         .withTerminationMessagePolicy("FallbackToLogsOnError")
         .withNewSecurityContext()
@@ -162,11 +165,11 @@ final class AgentDaemonSet {
         "/etc/kserf/keyring/" + KEYRING_PATH,
         "-node",
         "$(KSERF_NODE_NAME)",
-        "-bind",
+        GOSSIP_FLAG,
         onHostIp(ports.gossip()),
-        "-rpc-addr",
+        RPC_FLAG,
         onHostIp(ports.rpc()),
-        "-http-addr",
+        HTTP_FLAG,
         onHostIp(ports.http()),
         RPC_TLS_FLAG,
         "/etc/kserf/rpc/" + AgentConfiguration.TLS_CERTIFICATE,
@@ -198,28 +201,11 @@ final class AgentDaemonSet {
         .build();
   }
 
-  static List<ContainerPort> ports(Ports ports) {
-    return List.of(
-        port("gossip", ports.gossip(), "TCP"),
-        port("gossip-udp", ports.gossip(), "UDP"),
-        port(RPC_PORT, ports.rpc(), "TCP"),
-        port(HTTP_PORT, ports.http(), "TCP"));
-  }
-
-  private static ContainerPort port(String name, int number, String protocol) {
-    return new ContainerPortBuilder()
-        .withName(name)
-        .withContainerPort(number)
-        .withHostPort(number)
-        .withProtocol(protocol)
-        .build();
-  }
-
-  private static Probe probe(String path, int periodSeconds, int failures) {
+  private static Probe probe(int port, String path, int periodSeconds, int failures) {
     return new ProbeBuilder()
         .withNewHttpGet()
         .withPath(path)
-        .withPort(new IntOrString(HTTP_PORT))
+        .withPort(new IntOrString(port))
         .endHttpGet()
         .withPeriodSeconds(periodSeconds)
         .withTimeoutSeconds(2)

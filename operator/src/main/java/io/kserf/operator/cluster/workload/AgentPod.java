@@ -1,7 +1,6 @@
 package io.kserf.operator.cluster.workload;
 
 import io.fabric8.kubernetes.api.model.Affinity;
-import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
@@ -26,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the name of the node, which is also the agent's member name
  * @param address the node's IP address; empty until the kubelet reports it
+ * @param ports the ports of this pod, which differ from the spec until an update has replaced it
  * @param tls whether the RPC port uses TLS, which pods from before an update may not
  * @param deleting whether the pod is being deleted
  * @param templateId the ID of the {@link PodTemplateRevision} that the pod was created from
@@ -36,7 +36,7 @@ public record AgentPod(
     String name,
     String node,
     Optional<String> address,
-    int rpcPort,
+    Ports ports,
     boolean tls,
     String uid,
     boolean deleting,
@@ -82,18 +82,30 @@ public record AgentPod(
 
   /** The agent's endpoint; empty while its address is not known. */
   public Optional<AgentEndpoint> endpoint() {
-    return address.map(ip -> new AgentEndpoint(node, HostAndPort.of(ip, rpcPort), uid, tls));
+    return address.map(ip -> new AgentEndpoint(node, HostAndPort.of(ip, ports.rpc()), uid, tls));
+  }
+
+  /** Whether the agent stopped because one of its ports was in use. */
+  public boolean cannotBind() {
+    return failure.filter(message -> message.contains("address already in use")).isPresent();
   }
 
   private static AgentPod of(Pod pod, String node) {
     var status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
+    var args =
+        pod.getSpec().getContainers().stream()
+            .filter(container -> AgentDaemonSet.CONTAINER.equals(container.getName()))
+            .flatMap(container -> container.getArgs().stream())
+            .toList();
     return new AgentPod(
         pod.getMetadata().getName(),
         node,
         Optional.ofNullable(status.getHostIP()).filter(Predicate.not(String::isEmpty)),
-        rpcPort(pod),
-        pod.getSpec().getContainers().stream()
-            .anyMatch(container -> container.getArgs().contains(AgentDaemonSet.RPC_TLS_FLAG)),
+        new Ports(
+            port(args, AgentDaemonSet.GOSSIP_FLAG, Ports.DEFAULT.gossip()),
+            port(args, AgentDaemonSet.RPC_FLAG, Ports.DEFAULT.rpc()),
+            port(args, AgentDaemonSet.HTTP_FLAG, Ports.DEFAULT.http())),
+        args.contains(AgentDaemonSet.RPC_TLS_FLAG),
         pod.getMetadata().getUid(),
         pod.getMetadata().getDeletionTimestamp() != null,
         PodTemplateRevision.idOf(pod.getMetadata()),
@@ -113,13 +125,14 @@ public record AgentPod(
         .findFirst();
   }
 
-  private static int rpcPort(Pod pod) {
-    return pod.getSpec().getContainers().stream()
-        .flatMap(container -> container.getPorts().stream())
-        .filter(port -> AgentDaemonSet.RPC_PORT.equals(port.getName()))
-        .map(ContainerPort::getContainerPort)
+  /** The port of the address that follows a flag of the agent. */
+  private static int port(List<String> args, String flag, int defaultPort) {
+    return args.stream()
+        .dropWhile(arg -> !arg.equals(flag))
+        .skip(1)
         .findFirst()
-        .orElse(Ports.DEFAULT.rpc());
+        .map(address -> Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)))
+        .orElse(defaultPort);
   }
 
   private static Optional<String> failure(ContainerStatus container) {

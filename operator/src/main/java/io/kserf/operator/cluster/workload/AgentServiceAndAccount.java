@@ -1,6 +1,5 @@
 package io.kserf.operator.cluster.workload;
 
-import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
@@ -16,13 +15,17 @@ final class AgentServiceAndAccount {
   /** A headless Service whose name resolves to the addresses of the ready agents. */
   static Service service(DesiredState desired) {
     var cluster = desired.cluster();
-    var ports = AgentDaemonSet.ports(cluster.getSpec().ports());
+    var ports = cluster.getSpec().ports();
     return new ServiceBuilder()
         .withMetadata(ResourceNames.meta(cluster, ResourceNames.service(cluster)))
         .withNewSpec()
         .withClusterIP("None")
         .withSelector(ResourceNames.selector(cluster))
-        .withPorts(ports.stream().map(AgentServiceAndAccount::servicePort).toList())
+        .withPorts(
+            port("gossip", ports.gossip(), "TCP"),
+            port("gossip-udp", ports.gossip(), "UDP"),
+            port("rpc", ports.rpc(), "TCP"),
+            port("http", ports.http(), "TCP"))
         .endSpec()
         .build();
   }
@@ -36,11 +39,7 @@ final class AgentServiceAndAccount {
         .build();
   }
 
-  private static ServicePort servicePort(ContainerPort port) {
-    return new ServicePortBuilder()
-        .withName(port.getName())
-        .withPort(port.getContainerPort())
-        .withProtocol(port.getProtocol())
-        .build();
+  private static ServicePort port(String name, int number, String protocol) {
+    return new ServicePortBuilder().withName(name).withPort(number).withProtocol(protocol).build();
   }
 }

@@ -25,18 +25,36 @@ public final class PodMonitor extends CustomResource<PodMonitor.Spec, Void> impl
   @RegisterForReflection
   public record Selector(Map<String, String> matchLabels) {}
 
-  /** The name of a container port, and the path of the metrics. */
+  /** The path of the metrics, and the rules that set the address to scrape. */
   @RegisterForReflection
-  public record Endpoint(String port, String path) {}
+  public record Endpoint(String path, List<Relabeling> relabelings) {}
+
+  /** A relabeling rule of Prometheus. */
+  @RegisterForReflection
+  public record Relabeling(
+      String action,
+      List<String> sourceLabels,
+      String regex,
+      String targetLabel,
+      String replacement) {}
 
   static PodMonitor of(DesiredState desired) {
     var cluster = desired.cluster();
+    int port = cluster.getSpec().ports().http();
+    // The pods declare no port that could be named here; see AgentDaemonSet.
+    var ipv4 = setAddress("([^:]+)", "$1:" + port);
+    var ipv6 = setAddress("(.*:.*)", "[$1]:" + port);
     var monitor = new PodMonitor();
     monitor.setMetadata(ResourceNames.meta(cluster, ResourceNames.agents(cluster)));
     monitor.setSpec(
         new Spec(
             new Selector(ResourceNames.selector(cluster)),
-            List.of(new Endpoint(AgentDaemonSet.HTTP_PORT, "/metrics"))));
+            List.of(new Endpoint("/metrics", List.of(ipv4, ipv6)))));
     return monitor;
+  }
+
+  private static Relabeling setAddress(String podIp, String address) {
+    return new Relabeling(
+        "replace", List.of("__meta_kubernetes_pod_ip"), podIp, "__address__", address);
   }
 }

@@ -1,7 +1,6 @@
 package io.kserf.operator.cluster.workload;
 
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
-import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
@@ -13,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,11 +27,21 @@ public final class SeedList {
 
   /**
    * @param nodes the nodes that run an agent
+   * @param pods one for each node; a seed has the gossip port of its pod
    * @param known the members as they were last seen; a node without a member may be new
    */
   public static List<String> of(
-      SerfCluster cluster, Collection<ClusterNode> nodes, Collection<ObservedMember> known) {
+      SerfCluster cluster,
+      Collection<ClusterNode> nodes,
+      Collection<AgentPod> pods,
+      Collection<ObservedMember> known) {
     var spec = cluster.getSpec();
+    var ports = pods.stream().collect(Collectors.toMap(AgentPod::node, AgentPod::ports));
+    Function<ClusterNode, String> address =
+        node ->
+            HostAndPort.of(
+                node.address().orElseThrow(),
+                ports.getOrDefault(node.name(), spec.ports()).gossip());
     var notAlive =
         known.stream()
             .filter(member -> member.status() != ObservedMemberStatus.ALIVE)
@@ -44,7 +54,7 @@ public final class SeedList {
             .filter(node -> node.address().isPresent())
             .sorted(
                 Comparator.comparing(
-                        (ClusterNode node) -> !currentSeeds.contains(address(node, spec)))
+                        (ClusterNode node) -> !currentSeeds.contains(address.apply(node)))
                     .thenComparing(ClusterNode::name))
             .toList();
     var alive = candidates.stream().filter(node -> !notAlive.contains(node.name())).toList();
@@ -54,7 +64,7 @@ public final class SeedList {
             .limit(spec.seeds().count())
             // Sorting makes the order independent of the current seeds.
             .sorted(Comparator.comparing(ClusterNode::name))
-            .map(node -> address(node, spec));
+            .map(address);
     return Stream.concat(nodeSeeds, spec.seeds().external().stream()).distinct().toList();
   }
 
@@ -67,9 +77,5 @@ public final class SeedList {
       zones.values().forEach(zone -> Optional.ofNullable(zone.poll()).ifPresent(alternating::add));
     }
     return alternating;
-  }
-
-  private static String address(ClusterNode node, SerfClusterSpec spec) {
-    return HostAndPort.of(node.address().orElseThrow(), spec.ports().gossip());
   }
 }

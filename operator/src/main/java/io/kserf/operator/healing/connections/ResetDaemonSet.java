@@ -2,7 +2,6 @@ package io.kserf.operator.healing.connections;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -109,13 +108,7 @@ final class ResetDaemonSet {
             Integer.toString(cluster.getSpec().ports().rpc()),
             DIRECTORY)
         .withEnv(agent.getEnv())
-        .withPorts(
-            new ContainerPortBuilder()
-                .withName("sync")
-                .withContainerPort(port)
-                .withHostPort(port)
-                .withProtocol("TCP")
-                .build())
+        // No port is declared: the scheduler would preempt another pod that has the same host port.
         .withResources(agent.getResources())
         .withTerminationMessagePolicy("FallbackToLogsOnError")
         .withNewSecurityContext()

@@ -4,6 +4,9 @@ import static io.kserf.operator.membership.Views.alive;
 import static io.kserf.operator.membership.Views.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.api.v1alpha1.cluster.Ports;
+import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
+import io.kserf.api.v1alpha1.cluster.SerfClusterSpecBuilder;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.AgentCommand;
 import io.kserf.operator.cluster.members.SampleMembers;
@@ -32,7 +35,27 @@ class AgentPlanTest {
             .sees("c", alive("b"), alive("c"));
 
     assertThat(AgentPlan.from(observed.now()).commands())
-        .containsExactly(new AgentCommand.Join("a", List.of("b:7946", "c:7946")));
+        .containsExactly(new AgentCommand.Join("a", List.of("b:9747", "c:9747")));
+  }
+
+  @Test
+  void whileTheGossipPortChangesAgentsAreJoinedAtThePortOfTheirPod() {
+    var spec =
+        SerfClusterSpecBuilder.builder(SerfClusterSpec.defaults())
+            .ports(new Ports(8000, 8001, 8002))
+            .build();
+    var observed =
+        Observed.nodes("b", "c")
+            .of(SampleMembers.cluster(spec))
+            .node("a", Map.of())
+            .sees("a", alive("a"))
+            .sees("b", alive("b"), alive("c"))
+            .sees("c", alive("b"), alive("c"))
+            .now();
+
+    assertThat(AgentPlan.from(observed).commands())
+        .containsExactly(new AgentCommand.Join("a", List.of("b:9747", "c:9747")));
+    assertThat(observed.seeds()).containsExactly("a:8000", "b:9747", "c:9747");
   }
 
   @Test
@@ -46,7 +69,7 @@ class AgentPlanTest {
             .answers("e");
 
     assertThat(AgentPlan.from(observed.now()).commands())
-        .containsExactly(new AgentCommand.Join("d", List.of("a:7946", "b:7946", "c:7946")));
+        .containsExactly(new AgentCommand.Join("d", List.of("a:9747", "b:9747", "c:9747")));
   }
 
   @Test
@@ -58,7 +81,7 @@ class AgentPlanTest {
             .sees("c", alive("c"));
 
     assertThat(AgentPlan.from(observed.now()).commands())
-        .containsExactly(new AgentCommand.Join("c", List.of("b:7946")));
+        .containsExactly(new AgentCommand.Join("c", List.of("b:9747")));
   }
 
   @Test

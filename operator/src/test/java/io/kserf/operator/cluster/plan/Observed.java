@@ -69,7 +69,7 @@ public final class Observed {
             "pod-" + name,
             name,
             Optional.of(name),
-            7373,
+            cluster.getSpec().ports(),
             true,
             "uid-" + name,
             false,
@@ -145,7 +145,7 @@ public final class Observed {
                     pod.name(),
                     node,
                     pod.address(),
-                    7373,
+                    pod.ports(),
                     true,
                     pod.uid(),
                     deleting,
@@ -291,7 +291,8 @@ public final class Observed {
         .conflictingObjects(strangers)
         .rejectedWrite(Optional.empty())
         .portConflict(portClash)
-        .seeds(SeedList.of(cluster, nodes, known))
+        .hostPortConflicts(new TreeMap<>())
+        .seeds(SeedList.of(cluster, nodes, pods, known))
         .knownMembers(known)
         .build();
   }

@@ -63,7 +63,7 @@ class ClusterStatusFactoryTest {
     assertThat(status.reason()).isNull();
     assertThat(status.memberList()).extracting(ObservedMember::name).containsExactly("a", "b");
     assertThat(status.truncated()).isNull();
-    assertThat(status.seeds()).containsExactly("a:7946", "b:7946");
+    assertThat(status.seeds()).containsExactly("a:9747", "b:9747");
     assertThat(status.keys().primary()).startsWith("sha256:");
     assertThat(status.observedGeneration()).isEqualTo(3);
     assertThat(says(status, "Ready"))
@@ -188,15 +188,7 @@ class ClusterStatusFactoryTest {
   void anAgentWhosePortIsTakenIsReportedWithTheRemedy() {
     assertThat(says(status(healthy().stopped("b", "bind: address already in use")), "Degraded"))
         .startsWith("True PortInUse: the agent on node b cannot use its port: bind")
-        .contains("MetalLB and Docker Swarm", "or change spec.ports");
-    assertThat(
-            says(
-                status(
-                    healthy()
-                        .stopped(
-                            "b", "1 node(s) didn't have free ports for the requested pod ports")),
-                "Degraded"))
-        .startsWith("True PortInUse");
+        .contains("or change spec.ports");
   }
 
   @Test

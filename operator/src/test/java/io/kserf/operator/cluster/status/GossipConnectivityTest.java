@@ -28,7 +28,7 @@ class GossipConnectivityTest {
               assertThat(problem.message())
                   .contains(
                       "agent on node c answers the operator",
-                      "blocks port 7946 (UDP and TCP)",
+                      "blocks port 9747 (UDP and TCP)",
                       "CPU starvation");
             });
   }
@@ -89,7 +89,7 @@ class GossipConnectivityTest {
     var observed =
         blocked(LONG_AGO)
             .cannot(
-                "c cannot join a:7946: remote state is encrypted and encryption is not configured");
+                "c cannot join a:9747: remote state is encrypted and encryption is not configured");
 
     assertThat(problems(observed)).isEmpty();
   }
@@ -105,7 +105,7 @@ class GossipConnectivityTest {
               assertThat(problem.reason()).isEqualTo("DatagramsBlocked");
               assertThat(problem.message())
                   .startsWith("UDP probes between c and 2 other members get no answer")
-                  .contains("firewall", "7946/udp", "CPU starvation");
+                  .contains("firewall", "9747/udp", "CPU starvation");
             });
   }
 
@@ -179,7 +179,7 @@ class GossipConnectivityTest {
               assertThat(problem.reason()).isEqualTo("StreamsBlocked");
               assertThat(problem.message())
                   .startsWith("TCP connections between c and a fail")
-                  .contains("7946/tcp");
+                  .contains("9747/tcp");
             });
   }
 

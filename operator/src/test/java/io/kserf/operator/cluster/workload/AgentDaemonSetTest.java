@@ -34,7 +34,7 @@ class AgentDaemonSetTest {
             "-node",
             "$(KSERF_NODE_NAME)",
             "-bind",
-            "[$(KSERF_HOST_IP)]:7946",
+            "[$(KSERF_HOST_IP)]:9747",
             "-rpc-addr",
             "[$(KSERF_HOST_IP)]:7373",
             "-http-addr",
@@ -45,6 +45,11 @@ class AgentDaemonSetTest {
             "/etc/kserf/rpc/tls.key",
             "-rpc-tls-client-ca",
             "/etc/kserf/rpc/ca.crt");
+  }
+
+  @Test
+  void thePodDeclaresNoPortForWhichTheSchedulerCouldPreemptAnotherPod() {
+    assertThat(container(SampleMembers.credentials()).getPorts()).isEmpty();
   }
 
   @Test

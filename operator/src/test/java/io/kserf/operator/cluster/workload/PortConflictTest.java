@@ -49,9 +49,9 @@ class PortConflictTest {
 
   @Test
   void anyTwoPortsMayClash() {
-    var crossed = cluster("crossed", "2026-01-02T00:00:00Z", new Ports(8946, 7946, 8746), Map.of());
+    var crossed = cluster("crossed", "2026-01-02T00:00:00Z", new Ports(8946, 9747, 8746), Map.of());
 
-    assertThat(clash(crossed, old, crossed).orElseThrow().message()).contains("port 7946");
+    assertThat(clash(crossed, old, crossed).orElseThrow().message()).contains("port 9747");
   }
 
   @Test

@@ -22,25 +22,26 @@ class SeedListTest {
   void nodesOfDifferentZonesAndTheExternalSeedsAreSeeds() {
     var cluster = cluster(new Seeds(List.of("vm.example.com"), 4));
 
-    assertThat(SeedList.of(cluster, nodes("a1", "a2", "a3", "b1", "b2", "c1"), List.of()))
-        .containsExactly("a1:7946", "a2:7946", "b1:7946", "c1:7946", "vm.example.com");
+    assertThat(
+            SeedList.of(cluster, nodes("a1", "a2", "a3", "b1", "b2", "c1"), List.of(), List.of()))
+        .containsExactly("a1:9747", "a2:9747", "b1:9747", "c1:9747", "vm.example.com");
   }
 
   @Test
   void thoseThatAreAliveComeFirst() {
-    assertThat(seeds(2, nodes("a1", "a2", "b1"), gone("a1"))).containsExactly("a2:7946", "b1:7946");
+    assertThat(seeds(2, nodes("a1", "a2", "b1"), gone("a1"))).containsExactly("a2:9747", "b1:9747");
   }
 
   @Test
   void whereTooFewAreAliveTheOthersFillUp() {
     assertThat(seeds(3, nodes("a1", "b1", "b2"), gone("a1"), gone("b1")))
-        .containsExactly("a1:7946", "b1:7946", "b2:7946");
+        .containsExactly("a1:9747", "b1:9747", "b2:9747");
   }
 
   @Test
   void afterATotalOutageAllNodesAreSeedsStill() {
     assertThat(seeds(5, nodes("a1", "b1"), gone("a1"), gone("b1")))
-        .containsExactly("a1:7946", "b1:7946");
+        .containsExactly("a1:9747", "b1:9747");
   }
 
   @Test
@@ -48,30 +49,30 @@ class SeedListTest {
     var cluster = cluster(new Seeds(List.of(), 2));
     cluster.setStatus(
         SerfClusterStatusBuilder.builder(SerfClusterStatus.empty())
-            .seeds(List.of("a2:7946", "b1:7946"))
+            .seeds(List.of("a2:9747", "b1:9747"))
             .build());
 
-    assertThat(SeedList.of(cluster, nodes("a1", "a2", "b1"), List.of()))
-        .containsExactly("a2:7946", "b1:7946");
+    assertThat(SeedList.of(cluster, nodes("a1", "a2", "b1"), List.of(), List.of()))
+        .containsExactly("a2:9747", "b1:9747");
   }
 
   @Test
   void anIpv6AddressIsBracketed() {
     var node = new ClusterNode("a", Optional.of("fd00::1"), Map.of(), List.of(), true, true);
 
-    assertThat(SeedList.of(SampleMembers.cluster(), List.of(node), List.of()))
-        .containsExactly("[fd00::1]:7946");
+    assertThat(SeedList.of(SampleMembers.cluster(), List.of(node), List.of(), List.of()))
+        .containsExactly("[fd00::1]:9747");
   }
 
   @Test
   void aNodeWithoutAddressIsNoSeed() {
     var node = new ClusterNode("a", Optional.empty(), Map.of(), List.of(), true, true);
 
-    assertThat(SeedList.of(SampleMembers.cluster(), List.of(node), List.of())).isEmpty();
+    assertThat(SeedList.of(SampleMembers.cluster(), List.of(node), List.of(), List.of())).isEmpty();
   }
 
   private static List<String> seeds(int count, List<ClusterNode> nodes, ObservedMember... known) {
-    return SeedList.of(cluster(new Seeds(List.of(), count)), nodes, List.of(known));
+    return SeedList.of(cluster(new Seeds(List.of(), count)), nodes, List.of(), List.of(known));
   }
 
   private static SerfCluster cluster(Seeds seeds) {
