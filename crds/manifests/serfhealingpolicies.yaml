@@ -192,10 +192,11 @@ spec:
                 properties:
                   cooldown:
                     default: "5m"
-                    description: "After a healing that has run a job, a webhook or\
-                      \ a step that cannot be undone, or that was deleted, such steps\
-                      \ wait for this long on the same node. Other steps run at once.\
-                      \ Default: 5m."
+                    description: "After a healing that has run a step that cannot\
+                      \ be undone, or that was deleted, such steps wait for this long\
+                      \ on the same node. A job or webhook counts as such a step if\
+                      \ it has after. The steps before them do not wait. Default:\
+                      \ 5m."
                     maxLength: 18
                     type: "string"
                     x-kubernetes-validations:

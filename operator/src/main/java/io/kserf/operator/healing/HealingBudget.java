@@ -185,9 +185,13 @@ final class HealingBudget {
                 .formatted(started, limits.maxStartsPerMinute()));
   }
 
-  /** The cooldown applies to steps that cannot be undone, and to hooks, which may do anything. */
+  /**
+   * The cooldown applies to steps that cannot be undone, and to hooks that the user has declared
+   * harmful by giving them a delay.
+   */
   private static boolean hasCooldown(HealingStep step) {
-    return step.isIrreversible() || step.job() != null || step.webhook() != null;
+    return step.isIrreversible()
+        || (step.after() != null && (step.job() != null || step.webhook() != null));
   }
 
   /**
@@ -207,7 +211,7 @@ final class HealingBudget {
     return end.isAfter(now)
         ? blocker(
             BlockedBy.COOLDOWN,
-            "the node was healed recently, so hooks and steps that cannot be undone wait until "
+            "the node was healed recently, so steps that cannot be undone wait until "
                 + end.truncatedTo(ChronoUnit.SECONDS))
         : Optional.empty();
   }

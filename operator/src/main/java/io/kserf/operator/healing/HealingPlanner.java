@@ -421,15 +421,9 @@ final class HealingPlanner {
   }
 
   private Decision skip(int index, StepState state, @Nullable String why) {
-    progress.set(
-        index,
-        new StepStatus(
-            progress.get(index).name(),
-            state,
-            why,
-            state == StepState.PENDING ? null : now,
-            null,
-            null));
+    var name = progress.get(index).name();
+    var startTime = state == StepState.PENDING ? null : now;
+    progress.set(index, new StepStatus(name, state, why, startTime, null, null));
     return new Decision(act(Operation.EXECUTE, index).status(), Optional.empty(), AT_ONCE);
   }
 

@@ -120,7 +120,11 @@ final class PolicyController {
   Duration standBy(SerfHealingPolicy policy, List<Node> nodes, Optional<String> leaderNode) {
     var findings = monitor.observe(policy.getSpec(), nodes);
     podReadiness.update(
-        policy, findings.nodes(), Set.of(), name -> leaderNode.equals(Optional.of(name)));
+        policy,
+        findings.nodes(),
+        findings.lostElsewhere(),
+        Set.of(),
+        name -> leaderNode.equals(Optional.of(name)));
     return nextPoll(findings, Map.of());
   }
 
@@ -157,7 +161,7 @@ final class PolicyController {
                         && HealingPlanner.isFenced(healing, node))
             .map(NodeHealth::uid)
             .collect(Collectors.toSet());
-    podReadiness.update(policy, findings.nodes(), fenced, _ -> true);
+    podReadiness.update(policy, findings.nodes(), findings.lostElsewhere(), fenced, _ -> true);
 
     var budget = new HealingBudget(policy, findings.nodes(), all, now);
     var verdicts = new HashMap<String, HealingPlanner.Diagnosed>();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Builds the status of a SerfHealingPolicy. Pure. */
 final class PolicyStatusFactory {
@@ -57,9 +58,10 @@ final class PolicyStatusFactory {
         .setFalse(HEALING_ALLOWED, problem.reason(), problem.message())
         .setUnknown(STORM_ACTIVE, problem.reason(), problem.message())
         .keepPrevious(STEPS_USABLE)
-        .keepPrevious(NODES_REPORTED)
-        .keepPrevious(FENCING_READY)
-        .keepPrevious(CONNECTION_RESET_READY);
+        .keepPrevious(NODES_REPORTED);
+    Stream.of(FENCING_READY, CONNECTION_RESET_READY)
+        .filter(type -> previous.condition(type).isPresent())
+        .forEach(type -> conditions.setUnknown(type, problem.reason(), problem.message()));
     return SerfHealingPolicyStatusBuilder.builder(previous)
         .observedGeneration(policy.getMetadata().getGeneration())
         .conditions(conditions.list())

@@ -74,17 +74,19 @@ class HealingBudgetTest {
   }
 
   @Test
-  void theCooldownHoldsOnlyHooksAndStepsThatCannotBeUndone() {
+  void theCooldownHoldsOnlyDelayedHooksAndStepsThatCannotBeUndone() {
     var budget = budget("{cooldown: 5m}");
     var steps =
         Healings.policy(
-                "steps: [{taint: {}}, {cordon: {}}, {event: {name: lost}}, {evict: {}}, {taint: {effect: NoExecute}}, {webhook: {url: 'https://a'}}]")
+                "steps: [{taint: {}}, {cordon: {}}, {event: {name: lost}}, {evict: {}}, {taint: {effect: NoExecute}}, {after: 0s, webhook: {url: 'https://a'}}, {webhook: {url: 'https://a'}}]")
             .getSpec()
             .steps();
 
     var cooldown = budget.stepBlocker(down, Optional.of(NOW.minusSeconds(299))).orElseThrow();
     assertThat(cooldown.message()).endsWith("until 2026-01-01T12:00:01Z");
-    assertThat(steps).map(cooldown::holds).containsExactly(false, false, false, true, true, true);
+    assertThat(steps)
+        .map(cooldown::holds)
+        .containsExactly(false, false, false, true, true, true, false);
     assertThat(budget.stepBlocker(down, Optional.of(NOW.minusSeconds(300)))).isEmpty();
   }
 

@@ -24,7 +24,7 @@ class PodReadinessIT {
     healing.awaitPolicy(
         "heal", status -> status.notReadyNodes().equals(List.of(healing.full("d"))));
     assertThat(apps.pod("web").getStatus().getConditions())
-        .anyMatch(condition -> "SerfMemberFailed".equals(condition.getReason()));
+        .anyMatch(condition -> "SerfMemberUnreachable".equals(condition.getReason()));
     await().atMost(SOON).until(() -> healing.eventNotes("PodsNotReady").size() == 1);
 
     healing.comeBack("d");
@@ -55,6 +55,21 @@ class PodReadinessIT {
     await("the pod that is now the last one is ready")
         .atMost(SOON)
         .until(() -> apps.isReady("replica"));
+  }
+
+  @Test
+  void aPodOnALostNodeThatThePolicyDoesNotSelectCannotStandIn() {
+    healing.fixture.api.kubectl("label", "node", healing.full("d"), "pool=" + healing.full("d"));
+    healing.policy(
+        "heal", QUICK + ", nodeSelector: {matchLabels: {pool: %s}}".formatted(healing.full("d")));
+    var replica = apps.readyPod("replica", "d");
+    apps.service("web", "", List.of(apps.readyPod("other", "a"), replica));
+    healing.die("d");
+    await().atMost(SOON).until(() -> !apps.isReady("replica"));
+
+    healing.fallSilent("a", "d");
+
+    await().atMost(SOON).until(() -> apps.isReady("replica"));
   }
 
   @Test

@@ -179,7 +179,7 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
             var pods = controlPlane.of(machine).pods();
             var changes = PodReadinessMarker.changes(pods, scope, Set.of());
             for (var pod : changes.toMark()) {
-              ControlPlane.setReady(pod, false, PodReadinessMarker.REASON);
+              ControlPlane.setReady(pod, false, PodReadinessMarker.reasonOf(scope));
               oracle.onPodMarked(machine, pod);
             }
             changes.toRelease().forEach(pod -> ControlPlane.setReady(pod, true, ""));

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,9 +48,6 @@ public final class NodeMonitor {
    * meanwhile.
    */
   private static final Duration MAX_GAP = Duration.ofSeconds(15);
-
-  /** A node flaps if it fails twice within this time. A crash of its agent alone does not count. */
-  private static final Duration FLAPPING_WINDOW = Duration.ofMinutes(10);
 
   /** For this long after a false alarm, the node's link is assumed to be slow or unreliable. */
   private static final Duration FALSE_ALARM_MEMORY = Duration.ofMinutes(2);
@@ -114,6 +112,7 @@ public final class NodeMonitor {
    *
    * @param observedAt when the agents' reports were read
    * @param nodes the selected nodes, sorted by name
+   * @param lostElsewhere the Nodes that are not selected and whose members are lost
    * @param agents the number of agents in the cluster
    * @param insufficientData why no node can be diagnosed; empty if diagnoses are possible
    * @param hasProbed whether the first probe of the machines has ended. Before that, a silent port
@@ -123,6 +122,7 @@ public final class NodeMonitor {
   public record Findings(
       Instant observedAt,
       List<NodeHealth> nodes,
+      Set<String> lostElsewhere,
       int agents,
       Optional<String> insufficientData,
       boolean hasProbed,
@@ -130,15 +130,12 @@ public final class NodeMonitor {
 
   private static final class History {
     final Instant firstSeen;
+    final FlapDetector flapping = new FlapDetector();
     boolean ignoresMember;
-    boolean isFailureCounted;
     MemberState member = MemberState.ABSENT;
     Instant memberSince;
     Instant lastAnswer = Instant.MIN;
-    Instant lastProbeAnswer = Instant.MIN;
     Instant lastFalseAlarm = Instant.MIN;
-    Instant lastFailure = Instant.MIN;
-    Instant previousFailure = Instant.MIN;
     Optional<Instant> awaySince = Optional.empty();
     Optional<Instant> upSince = Optional.empty();
 
@@ -260,7 +257,14 @@ public final class NodeMonitor {
       nodes.add(record(node, snapshot, finding, evaluator, now));
     }
     boolean hasLeavingNodes = observed.stream().anyMatch(node -> node.hasJustLeft(now));
-    return new Findings(now, nodes, reports.size(), insufficientData, hasProbed, hasLeavingNodes);
+    var lostElsewhere =
+        new Observers(views, all)
+            .lostAmong(
+                all.stream()
+                    .filter(node -> !historyByUid.containsKey(node.getMetadata().getUid()))
+                    .toList());
+    return new Findings(
+        now, nodes, lostElsewhere, reports.size(), insufficientData, hasProbed, hasLeavingNodes);
   }
 
   private NodeSnapshot snapshotOf(
@@ -471,10 +475,12 @@ public final class NodeMonitor {
                 .findFirst()
                 .orElse("")
             : node.address;
-    countFailure(history, snapshot, finding, evaluator, now);
-    boolean isFlapping =
-        history.previousFailure.plus(FLAPPING_WINDOW).isAfter(history.lastFailure)
-            && history.lastFailure.plus(FLAPPING_WINDOW).isAfter(now);
+    if (isUp) {
+      history.flapping.onUp();
+    }
+    if (history.member == MemberState.FAILED) {
+      history.flapping.onMemberFailed(snapshot.orElseThrow(), finding, evaluator, now);
+    }
     return new NodeHealth(
         node.node,
         address,
@@ -486,37 +492,6 @@ public final class NodeMonitor {
             .map(NodeSnapshot.Lease::lastRenewal),
         history.awaySince,
         history.upSince,
-        isFlapping);
-  }
-
-  /**
-   * Counts each failure of the machine once. A failure ends when the node is up. A machine may also
-   * answer probes and fall silent again before its member is back, which is a new failure.
-   */
-  private static void countFailure(
-      History history,
-      Optional<NodeSnapshot> snapshot,
-      Finding finding,
-      NodeHealthEvaluator evaluator,
-      Instant now) {
-    history.isFailureCounted &= history.upSince.isEmpty();
-    if (history.member != MemberState.FAILED) {
-      return;
-    }
-    var node = snapshot.orElseThrow();
-    if (finding.diagnosis() == Diagnosis.AGENT_DOWN
-        && node.port().filter(port -> port.result().answered() > 0).isPresent()) {
-      history.lastProbeAnswer = now;
-    }
-    // A brief outage of a machine whose agent has crashed is not a failure of the node.
-    boolean isPortSilent = evaluator.isPortSilentFor(node, NodeHealthEvaluator.MIN_SILENCE);
-    boolean hasFailed =
-        finding.isSilent() && (finding.diagnosis() == Diagnosis.NODE_DOWN || isPortSilent);
-    boolean isSilentAgain = isPortSilent && history.lastProbeAnswer.isAfter(history.lastFailure);
-    if (hasFailed && (!history.isFailureCounted || isSilentAgain)) {
-      history.isFailureCounted = true;
-      history.previousFailure = history.lastFailure;
-      history.lastFailure = now;
-    }
+        history.flapping.isFlapping(now));
   }
 }

@@ -12,7 +12,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The reports about each Node's member from the agents that stream their view, at one moment. A
@@ -57,6 +59,14 @@ final class Observers {
 
   boolean isEmpty() {
     return views.isEmpty();
+  }
+
+  /** The names of those nodes whose members most agents report as unreachable or failed. */
+  Set<String> lostAmong(List<Node> nodes) {
+    return nodes.stream()
+        .filter(node -> memberOf(node).majority().isLost())
+        .map(ResourceNames::nameOf)
+        .collect(Collectors.toSet());
   }
 
   ReportedMember memberOf(Node node) {

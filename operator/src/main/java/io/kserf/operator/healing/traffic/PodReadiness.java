@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +62,8 @@ public final class PodReadiness {
   /** The pods of a node that are marked. */
   public enum Scope {
     NONE,
+    /** Like {@link #SPARE}, but no further pod is marked. */
+    STILL_SPARE,
     SPARE,
     ALL
   }
@@ -108,20 +111,21 @@ public final class PodReadiness {
   /**
    * Applies the diagnoses.
    *
+   * @param lostElsewhere the lost nodes that the policy does not select
    * @param fenced the UIDs of the nodes whose machines are proven to be off
    * @param isResponsible whether this operator may start to mark the pods of the named node
    */
   public synchronized void update(
       SerfHealingPolicy policy,
       List<NodeHealth> findings,
+      Set<String> lostElsewhere,
       Set<String> fenced,
       Predicate<String> isResponsible) {
     nodes.keySet().retainAll(findings.stream().map(NodeHealth::name).collect(Collectors.toSet()));
-    var lostNodes =
-        findings.stream()
-            .filter(node -> node.isUnhealthy() || nodes.containsKey(node.name()))
-            .map(NodeHealth::name)
-            .collect(Collectors.toUnmodifiableSet());
+    var lostNodes = new HashSet<>(lostElsewhere);
+    findings.stream()
+        .filter(node -> node.isUnhealthy() || nodes.containsKey(node.name()))
+        .forEach(node -> lostNodes.add(node.name()));
     for (var node : findings) {
       if (node.finding().isSilent() && mayMark(policy, node) && isResponsible.test(node.name())) {
         nodes.computeIfAbsent(node.name(), _ -> new State(ClusterNode.bootId(node.node())));
@@ -158,6 +162,8 @@ public final class PodReadiness {
     } else if (!keepsMarks) {
       if (isBack) {
         nodes.remove(node.name());
+      } else if (hasOnlySpareMarks(state) && !state.mayHaveStopped) {
+        write(node.name(), state, Scope.STILL_SPARE, lost);
       }
     } else if (spec.mode() == SerfHealingPolicySpec.Mode.OBSERVE) {
       state.isReported = true;
@@ -167,6 +173,10 @@ public final class PodReadiness {
       // If the node is not Ready, Kubernetes has marked all its pods.
       write(node.name(), state, Scope.SPARE, lost);
     }
+  }
+
+  private static boolean hasOnlySpareMarks(State state) {
+    return state.written == Scope.SPARE || state.written == Scope.STILL_SPARE;
   }
 
   private static boolean mayMark(SerfHealingPolicy policy, NodeHealth node) {
@@ -197,7 +207,7 @@ public final class PodReadiness {
         Collections.max(
             List.of(REPEAT_INTERVAL, REPEAT_INTERVAL_PER_NODE.multipliedBy(nodes.size())));
     boolean isRepeatDue =
-        (scope == Scope.SPARE || !state.problems.isEmpty())
+        (hasOnlySpareMarks(state) || !state.problems.isEmpty())
             && !now.isBefore(state.lastWrite.plus(interval));
     if (scope == state.written && !isRepeatDue) {
       return;

@@ -30,6 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the {@code Ready} condition of a node's pods for {@link PodReadiness}, as Kubernetes
@@ -40,15 +41,19 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
   private static final String INTERCHANGEABLE_LABEL = "kserf.io/interchangeable";
   private static final Set<String> INTERCHANGEABLE_OWNERS = Set.of("ReplicaSet", "DaemonSet");
 
-  /** Distinguishes the operator's condition from those of kubelets. */
-  public static final String REASON = "SerfMemberFailed";
+  /** The reason of a mark that lasts only while the pod is spare. */
+  private static final String SPARE_REASON = "SerfMemberUnreachable";
+
+  /** The reason of a mark that lasts until the node is back, whatever other policies decide. */
+  private static final String FINAL_REASON = "SerfMemberFailed";
 
   private static final String READY = "Ready";
   private static final Duration SLOW_POD = Duration.ofMillis(500);
   private static final int CONCURRENT_NAMESPACES = 16;
+  private static final Duration READ_LIFETIME = Duration.ofMillis(500);
 
   private final PodRequests podRequests = new PodRequests();
-  private final Map<String, CompletableFuture<NamespaceServices>> runningReads =
+  private final Map<String, CompletableFuture<NamespaceServices>> recentReads =
       new ConcurrentHashMap<>();
   private final KubernetesClient client;
   private final Predicate<String> isControlPlane;
@@ -91,28 +96,37 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
                           .withField("spec.nodeName", node)
                           .list(fromCache()))
               .getItems();
-      var changes =
-          changes(
-              pods,
-              scope,
-              scope == PodReadiness.Scope.SPARE ? lastEndpoints(pods, lostNodes) : Set.of());
-      // Another operator may have marked pods, and failed before it wrote their endpoints.
-      var alreadyMarked =
+      boolean keepsLast =
+          scope == PodReadiness.Scope.SPARE || scope == PodReadiness.Scope.STILL_SPARE;
+      var changes = changes(pods, scope, keepsLast ? lastEndpoints(pods, lostNodes) : Set.of());
+      // The pod's kubelet or another operator may have written a pod, but not its endpoints.
+      var unchanged =
           pods.stream()
-              .filter(pod -> scope != PodReadiness.Scope.NONE && isMarked(pod))
-              .filter(pod -> !changes.toRelease().contains(pod))
+              .filter(pod -> !changes.toRelease().contains(pod) && !changes.toMark().contains(pod))
               .toList();
+      var alreadyReady =
+          unchanged.stream().filter(pod -> scope == PodReadiness.Scope.NONE && isTrue(pod, READY));
+      var alreadyMarked =
+          unchanged.stream().filter(pod -> scope != PodReadiness.Scope.NONE && isMarked(pod));
+      boolean withEndpoints =
+          isControlPlane.test(node) || lostNodes.stream().anyMatch(isControlPlane);
       return Stream.concat(
-              write(node, changes.toRelease(), List.of(), true).stream(),
-              write(node, changes.toMark(), alreadyMarked, false).stream())
+              write(changes.toRelease(), alreadyReady.toList(), null, withEndpoints).stream(),
+              write(changes.toMark(), alreadyMarked.toList(), reasonOf(scope), withEndpoints)
+                  .stream())
           .toList();
     } catch (RuntimeException e) {
       return List.of(ApiServerErrors.of(e));
     }
   }
 
-  /** Writes the pods, and for a control plane node also their endpoints. */
-  private List<String> write(String node, List<Pod> pods, List<Pod> alreadyWritten, boolean ready) {
+  /**
+   * @param reason of the mark; null to make the pods ready
+   * @param withEndpoints whether the leading controller-manager may have been lost
+   */
+  private List<String> write(
+      List<Pod> pods, List<Pod> alreadyWritten, @Nullable String reason, boolean withEndpoints) {
+    boolean ready = reason == null;
     var written = new ConcurrentLinkedQueue<>(alreadyWritten);
     var problems =
         CompletableFuture.supplyAsync(
@@ -120,11 +134,11 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
                 podRequests.forEach(
                     pods,
                     pod -> {
-                      PodRequests.patchStatus(pod, patch(pod, ready), client);
+                      PodRequests.patchStatus(pod, patch(pod, reason), client);
                       written.add(pod);
                     }),
             Thread::startVirtualThread);
-    if (isControlPlane.test(node)) {
+    if (withEndpoints) {
       // A webhook that hangs for one pod must not delay the endpoints of the others.
       problems
           .copy()
@@ -149,15 +163,14 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
 
   /** Nodes that are lost together share one read, because a namespace may have many endpoints. */
   private NamespaceServices servicesIn(String namespace) {
-    var read =
-        runningReads.computeIfAbsent(
+    var expiry = CompletableFuture.delayedExecutor(READ_LIFETIME.toMillis(), TimeUnit.MILLISECONDS);
+    return recentReads
+        .computeIfAbsent(
             namespace,
-            _ -> CompletableFuture.supplyAsync(() -> read(namespace), Thread::startVirtualThread));
-    try {
-      return read.join();
-    } finally {
-      runningReads.remove(namespace, read);
-    }
+            _ ->
+                CompletableFuture.supplyAsync(() -> read(namespace), Thread::startVirtualThread)
+                    .whenComplete((_, _) -> expiry.execute(() -> recentReads.remove(namespace))))
+        .join();
   }
 
   private NamespaceServices read(String namespace) {
@@ -183,24 +196,34 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
   }
 
   /**
-   * Returns what a scope means for the pods of one node. {@code NONE} releases all marked pods, and
-   * {@code SPARE} releases the interchangeable pods that have become last endpoints. Pure.
+   * Returns what a scope means for the pods of one node. {@code NONE} releases all marked pods. The
+   * scopes for spare pods release those that were spare and have become last endpoints. Pure.
    *
-   * @param lastEndpoints the UIDs of the {@link LastEndpoints}; only {@code SPARE} uses them
+   * @param lastEndpoints the UIDs of the {@link LastEndpoints}
    */
   public static Changes changes(
       List<Pod> pods, PodReadiness.Scope scope, Set<String> lastEndpoints) {
     Predicate<Pod> isLast = pod -> lastEndpoints.contains(pod.getMetadata().getUid());
-    var ready = pods.stream().filter(pod -> isTrue(pod, READY)).toList();
-    var marked = pods.stream().filter(pod -> isMarked(pod) && mayBeReady(pod)).toList();
-    return switch (scope) {
-      case NONE -> new Changes(List.of(), marked);
-      case SPARE ->
-          new Changes(
-              ready.stream().filter(pod -> isInterchangeable(pod) && !isLast.test(pod)).toList(),
-              marked.stream().filter(pod -> isInterchangeable(pod) && isLast.test(pod)).toList());
-      case ALL -> new Changes(ready, List.of());
-    };
+    Predicate<Pod> toMark =
+        switch (scope) {
+          case NONE, STILL_SPARE -> _ -> false;
+          case SPARE -> pod -> isTrue(pod, READY) && isInterchangeable(pod) && !isLast.test(pod);
+          case ALL -> pod -> isTrue(pod, READY) || hasReason(pod, SPARE_REASON);
+        };
+    Predicate<Pod> toRelease =
+        switch (scope) {
+          case NONE -> PodReadinessMarker::isMarked;
+          case STILL_SPARE, SPARE -> pod -> hasReason(pod, SPARE_REASON) && isLast.test(pod);
+          case ALL -> _ -> false;
+        };
+    return new Changes(
+        pods.stream().filter(toMark).toList(),
+        pods.stream().filter(toRelease.and(PodReadinessMarker::mayBeReady)).toList());
+  }
+
+  /** The reason in the condition of a pod that is marked under this scope. */
+  public static String reasonOf(PodReadiness.Scope scope) {
+    return scope == PodReadiness.Scope.ALL ? FINAL_REASON : SPARE_REASON;
   }
 
   private static boolean isInterchangeable(Pod pod) {
@@ -212,7 +235,11 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
   }
 
   private static boolean isMarked(Pod pod) {
-    return condition(pod, READY).filter(ready -> REASON.equals(ready.getReason())).isPresent();
+    return hasReason(pod, SPARE_REASON) || hasReason(pod, FINAL_REASON);
+  }
+
+  private static boolean hasReason(Pod pod, String reason) {
+    return condition(pod, READY).filter(ready -> reason.equals(ready.getReason())).isPresent();
   }
 
   /** Applies the kubelet's rule: the containers and all readiness gates must be ready. */
@@ -235,7 +262,8 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
         .findFirst();
   }
 
-  private String patch(Pod pod, boolean ready) {
+  private String patch(Pod pod, @Nullable String reason) {
+    boolean ready = reason == null;
     var patch = JsonNodeFactory.instance.objectNode();
     var metadata = patch.putObject("metadata").put("uid", pod.getMetadata().getUid());
     if (ready) {
@@ -250,7 +278,7 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
       condition.putNull("reason");
       condition.putNull("message");
     } else {
-      condition.put("reason", REASON);
+      condition.put("reason", reason);
       condition.put(
           "message", "the node is unreachable: neither its agent nor its machine answers");
     }

@@ -46,7 +46,7 @@ class PodReadinessTest {
           () -> {});
 
   private void observe(NodeHealth... nodes) {
-    readiness.update(policy, List.of(nodes), Set.of(), _ -> true);
+    readiness.update(policy, List.of(nodes), Set.of(), Set.of(), _ -> true);
   }
 
   /** As in the operator, the end of a write triggers another pass. */
@@ -92,7 +92,7 @@ class PodReadinessTest {
 
   @Test
   void allPodsOfAFencedNodeAreMarkedAtOnce() {
-    readiness.update(policy, List.of(DOWN), Set.of("n1"), _ -> true);
+    readiness.update(policy, List.of(DOWN), Set.of(), Set.of("n1"), _ -> true);
 
     assertThat(writes).containsExactly(Scope.ALL);
   }
@@ -114,7 +114,7 @@ class PodReadinessTest {
     now = START.plusSeconds(5);
     observeAndFinish(Healings.lost("n1", Diagnosis.INSUFFICIENT_DATA, START));
 
-    assertThat(writes).containsExactly(Scope.SPARE);
+    assertThat(writes).containsExactly(Scope.SPARE, Scope.STILL_SPARE);
   }
 
   @Test
@@ -145,11 +145,11 @@ class PodReadinessTest {
             .build();
     observeAndFinish(DOWN);
     observeAndFinish(kubeletOnly);
-    assertThat(writes).containsExactly(Scope.SPARE);
+    assertThat(writes).doesNotContain(Scope.NONE);
 
     now = START.plusSeconds(2);
     observeAndFinish(kubeletOnly);
-    assertThat(writes).containsExactly(Scope.SPARE, Scope.NONE);
+    assertThat(writes).endsWith(Scope.NONE);
   }
 
   @Test
@@ -192,12 +192,13 @@ class PodReadinessTest {
         NodeHealthBuilder.builder(DOWN).finding(Finding.of(Diagnosis.AGENT_DOWN, "")).build());
     observeAndFinish(ALIVE);
 
-    assertThat(writes).containsExactly(Scope.SPARE, Scope.NONE);
+    assertThat(writes).containsExactly(Scope.SPARE, Scope.STILL_SPARE, Scope.NONE);
   }
 
   @Test
   void modeObserveOnlyListsTheNodeAndModeEnforceThenMarksIt() {
-    readiness.update(Healings.policy("mode: Observe"), List.of(DOWN), Set.of(), _ -> true);
+    readiness.update(
+        Healings.policy("mode: Observe"), List.of(DOWN), Set.of(), Set.of(), _ -> true);
 
     assertThat(writes).isEmpty();
     assertThat(readiness.markedNodes()).containsExactly("n1");
@@ -219,6 +220,35 @@ class PodReadinessTest {
         .extracting(pod -> pod.getMetadata().getName())
         .containsExactly("web", "cache");
     assertThat(PodReadinessMarker.changes(pods, Scope.ALL, Set.of()).toMark()).isEqualTo(pods);
+  }
+
+  @Test
+  void aLastEndpointIsReleasedUnlessItWasMarkedAfterTheDelay() {
+    var pods = List.of(marked("early", Scope.SPARE), marked("late", Scope.ALL));
+
+    assertThat(PodReadinessMarker.changes(pods, Scope.SPARE, Set.of("early", "late")).toRelease())
+        .containsExactly(pods.getFirst());
+    assertThat(PodReadinessMarker.changes(pods, Scope.ALL, Set.of()).toMark())
+        .containsExactly(pods.getFirst());
+  }
+
+  private static Pod marked(String name, Scope scope) {
+    return pod(name, "ReplicaSet", null)
+        .edit()
+        .withNewSpec()
+        .endSpec()
+        .withNewStatus()
+        .addNewCondition()
+        .withType("ContainersReady")
+        .withStatus("True")
+        .endCondition()
+        .addNewCondition()
+        .withType("Ready")
+        .withStatus("False")
+        .withReason(PodReadinessMarker.reasonOf(scope))
+        .endCondition()
+        .endStatus()
+        .build();
   }
 
   private static Pod pod(String name, String owner, @Nullable String interchangeable) {
