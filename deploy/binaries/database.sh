@@ -5,7 +5,7 @@ cloudnative_pg() {
   local entry
   open_cache || return 1
   entry=$cache/cloudnative-pg-$CLOUDNATIVE_PG-$platform-$(cache_key database.sh)
-  cached cloudnative-pg "$entry" manifest.yaml build_cloudnative_pg ||
+  cached cloudnative-pg "$entry" . build_cloudnative_pg ||
     unavailable "cloudnative-pg $CLOUDNATIVE_PG" "Run this on Debian, with Go 1.$GO_AT_LEAST or newer" || return 1
   echo "cloudnative-pg=$entry"
 }

@@ -25,11 +25,12 @@ resume_node() { set_frozen "$1" 0 && switch_link "$1" up; }
 
 # Shuts down as systemd does if the kubelet does not delay it: the kubelet stops first, so Kubernetes learns nothing about the pods.
 shut_down_node() {
-  local task
+  local containers
   runs "$1" || die "$1 is off"
   : >"/proc/$(first_process_of "$1")/root/run/kubelet.hold"
   signal_program "$1" TERM kubelet
-  for task in $(containerd "$1" tasks list --quiet); do containerd "$1" tasks kill "$task" 2>/dev/null || true; done
+  mapfile -t containers < <(containerd "$1" tasks list | awk '$3 == "RUNNING" { print $2 }')
+  nsenter --target "$(first_process_of "$1")" --pid kill -TERM "${containers[@]}" || true
   await 10 "the containers of $1 to stop" has_no_containers "$1" || true
   stop_machine "$1"
 }

@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.steps.StepDelays;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,12 +115,28 @@ final class HealingBudget {
    * Returns the rule that may hold the next step of a node's healing, if any.
    *
    * @param cooldownStart when the node's last healing that {@link #startsCooldown} ended
+   * @param lastBlocked when a {@link #nodeBlocker} last applied to the node
    */
-  Optional<Blocker> stepBlocker(NodeHealth node, Optional<Instant> cooldownStart) {
-    return nodeBlocker(node).or(() -> cooldownStart.flatMap(this::cooldown));
+  Optional<Blocker> stepBlocker(
+      NodeHealth node, Optional<Instant> cooldownStart, Optional<Instant> lastBlocked) {
+    var cooldown = Durations.parse(limits.cooldown());
+    // A node is most likely to come back just when a storm or a pause ends, so the delay restarts.
+    var delay =
+        StepDelays.ofFirst(HealingBudget::hasCooldown, policy.getSpec().steps())
+            .orElse(Duration.ZERO);
+    return nodeBlocker(node)
+        .or(
+            () ->
+                cooldownStart.flatMap(
+                    at -> cooldown("the node was healed recently", at.plus(cooldown))))
+        .or(
+            () ->
+                lastBlocked.flatMap(
+                    at -> cooldown("healing was blocked until recently", at.plus(delay))));
   }
 
-  private Optional<Blocker> nodeBlocker(NodeHealth node) {
+  /** Returns the rule that holds all steps of this node, if any. */
+  Optional<Blocker> nodeBlocker(NodeHealth node) {
     if (NodeExemption.isPaused(policy) || NodeExemption.isPaused(node.node())) {
       return blocker(
           BlockedBy.PAUSED, "paused by the annotation " + NodeExemption.PAUSED_ANNOTATION);
@@ -206,13 +223,12 @@ final class HealingBudget {
             .anyMatch(i -> hasCooldown(steps.get(i)) && status.steps().get(i).startTime() != null);
   }
 
-  private Optional<Blocker> cooldown(Instant start) {
-    var end = start.plus(Durations.parse(limits.cooldown()));
+  private Optional<Blocker> cooldown(String why, Instant end) {
     return end.isAfter(now)
         ? blocker(
             BlockedBy.COOLDOWN,
-            "the node was healed recently, so steps that cannot be undone wait until "
-                + end.truncatedTo(ChronoUnit.SECONDS))
+            "%s, so steps that cannot be undone wait until %s"
+                .formatted(why, end.truncatedTo(ChronoUnit.SECONDS)))
         : Optional.empty();
   }
 

@@ -75,6 +75,9 @@ final class PolicyController {
   /** When the cooldown of each node started, by the node's UID. */
   private final Map<String, Instant> cooldownStarts = new HashMap<>();
 
+  /** When a storm, a pause or the like last held each suspect node, by the node's UID. */
+  private final Map<String, Instant> lastBlocked = new HashMap<>();
+
   private Collection<SerfHealing> previouslyActive = List.of();
   private SerfHealingPolicySpec.@Nullable Mode lastMode;
 
@@ -174,11 +177,15 @@ final class PolicyController {
             .filter(node -> isSuspect(node) || withHealings.contains(node.uid()))
             .sorted(Comparator.comparing(node -> node.awaySince().orElse(now)))
             .toList();
+    lastBlocked
+        .keySet()
+        .retainAll(relevant.stream().map(NodeHealth::uid).collect(Collectors.toSet()));
     for (var node : relevant) {
+      budget.nodeBlocker(node).ifPresent(_ -> lastBlocked.put(node.uid(), now));
       var cooldownStart = Optional.ofNullable(cooldownStarts.get(node.uid()));
-      verdicts.put(
-          node.uid(),
-          new HealingPlanner.Diagnosed(spec, node, budget.stepBlocker(node, cooldownStart), now));
+      var stepBlocker =
+          budget.stepBlocker(node, cooldownStart, Optional.ofNullable(lastBlocked.get(node.uid())));
+      verdicts.put(node.uid(), new HealingPlanner.Diagnosed(spec, node, stepBlocker, now));
       if (active.containsKey(node.uid()) || !isSuspect(node)) {
         continue;
       }

@@ -28,7 +28,7 @@ public enum BlockedBy {
   @JsonProperty("StartRate")
   START_RATE,
 
-  /** {@code limits.cooldown}. */
+  /** {@code limits.cooldown}, or the delay that starts again when another rule stops blocking. */
   @JsonProperty("Cooldown")
   COOLDOWN,
 

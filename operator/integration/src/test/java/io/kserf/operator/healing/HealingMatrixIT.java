@@ -158,6 +158,30 @@ class HealingMatrixIT {
     assertThat(cluster.now()).isBetween(off, off.plusSeconds(3));
   }
 
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void theLastMachinesToReturnFromAStormAreNotEvicted() {
+    var cluster = new SimulatedCluster(1, 10, Profile.LAN, LEASE_DURATION);
+    var policy = POLICIES.getFirst();
+    var end = cluster.now().plus(WARM_UP).plusSeconds(130);
+    for (int i = 0; i < 3; i++) {
+      var machine = cluster.machines.get("n" + (5 + i));
+      var outage = Duration.ofSeconds(95 + 10 * i);
+      cluster.in(WARM_UP, () -> machine.disconnect(outage));
+    }
+
+    SimulatedOperator.run(
+        cluster,
+        policy,
+        new HealingOracle(cluster, policy, "storm"),
+        () -> cluster.now().isAfter(end));
+
+    assertThat(cluster.machines.values())
+        .flatMap(machine -> cluster.controlPlane.of(machine).steps)
+        .as("the indexes of the steps that have run")
+        .containsOnly(0);
+  }
+
   /** The machine must be back after 70 s. Its pods would wait for another 60 s if it flapped. */
   private static void assertTrafficReturnsAfterOneOutage(
       BiConsumer<SimulatedCluster, SimulatedMachine> outage) {

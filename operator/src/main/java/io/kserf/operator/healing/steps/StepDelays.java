@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,10 +24,10 @@ public final class StepDelays {
         .orElse(Duration.ZERO);
   }
 
-  /** Empty if every step can be undone. */
-  public static Optional<Duration> ofFirstIrreversible(List<HealingStep> steps) {
+  /** The delay of the first step of this kind; empty if there is no such step. */
+  public static Optional<Duration> ofFirst(Predicate<HealingStep> kind, List<HealingStep> steps) {
     return IntStream.range(0, steps.size())
-        .filter(i -> steps.get(i).isIrreversible())
+        .filter(i -> kind.test(steps.get(i)))
         .mapToObj(i -> of(steps, i))
         .findFirst();
   }

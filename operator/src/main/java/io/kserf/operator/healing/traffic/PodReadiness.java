@@ -1,6 +1,7 @@
 package io.kserf.operator.healing.traffic;
 
 import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.operator.cluster.workload.ClusterNode;
@@ -194,10 +195,10 @@ public final class PodReadiness {
    * Returns how long the user is willing to wait for a node: {@code otherPodsAfter}, or else the
    * delay of the first step that cannot be undone. Empty if the policy has neither.
    */
-  public static Optional<Duration> otherPodsAfter(SerfHealingPolicySpec spec) {
+  private static Optional<Duration> otherPodsAfter(SerfHealingPolicySpec spec) {
     return Optional.ofNullable(spec.traffic().markPodsNotReady().otherPodsAfter())
         .map(Durations::parse)
-        .or(() -> StepDelays.ofFirstIrreversible(spec.steps()));
+        .or(() -> StepDelays.ofFirst(HealingStep::isIrreversible, spec.steps()));
   }
 
   /** Starts a write, unless this scope has been written and no repetition is due. */

@@ -19,7 +19,7 @@ const BLOCKERS = {
   ZoneLimit: 'too many nodes in the zone are unhealthy',
   ControlPlane: 'another control plane node is being healed',
   StartRate: 'too many healings started within a minute',
-  Cooldown: 'the node was healed recently',
+  Cooldown: 'the node was healed or blocked recently',
   Observing: 'the policy is now in Observe mode',
 };
 
