@@ -122,7 +122,8 @@ final class Drill implements AutoCloseable {
     applied.addAll(fleet.api.resourceList(yaml).inNamespace(NAMESPACE).serverSideApply());
   }
 
-  Map<Workload, Losses> measure(Optional<String> sample, Fault fault) throws InterruptedException {
+  Map<Workload, Losses> measure(Optional<String> sample, NodeFault fault)
+      throws InterruptedException {
     return measure(sample, () -> fault.inject(fleet.cluster, nodes));
   }
 

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures what applications lose under each {@link Fault}, with Kubernetes alone and with a sample
- * policy, and fails if Kserf does harm. Run it with {@code kserf-bench faults}.
+ * Measures what applications lose under each {@link NodeFault}, with Kubernetes alone and with a
+ * sample policy, and fails if Kserf does harm. Run it with {@code kserf-bench faults}.
  */
 final class FaultsBenchmark {
   private static final Path RESULTS = Repository.path("deploy/e2e").resolve("target/faults");
@@ -32,7 +32,7 @@ final class FaultsBenchmark {
 
   @Test
   void noWorkloadLosesMoreWithKserf() throws IOException, InterruptedException {
-    var faults = selected(Fault.values(), "faults.only");
+    var faults = selected(NodeFault.values(), "faults.only");
     var workloads = selected(Workload.values(), "faults.workloads");
     assertThat(Repository.path("deploy/samples").resolve(SAMPLE)).as("-Dfaults.sample").exists();
     var board =
@@ -48,7 +48,8 @@ final class FaultsBenchmark {
           }
         }
         for (var fault : faults) {
-          while (board.cells(fault).stream().anyMatch(FaultsBenchmark::needsAnotherRun)) {
+          while (board.cells(fault).stream()
+              .anyMatch(cell -> cell.needsAnotherRun() && workloads.contains(cell.workload()))) {
             measure(drill, fault, board);
           }
         }
@@ -63,13 +64,7 @@ final class FaultsBenchmark {
         .isEmpty();
   }
 
-  private static boolean needsAnotherRun(Cell cell) {
-    return cell.looksWorse()
-        && cell.withKserf().size() < Scoreboard.RUNS_TO_DECIDE
-        && selected(Workload.values(), "faults.workloads").contains(cell.workload());
-  }
-
-  private static void measure(Drill drill, Fault fault, Scoreboard board)
+  private static void measure(Drill drill, NodeFault fault, Scoreboard board)
       throws IOException, InterruptedException {
     for (var sample : List.of(Optional.<String>empty(), Optional.of(SAMPLE))) {
       System.out.printf(

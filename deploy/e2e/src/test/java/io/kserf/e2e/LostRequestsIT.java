@@ -40,7 +40,8 @@ final class LostRequestsIT {
       var crash = note("an agent crashes", drill.measure(SAMPLE, () -> crashAgentOn(failing)));
       assertThat(crash.values()).allMatch(losses -> losses.failed() == 0, "no failed request");
 
-      var flapping = note(Fault.FLAPPING.description, drill.measure(SAMPLE, Fault.FLAPPING));
+      var flapping =
+          note(NodeFault.FLAPPING.description, drill.measure(SAMPLE, NodeFault.FLAPPING));
       assertThat(flapping.values()).allMatch(losses -> losses.failed() == 0, "no failed request");
 
       var shutdown = note("shutdown", drill.measure(SAMPLE, () -> shutDown(failing)));

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** The results of {@link FaultsBenchmark}, and the rule by which Kserf has done harm. Pure. */
 final class Scoreboard {
   /** A difference counts as harm only after this many runs with and without Kserf. */
-  static final int RUNS_TO_DECIDE = 3;
+  private static final int RUNS_TO_DECIDE = 3;
 
   static final String HEADER =
       """
@@ -26,10 +26,10 @@ final class Scoreboard {
 
   private final List<Run> runs = new ArrayList<>();
 
-  private record Run(Fault fault, Workload workload, boolean withKserf, Losses losses) {}
+  private record Run(NodeFault fault, Workload workload, boolean withKserf, Losses losses) {}
 
   /** All runs of one workload under one fault. */
-  record Cell(Fault fault, Workload workload, List<Losses> alone, List<Losses> withKserf) {
+  record Cell(NodeFault fault, Workload workload, List<Losses> alone, List<Losses> withKserf) {
     /**
      * Whether a median with Kserf is higher than chance explains. Requests reach the failing node
      * at random, so the difference of two counts has a standard deviation of up to the root of
@@ -45,14 +45,21 @@ final class Scoreboard {
       return with - without > 2 * Math.sqrt(with + without);
     }
 
-    /** Whether the best run with Kserf is also worse than the worst run without it. */
+    boolean needsAnotherRun() {
+      return looksWorse() && withKserf.size() < RUNS_TO_DECIDE;
+    }
+
+    /**
+     * Whether, after enough runs, the best run with Kserf is worse than the worst run without it.
+     */
     boolean isWorse() {
-      return JUDGED.stream()
-          .filter(this::exceedsChance)
-          .anyMatch(
-              count ->
-                  withKserf.stream().mapToDouble(count).min().orElseThrow()
-                      > alone.stream().mapToDouble(count).max().orElseThrow());
+      return !needsAnotherRun()
+          && JUDGED.stream()
+              .filter(this::exceedsChance)
+              .anyMatch(
+                  count ->
+                      withKserf.stream().mapToDouble(count).min().orElseThrow()
+                          > alone.stream().mapToDouble(count).max().orElseThrow());
     }
 
     boolean hasLosses() {
@@ -67,7 +74,8 @@ final class Scoreboard {
               workload.description,
               String.valueOf(withKserf.size()),
               format("%.0f", Times.median(alone, Losses::requests)),
-              compare("%.0f", Losses::failed) + (isWorse() ? " **worse**" : ""),
+              compare("%.0f", Losses::failed)
+                  + (isWorse() ? " **worse**" : needsAnotherRun() ? " *undecided*" : ""),
               compare("%.0f", Losses::slow),
               compare("%.1f s", Losses::longestGap),
               workload == Workload.DATABASE ? compare("%.0f", Losses::lostWrites) : "")
@@ -86,12 +94,12 @@ final class Scoreboard {
     }
   }
 
-  void add(Fault fault, boolean withKserf, Map<Workload, Losses> losses) {
+  void add(NodeFault fault, boolean withKserf, Map<Workload, Losses> losses) {
     losses.forEach((workload, run) -> runs.add(new Run(fault, workload, withKserf, run)));
   }
 
   /** The cells of a fault that have been measured both with and without Kserf. */
-  List<Cell> cells(Fault fault) {
+  List<Cell> cells(NodeFault fault) {
     return Stream.of(Workload.values())
         .map(
             workload ->
@@ -101,10 +109,10 @@ final class Scoreboard {
   }
 
   List<Cell> cells() {
-    return Stream.of(Fault.values()).flatMap(fault -> cells(fault).stream()).toList();
+    return Stream.of(NodeFault.values()).flatMap(fault -> cells(fault).stream()).toList();
   }
 
-  private List<Losses> of(Fault fault, Workload workload, boolean withKserf) {
+  private List<Losses> of(NodeFault fault, Workload workload, boolean withKserf) {
     return runs.stream()
         .filter(run -> run.fault == fault && run.workload == workload && run.withKserf == withKserf)
         .map(Run::losses)
@@ -146,7 +154,7 @@ final class Scoreboard {
         .map(
             values ->
                 new Run(
-                    named(Fault.values(), values[0]),
+                    named(NodeFault.values(), values[0]),
                     named(Workload.values(), values[1]),
                     Boolean.parseBoolean(values[2]),
                     new Losses(

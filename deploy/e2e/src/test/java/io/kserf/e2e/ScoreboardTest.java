@@ -6,12 +6,13 @@ import io.kserf.e2e.RequestLog.Losses;
 import io.kserf.e2e.RequestLog.Request;
 import io.kserf.e2e.Scoreboard.Cell;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScoreboardTest {
   private static Cell failed(List<Integer> alone, List<Integer> withKserf) {
-    return new Cell(Fault.FLAPPING, Workload.SINGLE, runs(alone), runs(withKserf));
+    return new Cell(NodeFault.FLAPPING, Workload.SINGLE, runs(alone), runs(withKserf));
   }
 
   private static List<Losses> runs(List<Integer> failed) {
@@ -21,6 +22,9 @@ class ScoreboardTest {
   @Test
   void kserfIsWorseOnlyBeyondChanceAndBeyondTheSpreadOfTheRuns() {
     assertThat(failed(List.of(0, 0, 0), List.of(43, 40, 5)).isWorse()).isTrue();
+    assertThat(failed(List.of(0), List.of(43)))
+        .matches(Cell::needsAnotherRun)
+        .returns(false, Cell::isWorse);
     assertThat(failed(List.of(40), List.of(50)).looksWorse()).isFalse();
     assertThat(failed(List.of(10, 20, 90), List.of(70, 80, 85)))
         .matches(Cell::looksWorse)
@@ -29,9 +33,10 @@ class ScoreboardTest {
 
   @Test
   void lostWritesCountAsHarm() {
-    var lost = List.of(new Losses(600, 0, 0, 0, 30));
+    var lost = Collections.nCopies(3, new Losses(600, 0, 0, 0, 30));
 
-    assertThat(new Cell(Fault.PAUSE, Workload.DATABASE, runs(List.of(0)), lost).isWorse()).isTrue();
+    assertThat(new Cell(NodeFault.PAUSE, Workload.DATABASE, runs(List.of(0, 0, 0)), lost).isWorse())
+        .isTrue();
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.util.Locale;
  * clients' node. The last wait is long enough to show harm that follows the node's return.
  */
 @SuppressWarnings("ImmutableEnumChecker") // The lists are immutable.
-enum Fault {
+enum NodeFault {
   POWER_CUT("power cut for 100 s", "node kill FAILING", "100", "node boot FAILING", "25"),
   SHUTDOWN("shutdown for 60 s", "node shutdown FAILING", "60", "node boot FAILING", "20"),
   LINK_3S("link down for 3 s", linkOutages(1, 3)),
@@ -47,7 +47,7 @@ enum Fault {
   final String description;
   private final List<String> steps;
 
-  Fault(String description, String... steps) {
+  NodeFault(String description, String... steps) {
     this.description = description;
     this.steps = List.of(steps);
   }
