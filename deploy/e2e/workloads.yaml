@@ -18,6 +18,7 @@ spec:
           image: localhost/kserf-e2e:1
           args: [hello, "8080"]
           env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+          resources: {requests: {cpu: 100m}}
           readinessProbe: {httpGet: {path: /, port: 8080}, periodSeconds: 2}
 ---
 apiVersion: v1
@@ -42,6 +43,7 @@ spec:
           image: localhost/kserf-e2e:1
           args: [hello, "8080"]
           env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+          resources: {requests: {cpu: 100m}}
           readinessProbe: {httpGet: {path: /, port: 8080}, periodSeconds: 2}
 ---
 apiVersion: v1
@@ -62,6 +64,7 @@ spec:
           image: localhost/kserf-e2e:1
           args: [hello, "8080"]
           env: [{name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+          resources: {requests: {cpu: 100m}}
           readinessProbe: {httpGet: {path: /, port: 8080}, periodSeconds: 2}
 ---
 apiVersion: v1

@@ -26,7 +26,10 @@ final class Drill implements AutoCloseable {
   private static final String NAMESPACE = "default";
   private static final String DATABASE = "clusters.postgresql.cnpg.io/db";
 
-  /** A DaemonSet that tolerates every taint stays on its node, whatever happens to that node. */
+  /**
+   * A DaemonSet that tolerates every taint stays on its node, whatever happens to that node.
+   * Without a CPU request, a client would stall whenever another pod on its node is busy.
+   */
   private static final String CLIENT =
       """
       apiVersion: apps/v1
@@ -43,6 +46,7 @@ final class Drill implements AutoCloseable {
               - name: client
                 image: localhost/kserf-e2e:1
                 args: [call, %3$s, "%4$s", /results/%5$s]
+                resources: {requests: {cpu: 100m}}
                 volumeMounts: [{name: results, mountPath: /results}]
             volumes: [{name: results, hostPath: {path: "%6$s"}}]
       """;
