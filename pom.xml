@@ -433,6 +433,30 @@
       </build>
     </profile>
     <!--
+      Builds the native executables agent/app/target/kserf and operator/target/kserf-operator. GRAALVM_HOME must be a GraalVM or Mandrel
+      for Java 25:
+      ./mvnw -Pnative -pl agent/app,operator -am package -DskipTests
+    -->
+    <profile>
+      <id>native</id>
+      <properties>
+        <kserf.aot.skip>true</kserf.aot.skip>
+        <quarkus.native.enabled>true</quarkus.native.enabled>
+        <quarkus.native.container-build>false</quarkus.native.container-build>
+        <!-- The default requires AVX2 or ARMv8.1, which many virtual machines and small boards lack. AES instructions are detected at run time. -->
+        <quarkus.native.march>compatibility</quarkus.native.march>
+        <!-- By default SIGUSR1 writes a heap dump, but the agent uses that signal to print its metrics. -->
+        <quarkus.native.monitoring>none</quarkus.native.monitoring>
+        <!-- Reduces the file size: less inlining, less padding between methods, a coarser code index, and no archive file systems. -->
+        <native.size>-Os,-H:MaxNodesInTrivialMethod=10,-H:MaxNodesInTrivialLeafMethod=20,-H:CodeAlignment=4,-H:CodeInfoIndexGranularity=1024,-H:-AddAllFileSystemProviders</native.size>
+        <!-- Only libc is linked dynamically. The locale of the build sets the encoding of paths. SIGQUIT prints a thread dump. -->
+        <native.options>--static-nolibc,-ELC_ALL=C.UTF-8,--enable-monitoring=threaddump,-H:+UnlockExperimentalVMOptions,${native.size}</native.options>
+        <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
+        <quarkus.package.jar.aot.enabled>false</quarkus.package.jar.aot.enabled>
+        <quarkus.package.jar.add-runner-suffix>false</quarkus.package.jar.add-runner-suffix>
+      </properties>
+    </profile>
+    <!--
       Builds the container images from the Dockerfile into deploy/images/target and tests them; see docs/reference/images.md:
       ./mvnw -Pimages -pl deploy/images -am verify
     -->

@@ -154,4 +154,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The parent POM has the settings that both native executables share. -->
+    <profile>
+      <id>native</id>
+      <properties>
+        <!--
+          The heap follows the container's limit, as in jvm.options. The young generation does not, because all of it becomes resident.
+          The default policy would also let garbage in the old generation grow with the limit.
+        -->
+        <native.heap>-R:MaximumHeapSizePercent=60,-R:MaxNewSize=8m,-H:InitialCollectionPolicy=BySpaceAndTime,-R:+ExitOnOutOfMemoryError</native.heap>
+        <quarkus.native.additional-build-args>${native.options},${native.heap}</quarkus.native.additional-build-args>
+        <quarkus.package.output-name>kserf-operator</quarkus.package.output-name>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -144,37 +144,19 @@
         </plugins>
       </build>
     </profile>
-    <!--
-      Builds a native executable. GRAALVM_HOME must be a GraalVM or Mandrel for Java 25:
-      ./mvnw -Pnative -pl agent/app -am package -DskipTests
-    -->
+    <!-- The parent POM has the settings that both native executables share. -->
     <profile>
       <id>native</id>
       <properties>
-        <kserf.aot.skip>true</kserf.aot.skip>
-        <quarkus.native.enabled>true</quarkus.native.enabled>
-        <quarkus.native.container-build>false</quarkus.native.container-build>
-        <!-- The default requires AVX2 or ARMv8.1, which many virtual machines and small boards lack. AES instructions are detected at run time. -->
-        <quarkus.native.march>compatibility</quarkus.native.march>
-        <!-- By default SIGUSR1 writes a heap dump, but the agent uses that signal to print its metrics. -->
-        <quarkus.native.monitoring>none</quarkus.native.monitoring>
-        <!-- Reduces the file size: less inlining, less padding between methods, a coarser code index, and no archive file systems. -->
-        <native.size>-Os,-H:MaxNodesInTrivialMethod=10,-H:MaxNodesInTrivialLeafMethod=20,-H:CodeAlignment=4,-H:CodeInfoIndexGranularity=1024,-H:-AddAllFileSystemProviders</native.size>
         <!--
           By default the young generation scales with the machine's memory and would be twice as large as the rest of the process.
           The heap grows and shrinks by whole chunks, so the chunks are small. With the default policy, the first collection is a full one,
           which takes several times as long and happens when the agent is busiest.
         -->
         <native.heap>-R:MaxHeapSize=256m,-R:MaxNewSize=2m,-H:AlignedHeapChunkSize=131072,-H:LargeArrayThreshold=32768,-H:InitialCollectionPolicy=BySpaceAndTime</native.heap>
-        <!--
-          Only libc is linked dynamically. The locale of the build sets the encoding of paths. SIGQUIT prints a thread dump.
-          By default the executable would consume every argument that starts with -D or -X, even the payload of an event.
-        -->
-        <quarkus.native.additional-build-args>--static-nolibc,-ELC_ALL=C.UTF-8,--enable-monitoring=threaddump,-H:+UnlockExperimentalVMOptions,-H:-ParseRuntimeOptions,${native.size},${native.heap}</quarkus.native.additional-build-args>
-        <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
-        <quarkus.package.jar.aot.enabled>false</quarkus.package.jar.aot.enabled>
+        <!-- By default the executable would consume every argument that starts with -D or -X, even the payload of an event. -->
+        <quarkus.native.additional-build-args>${native.options},-H:-ParseRuntimeOptions,${native.heap}</quarkus.native.additional-build-args>
         <quarkus.package.output-name>kserf</quarkus.package.output-name>
-        <quarkus.package.jar.add-runner-suffix>false</quarkus.package.jar.add-runner-suffix>
       </properties>
     </profile>
   </profiles>

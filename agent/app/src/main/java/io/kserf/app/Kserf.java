@@ -23,6 +23,11 @@ public final class Kserf {
     if (ImageMode.current().isNativeImage()) {
       NativeRuntime.initialize();
     }
+    // Without this property, the first log record looks up the host name. That can block on DNS, and
+    // it crashes a native executable if a virtual thread creates the record. No log shows the name.
+    System.setProperty("jboss.host.name", "localhost");
+    // Netty would search the network interfaces for a hardware address, and warn if it finds none.
+    System.setProperty("io.netty.machineId", "00:00:00:00:00:00:00:01");
     if (runsAgent(List.of(args))) {
       AgentMain.main(args);
     } else if (args.length > 0 && args[0].equals(ResetConnectionsMain.COMMAND)) {

@@ -28,6 +28,41 @@ class NativeSafetyTest {
   private static final Pattern DESCRIPTOR =
       Pattern.compile("FunctionDescriptor\\.of(Void)?\\(([^)]*)\\)");
 
+  private static final Pattern SETTING =
+      Pattern.compile("(?:System|Security)\\.setProperty\\(\\s*\"([^\"]+)\"");
+
+  /**
+   * A native executable ignores a setting if its build has initialized the class that reads it. To
+   * add a setting here, first write a test of its effect, and run that test with .ci/native.
+   */
+  @Test
+  void eachSettingOfALibraryIsKnownToWorkInANativeExecutable() throws IOException {
+    var settings = new HashSet<String>();
+    try (var modules = Files.list(Repository.path("agent"))) {
+      for (Path module : modules.toList()) {
+        for (Path file : mainFiles(module)) {
+          if (file.toString().endsWith(".java")) {
+            SETTING.matcher(Files.readString(file)).results().forEach(s -> settings.add(s.group(1)));
+          }
+        }
+      }
+    }
+    assertThat(settings)
+        .containsExactlyInAnyOrder(
+            "io.netty.machineId",
+            "jboss.host.name",
+            "jdk.httpclient.allowRestrictedHeaders",
+            "jdk.httpserver.maxConnections",
+            "jdk.pollerMode",
+            "jdk.readPollers",
+            "jdk.tls.server.disableExtensions",
+            "networkaddress.cache.negative.ttl",
+            "networkaddress.cache.ttl",
+            "quarkus.http.host",
+            "quarkus.http.port",
+            "sun.net.httpserver.maxReqTime");
+  }
+
   /** A native executable can call a C function only if its build knew the signature. */
   @Test
   void eachModuleListsTheSignaturesOfTheCFunctionsThatItCalls() throws IOException {

@@ -117,11 +117,7 @@ public final class AgentMain {
     }
   }
 
-  /**
-   * Turns off Java's DNS cache, which would keep addresses for 30 s and failed lookups for 10 s.
-   * Call this after {@link LogRouter#install}: Java logs the change, and the default log handler
-   * would block on a DNS lookup of the host name.
-   */
+  /** Turns off Java's DNS cache, which would keep addresses for 30 s and failed lookups for 10 s. */
   private static void disableDnsCache() {
     Security.setProperty("networkaddress.cache.ttl", "0");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");

@@ -20,14 +20,11 @@ import java.util.regex.Pattern;
 public final class HttpTarget {
   private static final Pattern AUTHORITY = Pattern.compile("([A-Za-z0-9._-]+)(:[0-9]{0,5})?");
 
-  static {
-    System.setProperty("jdk.httpclient.allowRestrictedHeaders", "host");
-  }
-
   private HttpTarget() {}
 
   /** Returns the host of a URL, if it has one. */
   public static Optional<String> host(URI uri) {
+    System.setProperty("jdk.httpclient.allowRestrictedHeaders", "host");
     if (uri.getHost() != null) {
       return Optional.of(uri.getHost());
     }

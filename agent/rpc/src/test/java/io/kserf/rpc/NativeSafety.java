@@ -16,7 +16,7 @@ import java.util.Set;
 /**
  * ArchUnit rules for code that runs in a native executable. A native executable lacks classes that
  * are looked up at run time. Threads, seeds and clocks in static initializers would come from the
- * build machine.
+ * build machine, and a system property that they set would be lost.
  */
 public final class NativeSafety {
   private static final Set<String> OF_ONE_PROCESS =
@@ -35,7 +35,7 @@ public final class NativeSafety {
           "java.util.random.RandomGenerator");
 
   private static final Set<String> OF_ONE_MOMENT =
-      Set.of("nanoTime", "currentTimeMillis", "getenv", "getProperty");
+      Set.of("nanoTime", "currentTimeMillis", "getenv", "getProperty", "setProperty");
 
   @ArchTest
   public static final ArchRule noClassIsLookedUpAtRunTime =

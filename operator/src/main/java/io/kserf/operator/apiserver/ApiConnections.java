@@ -45,7 +45,6 @@ import org.slf4j.LoggerFactory;
  * is wrapped in a proxy.
  */
 @RegisterForProxy(targets = Vertx.class)
-@RegisterForProxy(targets = io.vertx.core.http.HttpClient.class)
 @RegisterForReflection(
     targets = {Vertx.class, io.vertx.core.http.HttpClient.class},
     registerFullHierarchy = false)
@@ -123,6 +122,7 @@ public final class ApiConnections implements HttpClient.Factory {
   }
 
   /** The connections of one Kubernetes client. It stands in for a Vert.x client. */
+  @RegisterForProxy(targets = io.vertx.core.http.HttpClient.class)
   private final class Pool implements InvocationHandler {
     private final HttpClientOptions options;
     private io.vertx.core.http.HttpClient client; // guarded by this

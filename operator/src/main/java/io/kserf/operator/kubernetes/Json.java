@@ -1,5 +1,11 @@
 package io.kserf.operator.kubernetes;
 
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,6 +19,7 @@ import java.util.stream.Collectors;
 public final class Json {
   private static final ObjectMapper MAPPER =
       new ObjectMapper()
+          .registerModule(new SimpleModule().setSerializerModifier(new RegistrationCheck()))
           .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
           .enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -36,6 +43,24 @@ public final class Json {
       return Optional.ofNullable(MAPPER.readTree(text));
     } catch (JsonProcessingException e) {
       return Optional.empty();
+    }
+  }
+
+  /**
+   * Refuses a class of the operator that a native executable could not write, so that the tests on
+   * a JVM notice a missing registration.
+   */
+  private static final class RegistrationCheck extends BeanSerializerModifier {
+    @Override
+    public JsonSerializer<?> modifySerializer(
+        SerializationConfig config, BeanDescription bean, JsonSerializer<?> serializer) {
+      var type = bean.getBeanClass();
+      if (type.getName().startsWith("io.kserf.")
+          && !type.getName().startsWith("io.kserf.api.")
+          && !type.isAnnotationPresent(RegisterForReflection.class)) {
+        throw new IllegalArgumentException(type.getName() + " needs @RegisterForReflection");
+      }
+      return serializer;
     }
   }
 

@@ -1,6 +1,5 @@
 package io.kserf.daemon.log;
 
-import io.kserf.node.address.HostName;
 import io.kserf.swim.Log;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -21,8 +20,6 @@ public final class LogRouter extends Handler {
 
   /** Replaces all installed handlers. */
   public static void install(Log log) {
-    // Without this property, the log manager blocks on a DNS lookup for the first record.
-    System.setProperty("jboss.host.name", HostName.local().orElse("localhost"));
     Logger root = LogManager.getLogManager().getLogger("");
     for (Handler handler : root.getHandlers()) {
       root.removeHandler(handler);

@@ -23,12 +23,6 @@ public final class TlsServer {
   private static final int FINAL_READ_MILLIS = 1000;
   private static final int MAX_UNREAD_BYTES = 64 << 10;
 
-  static {
-    // The server has only one certificate, so it does not need the server name indication. The JDK
-    // would refuse names with an underscore, which Docker gives to services.
-    System.setProperty("jdk.tls.server.disableExtensions", "server_name");
-  }
-
   private final ServerTls files;
   private final Consumer<String> warnings;
   private final LongSupplier nanoTime;
@@ -39,6 +33,9 @@ public final class TlsServer {
   private long checkedAt;
 
   TlsServer(ServerTls files, Consumer<String> warnings, LongSupplier nanoTime) {
+    // The server has only one certificate, so it does not need the server name indication. The JDK
+    // would refuse names with an underscore, which Docker gives to services.
+    System.setProperty("jdk.tls.server.disableExtensions", "server_name");
     this.files = files;
     this.warnings = warnings;
     this.nanoTime = nanoTime;
