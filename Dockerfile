@@ -1,10 +1,10 @@
 # Builds Kserf's images from a clean checkout, for the architecture of the builder. See docs/reference/images.md.
 #
 #   docker build --target agent-jvm --tag ghcr.io/kserf/kserf:VERSION .
-#   docker build --target operator --tag ghcr.io/kserf/kserf-operator:VERSION .
+#   docker build --target operator-jvm --tag ghcr.io/kserf/kserf-operator:VERSION .
 #
-# Releases use the target agent-native instead of agent-jvm. The target bundle is for Operator Lifecycle Manager, and the
-# target fence-agents for the fence method agent.
+# Releases use the targets agent-native and operator-native, which take longer to build. The target bundle is for Operator Lifecycle
+# Manager, and the target fence-agents for the fence method agent.
 
 # A JDK 25 on Debian or Ubuntu. The images get their Java runtime and their libc from it.
 ARG JDK_IMAGE=docker.io/library/eclipse-temurin:25-jdk-noble
@@ -29,19 +29,25 @@ COPY . .
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
     ./mvnw -Pimages -pl deploy/images -am package -Dimages.out=/out
 
-FROM ${GRAALVM_IMAGE} AS executable
+FROM ${GRAALVM_IMAGE} AS compile-native
 ARG VERSION
 # The Maven wrapper needs gzip to unpack its download.
 RUN command -v gzip || microdnf install -y gzip
 WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    ./mvnw -B -ntp -DskipTests -Drevision=${VERSION} -Pnative -pl agent/app -am package
+    ./mvnw -B -ntp -DskipTests -Drevision=${VERSION} -Pnative -pl agent/app,operator -am package
+
+# To use executables that were built elsewhere, pass --build-context executables=DIRECTORY. Its directory lib may have the shared libraries
+# that they need besides libc. With a stock GraalVM, there are none.
+FROM scratch AS executables
+COPY --from=compile-native /src/agent/app/target/kserf /src/operator/target/kserf-operator /
 
 FROM build AS build-native
-COPY --from=executable /src/agent/app/target/kserf /kserf
+COPY --from=executables / /executables
+RUN mkdir -p /executables/lib
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
-    ./mvnw -Pimages -pl deploy/images -am package -Dimages.out=/out-native -Dimages.executable=/kserf
+    ./mvnw -Pimages -pl deploy/images -am package -Dquarkus.build.skip -Dimages.out=/out-native -Dimages.executables=/executables
 
 # The base image contains only libc: no shell and no package manager.
 FROM scratch AS base
@@ -89,7 +95,18 @@ ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/tmp LC_CTYPE=C.UTF-8
 USER 65532:65532
 ENTRYPOINT ["/usr/local/bin/kserf-fence"]
 
-FROM java AS operator
+FROM base AS operator-native
+ARG REGISTRY
+ARG VERSION
+COPY --from=build-native /executables/lib /usr/lib
+COPY --from=build-native /out-native/operator/opt /opt
+LABEL org.opencontainers.image.title="Kserf operator" \
+      org.opencontainers.image.description="Runs clusters of Kserf agents on Kubernetes, and heals nodes"
+ENV KSERF_AGENT_IMAGE=${REGISTRY}/kserf:${VERSION}
+EXPOSE 8080
+ENTRYPOINT ["/opt/kserf/bin/kserf-operator"]
+
+FROM java AS operator-jvm
 ARG REGISTRY
 ARG VERSION
 COPY --from=build /out/operator/opt /opt
@@ -100,6 +117,7 @@ EXPOSE 8080
 ENTRYPOINT ["/opt/kserf/bin/kserf-operator"]
 
 FROM base AS agent-native
+COPY --from=build-native /executables/lib /usr/lib
 COPY --from=build-native /out-native/agent/opt /opt
 LABEL org.opencontainers.image.title="Kserf agent" \
       org.opencontainers.image.description="Serf's gossip membership, failure detection, events and queries"

@@ -12,13 +12,13 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
-  # This job runs on each architecture, because building the native executable and the AOT cache executes code.
+  # This job runs on each architecture, because a native build cannot cross-compile.
   images:
     strategy:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

@@ -29,7 +29,7 @@ jobs:
 
   native:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 100
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -44,6 +44,9 @@ jobs:
           java-version: "25"
       - run: sudo apt-get update && sudo apt-get install --yes zlib1g-dev
       - run: sudo --preserve-env env "PATH=$PATH" .ci/native
+      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/e2e -am verify
+        env:
+          CI: "true"
 
   k3s:
     runs-on: ubuntu-24.04

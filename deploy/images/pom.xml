@@ -17,7 +17,7 @@
     <images.skip>false</images.skip>
     <!-- The registry to which deploy/publish pushes the images. -->
     <images.registry>ghcr.io/kserf</images.registry>
-    <!-- Whether the agent's image has the native executable instead of Java. -->
+    <!-- Whether the images have native executables instead of Java. -->
     <images.native>false</images.native>
     <!-- Whether the image of the fence agents is built, too. -->
     <images.fence-agents>false</images.fence-agents>
@@ -113,6 +113,18 @@
   </build>
 
   <profiles>
+    <!-- Releases are native, so the images are native wherever a GraalVM is at hand. -->
+    <profile>
+      <id>graalvm</id>
+      <activation>
+        <property>
+          <name>env.GRAALVM_HOME</name>
+        </property>
+      </activation>
+      <properties>
+        <images.native>true</images.native>
+      </properties>
+    </profile>
     <!-- In the Dockerfile's build stage: writes the contents of the images to the directory images.out. -->
     <profile>
       <id>contents</id>

@@ -1,5 +1,6 @@
 package io.kserf.app;
 
+import io.kserf.binaries.MissingPrerequisite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -62,6 +63,24 @@ final class AgentProcess implements AutoCloseable {
             List.of("agent", "-node=" + name, "-bind=" + ip, "-rpc-addr=" + ip + ":7373"));
     words.addAll(List.of(more));
     return kserf(directory, words);
+  }
+
+  /**
+   * Runs {@code kserf} in new namespaces, where it has no privileges over the machine.
+   *
+   * @param namespaces options of {@code unshare}
+   * @param setup shell commands that run first, inside the namespaces
+   */
+  static AgentProcess isolated(Path directory, String namespaces, String setup, String... words)
+      throws IOException {
+    var probe = new ProcessBuilder("sh", "-c", "unshare -r " + namespaces + " true");
+    if (probe.start().onExit().join().exitValue() != 0) {
+      throw MissingPrerequisite.skipOrFail("this test needs Linux with user namespaces");
+    }
+    var command = new ArrayList<>(List.of("unshare", "-r", namespaces, "sh", "-ec"));
+    command.addAll(List.of(setup + "; exec \"$0\" \"$@\"", launcher()));
+    command.addAll(List.of(words));
+    return start(directory, command);
   }
 
   static AgentProcess start(Path directory, List<String> command) throws IOException {

@@ -19,8 +19,8 @@ public final class ImageContents {
   private final String registry = System.getProperty("images.registry");
   private final String version = System.getProperty("kserf.version");
 
-  /** The path of the agent's native executable, or empty for a JVM image. */
-  private final String executable = System.getProperty("images.executable", "");
+  /** The directory with both native executables, or empty for JVM images. */
+  private final String executables = System.getProperty("images.executables", "");
 
   private ImageContents() {}
 
@@ -30,8 +30,10 @@ public final class ImageContents {
 
   private void write() throws Exception {
     buildRootfs("common", repository, common);
-    if (!executable.isEmpty()) {
-      write(ImageProgram.AGENT, Path.of(executable));
+    if (!executables.isEmpty()) {
+      for (ImageProgram program : ImageProgram.values()) {
+        write(program, Path.of(executables, program.title));
+      }
       return;
     }
     for (ImageProgram program : ImageProgram.values()) {

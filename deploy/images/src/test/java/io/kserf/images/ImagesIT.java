@@ -1,5 +1,7 @@
 package io.kserf.images;
 
+import java.util.HashMap;
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -28,7 +30,8 @@ class ImagesIT {
   private static final Duration DEADLINE = Duration.ofSeconds(90);
 
   /** Logs the source of each loaded class to classes.log. */
-  private static final String CLASSES = "-Xlog:class+load=info:file=/tmp/classes.log";
+  private static final Map<String, String> CLASSES =
+      Map.of("JAVA_TOOL_OPTIONS", "-Xlog:class+load=info:file=/tmp/classes.log");
 
   @TempDir Path folder;
   private Path tmp = Path.of("");
@@ -99,20 +102,20 @@ class ImagesIT {
         .contains("in-an-image", "alive")
         .as("the JVM's warnings about unsuitable options")
         .doesNotContain("warning");
-    if (!Boolean.getBoolean("images.native")) {
-      assertThatClassesComeFromTheAotCache();
-    }
+    assertThatAJvmTakesClassesFromTheAotCache();
 
     agent.destroy();
     assertThat(agent.waitFor()).as(Files.readString(output)).isIn(0, 1);
   }
 
   @Test
-  void theOperatorStartsFromItsAotCacheAndSaysThatItWaitsForAnApiServer() throws Exception {
+  void theOperatorWaitsForAnApiServerAndStartsFromItsAotCacheIfItHasOne() throws Exception {
     var image = UnpackedImage.of(ImageProgram.OPERATOR.title, folder);
     int port = FreePorts.free();
-    String options = "-Dquarkus.http.port=" + port + " -Dkubernetes.master=http://127.0.0.1:1 ";
-    started.add(image.start(tmp, output, options + CLASSES));
+    var environment = new HashMap<>(CLASSES);
+    environment.put("QUARKUS_HTTP_PORT", String.valueOf(port));
+    environment.put("KUBERNETES_MASTER", "http://127.0.0.1:1");
+    started.add(image.start(tmp, output, environment));
     await()
         .atMost(DEADLINE)
         .untilAsserted(
@@ -120,11 +123,14 @@ class ImagesIT {
                 assertThat(Files.readString(output, UTF_8))
                     .contains("waiting: the API server at http://127.0.0.1:1"));
     await().atMost(DEADLINE).until(() -> health("127.0.0.1:" + port + "/q/health/live") == 200);
-    assertThatClassesComeFromTheAotCache();
+    assertThatAJvmTakesClassesFromTheAotCache();
   }
 
   /** A few classes, such as library lambdas and proxies, are generated at every start. */
-  private void assertThatClassesComeFromTheAotCache() throws IOException {
+  private void assertThatAJvmTakesClassesFromTheAotCache() throws IOException {
+    if (Boolean.getBoolean("images.native")) {
+      return;
+    }
     List<String> classes = Files.readAllLines(tmp.resolve("classes.log"));
     long recorded =
         classes.stream().filter(line -> line.contains("source: shared objects file")).count();

@@ -1,5 +1,6 @@
 package io.kserf.images;
 
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -67,9 +68,8 @@ final class UnpackedImage {
    * Starts the image's entrypoint as the image's user, with a read-only root file system.
    *
    * @param tmp the container's {@code /tmp}
-   * @param javaOptions JVM options in addition to the image's own
    */
-  Process start(Path tmp, Path output, String javaOptions, String... words) throws IOException {
+  Process start(Path tmp, Path output, Map<String, String> environment, String... words) throws IOException {
     var probe =
         new ProcessBuilder(
             Repository.path("deploy/images/run-in-rootfs").toString(), "/", "/tmp", "true");
@@ -87,16 +87,14 @@ final class UnpackedImage {
     process.environment().keySet().retainAll(List.of("PATH"));
     process.environment().put("HOSTNAME", "image-test");
     process.environment().put("LC_CTYPE", "C.UTF-8");
-    if (!javaOptions.isEmpty()) {
-      process.environment().put("JAVA_TOOL_OPTIONS", javaOptions);
-    }
+    process.environment().putAll(environment);
     return process.start();
   }
 
   /** Runs the entrypoint until it exits, and returns its output. */
   String run(Path tmp, String... words) throws IOException, InterruptedException {
     Path output = Files.createTempFile("kserf-image", ".log");
-    Process process = start(tmp, output, "", words);
+    Process process = start(tmp, output, Map.of(), words);
     if (!process.waitFor(60, TimeUnit.SECONDS)) {
       process.destroyForcibly();
     }
