@@ -254,10 +254,11 @@ public final class FakeNodes implements AutoCloseable {
   }
 
   private Pod pod(String node, FakeAgent agent) {
+    var template = daemonSet().get().getSpec().getTemplate();
     return new PodBuilder()
         .withNewMetadata()
         .withName(podOn(node))
-        .withAnnotations(daemonSet().get().getSpec().getTemplate().getMetadata().getAnnotations())
+        .withAnnotations(template.getMetadata().getAnnotations())
         .withLabels(
             Map.of(
                 "app.kubernetes.io/name",
@@ -274,9 +275,14 @@ public final class FakeNodes implements AutoCloseable {
         .withName("agent")
         .withImage("example.org/agent:1.2.3")
         .withArgs("agent", "-rpc-addr", agent.address(), "-rpc-tls-cert", "/etc/kserf/rpc/tls.crt")
+        .addToArgs("-bind", bindAddress(template.getSpec().getContainers().getFirst().getArgs()))
         .endContainer()
         .endSpec()
         .build();
+  }
+
+  private static String bindAddress(List<String> arguments) {
+    return arguments.get(arguments.indexOf("-bind") + 1);
   }
 
   @Override
