@@ -67,6 +67,7 @@
     <kserf.aot.skip>false</kserf.aot.skip>
 
     <quarkus.version>3.33.2</quarkus.version>
+    <netty.version>4.1.141.Final</netty.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-cloud.version>2026.0.0</spring-cloud.version>
     <spring-retry.version>2.0.12</spring-retry.version>
@@ -96,6 +97,14 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- The first import wins. The Netty version in Quarkus's BOM lacks published security fixes. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-bom</artifactId>
