@@ -13,8 +13,9 @@ etcd_peer_of() { printf 'http://%s:2380\n' "$(host_of "$1")"; }
 
 # The API server uses only the etcd member on its own node.
 start_api_server() {
-  # WatchList needs progress notifications, which conda-forge's etcd does not provide.
-  keep kube-apiserver kube-apiserver --feature-gates WatchList=false --etcd-servers "$ETCD" --secure-port "$API_PORT" --advertise-address "$(address_of "$name")" \
+  local etcd_flag
+  etcd_flag=$("$ROOT/deploy/binaries/api-server-flags" "$RUN/kubernetes")
+  keep kube-apiserver kube-apiserver ${etcd_flag:+"$etcd_flag"} --etcd-servers "$ETCD" --secure-port "$API_PORT" --advertise-address "$(address_of "$name")" \
     --tls-cert-file "$RUN/certificates/$name.crt" --tls-private-key-file "$RUN/certificates/$name.key" \
     --service-cluster-ip-range "$SERVICE_NETWORK" --authorization-mode Node,RBAC --token-auth-file "$RUN/tokens.csv" \
     --allow-privileged=true --kubelet-preferred-address-types InternalIP --service-account-issuer https://kubernetes.default.svc \

@@ -3,6 +3,7 @@ package io.kserf.charts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.ApiServerFlags;
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.FreePorts;
 import java.io.IOException;
@@ -99,22 +100,22 @@ final class ChartApiServer implements AutoCloseable {
   }
 
   private void startApiServer(String etcd, int port) {
-    start(
-        "kube-apiserver",
-        "--etcd-servers=" + etcd,
-        // WatchList needs progress notifications, which conda-forge's etcd does not provide.
-        "--feature-gates=WatchList=false",
-        "--bind-address=127.0.0.1",
-        "--advertise-address=127.0.0.1",
-        "--secure-port=" + port,
-        "--service-cluster-ip-range=10.0.0.0/24",
-        "--authorization-mode=RBAC",
-        "--token-auth-file=" + folder.resolve("tokens.csv"),
-        "--service-account-issuer=https://kubernetes.default.svc",
-        "--service-account-key-file=" + folder.resolve("accounts.pem"),
-        "--service-account-signing-key-file=" + folder.resolve("accounts.pem"),
-        "--endpoint-reconciler-type=none",
-        "--cert-dir=" + folder.resolve("certificates"));
+    var flags =
+        ApiServerFlags.appendedTo(
+            binaries,
+            "--etcd-servers=" + etcd,
+            "--bind-address=127.0.0.1",
+            "--advertise-address=127.0.0.1",
+            "--secure-port=" + port,
+            "--service-cluster-ip-range=10.0.0.0/24",
+            "--authorization-mode=RBAC",
+            "--token-auth-file=" + folder.resolve("tokens.csv"),
+            "--service-account-issuer=https://kubernetes.default.svc",
+            "--service-account-key-file=" + folder.resolve("accounts.pem"),
+            "--service-account-signing-key-file=" + folder.resolve("accounts.pem"),
+            "--endpoint-reconciler-type=none",
+            "--cert-dir=" + folder.resolve("certificates"));
+    start("kube-apiserver", flags.toArray(String[]::new));
   }
 
   private void start(String program, String... args) {

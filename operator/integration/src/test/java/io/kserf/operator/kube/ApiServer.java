@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.kserf.binaries.ApiServerFlags;
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.FreePorts;
 import io.kserf.binaries.Repository;
@@ -412,11 +413,10 @@ public final class ApiServer implements AutoCloseable {
     return LoggedProcess.start(
         folder.resolve("kube-apiserver.log"),
         Map.of("GOGC", GOGC),
-        List.of(
+        ApiServerFlags.appendedTo(
+            binaries,
             binaries.resolve("kube-apiserver").toString(),
             "--etcd-servers=http://127.0.0.1:" + etcdPort,
-            // WatchList needs progress notifications, which conda-forge's etcd does not provide.
-            "--feature-gates=WatchList=false",
             "--bind-address=127.0.0.1",
             "--advertise-address=127.0.0.1",
             "--secure-port=" + port,
