@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EndpointSelectionTest {
@@ -126,6 +127,19 @@ class EndpointSelectionTest {
         .extracting(EndpointSliceKey::label)
         .containsExactly("ipv4-80", "ipv4-8080", "ipv6-80");
     assertThat(endpoints(selection)).extracting(MemberEndpoint::address).contains("fd00::1");
+  }
+
+  /** An EndpointSlice rejects all other forms. */
+  @ParameterizedTest
+  @CsvSource({
+    "010.0.0.01:1, 10.0.0.1",
+    "[::ffff:10.0.0.1]:1, 10.0.0.1",
+    "[FD00:0:0:0:0:0:0:000A]:1, fd00::a"
+  })
+  void addressesAreWrittenInCanonicalForm(String address, String canonical) {
+    var selection = select(MemberSelector.ALL, alive("a", address, Map.of()));
+
+    assertThat(endpoints(selection)).extracting(MemberEndpoint::address).containsExactly(canonical);
   }
 
   @ParameterizedTest

@@ -4,7 +4,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Taint;
+import io.kserf.api.v1alpha1.healing.HealingStep;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +30,10 @@ public final class NodeExemption {
   private static final Duration LONGEST_REBOOT = Duration.ofMinutes(30);
 
   private static final String DRAIN_IN_PROGRESS = "DrainInProgress";
+  private static final String DRAINED = "Drained";
+
+  /** Kubernetes adds this taint to a cordoned node, and records the time in it. */
+  private static final String CORDON_TAINT = "node.kubernetes.io/unschedulable";
 
   /**
    * A kubelet sets this condition together with DrainInProgress when its machine shuts down. If the
@@ -37,11 +43,11 @@ public final class NodeExemption {
 
   private static final List<Marker> MARKERS =
       List.of(
-          // Since Kubernetes 1.37, kubectl drain, Cluster API and other tools set these conditions.
-          condition("MaintenancePlanned", "maintenance is planned"),
+          // Kubernetes 1.37 defines these conditions, and leaves it to administrators to set them.
+          // MaintenancePlanned is not a marker, because the node runs pods until the maintenance.
           condition("MaintenanceInProgress", "maintenance is in progress"),
           condition(DRAIN_IN_PROGRESS, "it is being drained"),
-          condition("Drained", "it was drained"),
+          condition(DRAINED, "it was drained"),
           // medik8s. Its Node Maintenance Operator sets both taints.
           label(
               "remediation.medik8s.io/exclude-from-remediation",
@@ -72,6 +78,9 @@ public final class NodeExemption {
 
   /** Users set this annotation to {@code true} on a node or on a policy. */
   public static final String PAUSED_ANNOTATION = "kserf.io/paused";
+
+  /** The prefix of the annotation in which a healing lists the steps that it applied to a node. */
+  public static final String APPLIED_STEPS_PREFIX = "healing.kserf.io/";
 
   private NodeExemption() {}
 
@@ -110,9 +119,46 @@ public final class NodeExemption {
         case ANNOTATION -> orEmpty(node.getMetadata().getAnnotations()).containsKey(name);
         case TAINT -> node.getSpec().getTaints().stream().map(Taint::getKey).anyMatch(name::equals);
         case CONDITION ->
-            isTrue(name, node)
-                && !(name.equals(DRAIN_IN_PROGRESS) && isTrue(SHUTDOWN_IN_PROGRESS, node));
+            switch (name) {
+              case DRAIN_IN_PROGRESS -> isTrue(name, node) && !isTrue(SHUTDOWN_IN_PROGRESS, node);
+              case DRAINED -> isStillDrained(node);
+              default -> isTrue(name, node);
+            };
       };
+    }
+
+    /**
+     * Drained can stay true after a node was uncordoned and has pods again, so it counts only while
+     * the node is cordoned. A healing's own cordon must not revive an old condition, because the
+     * healing would then block itself and never uncordon the node.
+     */
+    private static boolean isStillDrained(Node node) {
+      return isTrue(DRAINED, node)
+          && Boolean.TRUE.equals(node.getSpec().getUnschedulable())
+          && (!isCordonedByHealing(node) || wasDrainedAfterCordon(node));
+    }
+
+    private static boolean isCordonedByHealing(Node node) {
+      var cordon = new HealingStep.Cordon().title();
+      return orEmpty(node.getMetadata().getAnnotations()).entrySet().stream()
+          .filter(annotation -> annotation.getKey().startsWith(APPLIED_STEPS_PREFIX))
+          .anyMatch(annotation -> List.of(annotation.getValue().split(",", -1)).contains(cordon));
+    }
+
+    private static boolean wasDrainedAfterCordon(Node node) {
+      var cordonedAt =
+          node.getSpec().getTaints().stream()
+              .filter(taint -> CORDON_TAINT.equals(taint.getKey()))
+              .findFirst()
+              .map(Taint::getTimeAdded)
+              .map(Instant::parse);
+      var drainedAt =
+          node.getStatus().getConditions().stream()
+              .filter(condition -> DRAINED.equals(condition.getType()))
+              .findFirst()
+              .map(NodeCondition::getLastTransitionTime)
+              .map(Instant::parse);
+      return cordonedAt.isPresent() && drainedAt.filter(cordonedAt.get()::isBefore).isPresent();
     }
 
     private static Map<String, String> orEmpty(Map<String, String> map) {

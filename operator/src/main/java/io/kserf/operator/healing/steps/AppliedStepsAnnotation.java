@@ -3,6 +3,7 @@ package io.kserf.operator.healing.steps;
 import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AppliedStepsAnnotation(String key, List<String> titles) {
   static AppliedStepsAnnotation of(SerfHealing healing, Node node) {
-    var key = "healing.kserf.io/" + healing.getMetadata().getUid();
+    var key = NodeExemption.APPLIED_STEPS_PREFIX + healing.getMetadata().getUid();
     var text = node.getMetadata().getAnnotations().get(key);
     return new AppliedStepsAnnotation(key, text == null ? List.of() : List.of(text.split(",", -1)));
   }

@@ -26,6 +26,9 @@ import java.util.stream.Collectors;
  *       the name of a pod on the node in the Lease's namespace.
  *   <li>It has not been renewed since the node failed.
  * </ul>
+ *
+ * <p>A node's own Lease is never released. Since Kubernetes 1.37, a write to that Lease makes the
+ * node controller leave a dead node Ready.
  */
 final class LeaseReleaseExecutor implements StepExecutor {
   private final List<String> leases;
@@ -67,6 +70,9 @@ final class LeaseReleaseExecutor implements StepExecutor {
    * @param pods the node's pods, as {@code namespace/name}
    */
   static boolean isAbandoned(Lease lease, String node, Set<String> pods, Instant failureTime) {
+    if (ResourceNames.NODE_LEASES.equals(lease.getMetadata().getNamespace())) {
+      return false;
+    }
     var spec = lease.getSpec();
     if (spec == null || spec.getHolderIdentity() == null || spec.getRenewTime() == null) {
       return false;

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeExemptionTest {
@@ -64,7 +65,7 @@ class NodeExemptionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"MaintenancePlanned", "MaintenanceInProgress", "DrainInProgress"})
+  @ValueSource(strings = {"MaintenanceInProgress", "DrainInProgress"})
   void aNodeUnderMaintenanceIsLeftAloneWhileItsConditionIsTrue(String type) {
     assertThat(NodeExemption.of(with(node(), type, "True").build(), LATELY))
         .get()
@@ -72,6 +73,53 @@ class NodeExemptionTest {
         .contains("condition " + type);
     assertThat(NodeExemption.of(with(node(), type, "False").build(), LATELY)).isEmpty();
     assertThat(NodeExemption.of(with(node(), type, "Unknown").build(), LATELY)).isEmpty();
+  }
+
+  @Test
+  void aNodeWhoseMaintenanceIsOnlyPlannedIsHealed() {
+    var planned = with(node(), "MaintenancePlanned", "True").build();
+
+    assertThat(NodeExemption.of(planned, LATELY)).isEmpty();
+    assertThat(NodeExemption.requiringCordon(planned)).isEmpty();
+  }
+
+  @Test
+  void aDrainedNodeIsExemptOnlyWhileItIsCordoned() {
+    var drained = with(node(), "Drained", "True");
+    assertThat(NodeExemption.of(drained.build(), LATELY)).isEmpty();
+
+    var cordoned = drained.editSpec().withUnschedulable(true).endSpec().build();
+    assertThat(NodeExemption.of(cordoned, LATELY)).get().asString().contains("condition Drained");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2026-01-01T11:00:00Z, 2026-01-01T12:00:00Z, false",
+    "2026-01-01T11:00:00Z, , false",
+    "2026-01-01T13:00:00Z, 2026-01-01T12:00:00Z, true"
+  })
+  void underAHealingsOwnCordonOnlyALaterDrainCounts(
+      String drainedAt, String cordonedAt, boolean counts) {
+    var node =
+        node()
+            .editMetadata()
+            .addToAnnotations(NodeExemption.APPLIED_STEPS_PREFIX + "uid", "cordon")
+            .endMetadata()
+            .editSpec()
+            .withUnschedulable(true)
+            .addNewTaint("NoSchedule", "node.kubernetes.io/unschedulable", cordonedAt, "")
+            .endSpec()
+            .editStatus()
+            .addNewCondition()
+            .withType("Drained")
+            .withStatus("True")
+            .withLastTransitionTime(drainedAt)
+            .endCondition()
+            .endStatus()
+            .build();
+
+    assertThat(NodeExemption.of(node, LATELY).isPresent()).isEqualTo(counts);
+    assertThat(NodeExemption.requiringCordon(node).isPresent()).isEqualTo(counts);
   }
 
   /**

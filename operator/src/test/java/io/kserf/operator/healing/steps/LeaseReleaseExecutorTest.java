@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,5 +42,21 @@ class LeaseReleaseExecutorTest {
 
     assertThat(LeaseReleaseExecutor.isAbandoned(lease, "node-1.example.org", pods, FAILURE))
         .isEqualTo(isReleased);
+  }
+
+  @Test
+  void aNodesOwnLeaseIsNeverReleased() {
+    var lease =
+        new LeaseBuilder()
+            .withNewMetadata()
+            .withNamespace("kube-node-lease")
+            .endMetadata()
+            .withNewSpec()
+            .withHolderIdentity("node-1")
+            .withRenewTime(FAILURE.minusSeconds(5).atZone(ZoneOffset.UTC))
+            .endSpec()
+            .build();
+
+    assertThat(LeaseReleaseExecutor.isAbandoned(lease, "node-1", Set.of(), FAILURE)).isFalse();
   }
 }
