@@ -45,6 +45,21 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes zlib1g-dev
       - run: sudo --preserve-env env "PATH=$PATH" .ci/native
 
+  kubernetes-1-37:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with:
+          go-version-file: deploy/binaries/release-tools/go.mod
+          cache-dependency-path: deploy/binaries/*/go.sum
+      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e,kubernetes-1.37 -pl deploy/e2e -am verify
+        env:
+          CI: "true"
+
   k3s:
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -12,6 +12,8 @@ kubernetes() {
       say "kubernetes: KUBEBUILDER_ASSETS=$KUBEBUILDER_ASSETS lacks $missing: add them, or unset KUBEBUILDER_ASSETS"
       return 1
     fi
+    [[ -z ${KSERF_KUBERNETES:-} ]] || runs "$home/kube-apiserver" "v$KSERF_KUBERNETES." --version ||
+      unavailable kubernetes "Unset KUBEBUILDER_ASSETS or KSERF_KUBERNETES" || return 1
     say "kubernetes: from KUBEBUILDER_ASSETS, $home"
   else
     open_cache || return 1
@@ -34,6 +36,8 @@ kubernetes_advice() {
     go_advice
   elif [[ $why == *"cannot be downloaded"* ]]; then
     echo "Check the network connection and https_proxy"
+  elif [[ -n ${KSERF_KUBERNETES:-} ]]; then
+    go_advice
   else
     echo "Install micromamba or Go 1.$GO_AT_LEAST or newer"
   fi
@@ -73,6 +77,7 @@ find_release() {
       say "$thing $version: from cache $home"
       return 0
     fi
+    [[ -z ${KSERF_KUBERNETES:-} ]] || break # an older version must not replace the requested version
   done
   return 1
 }
@@ -151,6 +156,7 @@ download() {
 from_conda_forge() {
   local packages=$1 conda name
   shift
+  [[ -z ${KSERF_KUBERNETES:-} ]] || because "conda-forge's packages are older than $KUBERNETES" || return 1
   conda=$(type -P micromamba || type -P mamba || type -P conda) || because "micromamba, mamba and conda are not installed" || return 1
   say "kubernetes $CONDA_KUBERNETES: getting conda-forge's packages with ${conda##*/}"
   # These settings keep the packages in $work, and limit the wait for an unreachable channel.
@@ -166,10 +172,10 @@ from_conda_forge() {
 
 build_programs() {
   if [[ $1 == etcd ]]; then
-    go_build "etcd $ETCD" etcd '' "$work/out/etcd" go.etcd.io/etcd/server/v3 || return 1
+    go_build "etcd $ETCD" "$ETCD_MODULE" '' "$work/out/etcd" go.etcd.io/etcd/server/v3 || return 1
     shift
   fi
-  go_build "$* (up to 10 minutes on 2 cores)" kubernetes "$(kubernetes_stamp)" "$work/out/" "${@/#/k8s.io/kubernetes/cmd/}"
+  go_build "$* (up to 10 minutes on 2 cores)" "$KUBERNETES_MODULE" "$(kubernetes_stamp)" "$work/out/" "${@/#/k8s.io/kubernetes/cmd/}"
 }
 
 # Prints the linker flags that set the version. Clients parse the server's version, and fail if it is not set.

@@ -30,7 +30,7 @@ tool() {
 
 # binary FILE: creates a fake binary that prints every expected version.
 readonly STAND_IN='#!/usr/bin/env bash
-echo "v1.35.4 3.6.16 v1.34.3 3.4.16 CoreDNS-1.14.3 Agent Protocol"'
+echo "v1.35.4 3.6.16 v1.34.3 3.4.16 v1.37.3 3.7.0 CoreDNS-1.14.3 Agent Protocol"'
 binary() {
   mkdir -p "${1%/*}"
   printf '%s\n' "$STAND_IN" >"$1"

@@ -133,4 +133,27 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!--
+      Runs the tests on Kubernetes 1.37 with etcd 3.7:
+      ./mvnw -Pe2e,kubernetes-1.37 -pl deploy/e2e -am verify
+    -->
+    <profile>
+      <id>kubernetes-1.37</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <KSERF_KUBERNETES>1.37</KSERF_KUBERNETES>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

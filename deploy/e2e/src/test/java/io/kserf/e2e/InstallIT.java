@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A user has installed the chart with a first SerfCluster, and checks the result. */
@@ -15,6 +16,17 @@ final class InstallIT {
 
   InstallIT(Fleet fleet) {
     this.fleet = fleet;
+  }
+
+  @Test
+  @EnabledIfEnvironmentVariable(named = "KSERF_KUBERNETES", matches = ".+")
+  void theApiServerAndAllKubeletsHaveTheRequestedVersion() {
+    var requested = "v" + System.getenv("KSERF_KUBERNETES") + ".";
+
+    assertThat(fleet.api.getKubernetesVersion().getGitVersion()).startsWith(requested);
+    assertThat(fleet.api.nodes().list().getItems())
+        .extracting(node -> node.getStatus().getNodeInfo().getKubeletVersion())
+        .allSatisfy(version -> assertThat(version).startsWith(requested));
   }
 
   @Test
