@@ -55,7 +55,7 @@ operator:
   priorityClassName: system-cluster-critical
   # Affinity for the operator's pods. By default, they prefer different nodes and zones.
   affinity: {}
-  # Topology spread constraints for the operator's pods.
+  # Extra topology spread constraints for the operator's pods. One for `kubernetes.io/hostname` replaces the default, which requires different nodes if there are two.
   topologySpreadConstraints: []
   # Extra volumes for the operator's pods.
   volumes: []
@@ -82,8 +82,24 @@ monitoring:
   # Extra labels for the monitoring objects, such as the labels by which your Prometheus selects rules.
   labels: {}
 
+networkPolicy:
+  # Whether to create a NetworkPolicy that lets the operator work in a default-deny namespace. It allows DNS and the ports below, to any address.
+  enabled: false
+  # The TCP ports of the API server: those of the Service `kubernetes` and of its endpoints.
+  apiServerPorts: [443, 6443]
+  # The TCP ports on the nodes: each SerfCluster's `spec.ports.rpc`, and each healing policy's `resetConnections.port`.
+  agentPorts: [7373, 9748]
+  # The NetworkPolicy peers that may read the operator's metrics. If empty, all may.
+  metricsFrom: []
+  # Extra egress rules, for example for webhooks, BMCs, and the members of a SerfCluster with `spec.external`.
+  extraEgress: []
+
+uninstallCheck:
+  # Whether `helm uninstall` runs a Job that refuses while the operator still manages SerfClusters, healing policies or healings.
+  enabled: true
+
 cluster:
-  # Whether to create a first SerfCluster, unless one of this name exists. Upgrades do not change it, and it stays when the release is removed. If a tool such as Argo CD renders the chart, leave this off and keep the SerfCluster among your own manifests.
+  # Whether to create a first SerfCluster, unless one of this name exists. Upgrades do not change it, and you must delete it before you uninstall the release. If a tool such as Argo CD renders the chart, leave this off and keep the SerfCluster among your own manifests.
   create: false
   # The name of the SerfCluster.
   name: fleet

@@ -5,6 +5,7 @@
   "KSERF_LEADER_ELECTION" "leave it out: the chart's operators always elect a leader"
   "KSERF_NAMESPACE" "leave it out: it is the release's namespace"
   "KSERF_INSTANCE" "leave it out: it is the pod's name"
+  "KSERF_UNINSTALL_CHECK" "set uninstallCheck.enabled"
   "KSERF_NODE_NAME" "leave it out: it is the pod's node" }}
 {{- range $name, $_ := .Values.operator.env }}
 {{- if hasKey $instead $name }}

@@ -25,25 +25,24 @@ spec:
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      serviceAccountName: {{ include "kserf.serviceAccount" . }}
-      {{- with .Values.operator.imagePullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ . }}
+      {{- include "kserf.podSettings" . | nindent 6 }}
+      topologySpreadConstraints:
+        {{- $hasHostname := false }}
+        {{- range .Values.operator.topologySpreadConstraints }}
+        {{- $hasHostname = or $hasHostname (eq (toString .topologyKey) "kubernetes.io/hostname") }}
+        {{- list . | toYaml | nindent 8 }}
         {{- end }}
-      {{- end }}
-      {{- with .Values.operator.priorityClassName }}
-      priorityClassName: {{ . }}
-      {{- end }}
-      {{- with .Values.operator.nodeSelector }}
-      nodeSelector: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.operator.tolerations }}
-      tolerations: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.operator.topologySpreadConstraints }}
-      topologySpreadConstraints: {{- toYaml . | nindent 8 }}
-      {{- end }}
+        {{- if not $hasHostname }}
+        # Unlike a required anti-affinity, this lets the pods share a node if no other node can run them, and ignores the
+        # old pods of a rollout. The leader separates the pods when another node becomes available.
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: DoNotSchedule
+          nodeTaintsPolicy: Honor
+          matchLabelKeys: [pod-template-hash]
+          labelSelector:
+            matchLabels: {app.kubernetes.io/name: kserf-operator}
+        {{- end }}
       affinity:
         {{- with .Values.operator.affinity }}
         {{- toYaml . | nindent 8 }}
@@ -61,43 +60,26 @@ spec:
                 labelSelector:
                   matchLabels: {app.kubernetes.io/name: kserf-operator}
         {{- end }}
-      securityContext:
-        runAsNonRoot: true
-        seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: {{ printf "%s:%s" .Values.operator.image.repository (.Values.operator.image.tag | default .Chart.AppVersion) }}
-          {{- if ne .Values.operator.image.pullPolicy "IfNotPresent" }}
-          imagePullPolicy: {{ .Values.operator.image.pullPolicy }}
-          {{- end }}
+          {{- include "kserf.containerSettings" . | nindent 10 }}
           env:
             {{- include "kserf.environment" . | nindent 12 }}
           ports:
             - {name: http, containerPort: 8080}
+          # A restart only adds load to an overloaded node, and the standby replaces a hung leader without any probe.
           startupProbe:
             httpGet: {path: /q/health/live, port: http}
             periodSeconds: 2
-            failureThreshold: 30
+            timeoutSeconds: 10
+            failureThreshold: 300
           livenessProbe:
             httpGet: {path: /q/health/live, port: http}
+            timeoutSeconds: 10
+            failureThreshold: 12
           readinessProbe:
             httpGet: {path: /q/health/ready, port: http}
-          resources: {{- toYaml .Values.operator.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          volumeMounts:
-            - {name: tmp, mountPath: /tmp}
-            {{- with .Values.operator.volumeMounts }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        {{- with .Values.operator.volumes }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+            timeoutSeconds: 10
 {{- if gt (int .Values.operator.replicas) 1 }}
 ---
 # Draining nodes evicts one operator at a time.

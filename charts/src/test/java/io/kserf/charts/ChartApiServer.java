@@ -54,13 +54,17 @@ final class ChartApiServer implements AutoCloseable {
     return result.text();
   }
 
-  /** The exit code and output of kubectl. */
+  /** The exit code and output of a command. */
   record Result(int exit, String text) {}
 
   Result run(String input, String... args) {
     var command = new ArrayList<>(List.of(binaries.resolve("kubectl").toString()));
     command.addAll(List.of("--kubeconfig", kubeconfig().toString()));
     command.addAll(List.of(args));
+    return execute(input, command);
+  }
+
+  static Result execute(String input, List<String> command) {
     try {
       var process = new ProcessBuilder(command).redirectErrorStream(true).start();
       try (var stdin = process.getOutputStream()) {
@@ -72,7 +76,7 @@ final class ChartApiServer implements AutoCloseable {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted while kubectl ran", e);
+      throw new AssertionError("interrupted while running " + command, e);
     }
   }
 

@@ -62,6 +62,34 @@ class ChartTest {
   }
 
   @Test
+  void aUsersHostnameConstraintReplacesTheDefault() {
+    var key = "operator.topologySpreadConstraints[0].topologyKey";
+    var path = "/spec/template/spec/topologySpreadConstraints";
+
+    assertThat(Rendered.with(Map.of(key, "zone")).get(OPERATOR).at(path)).hasSize(2);
+    assertThat(Rendered.with(Map.of(key, "kubernetes.io/hostname")).get(OPERATOR).at(path))
+        .hasSize(1);
+  }
+
+  @Test
+  void theNetworkPolicyIsOptionalAndAllowsTheOperatorsPorts() {
+    assertThat(Rendered.with(Map.of()).names()).noneMatch(name -> name.startsWith("NetworkPolicy"));
+
+    var policy =
+        Rendered.with(
+                Map.of(
+                    "networkPolicy.enabled",
+                    true,
+                    "networkPolicy.extraEgress[0].ports[0].port",
+                    623))
+            .get("NetworkPolicy kserf-system/kserf-operator");
+
+    assertThat(policy.at("/spec/egress").findValuesAsText("port"))
+        .containsExactly("53", "53", "443", "6443", "7373", "9748", "623");
+    assertThat(policy.at("/spec/ingress").findValuesAsText("port")).containsExactly("8080");
+  }
+
+  @Test
   void anotherReleaseLeavesThemToTheFirst() {
     assertThat(Rendered.with(Map.of("crds.install", false)).names())
         .isNotEmpty()
@@ -183,7 +211,7 @@ class ChartTest {
     assertThat(objects.get(OPERATOR).at("/spec/template/spec/serviceAccountName").asText())
         .isEqualTo("x");
     assertThat(objects.names())
-        .filteredOn(name -> !name.startsWith("CustomResourceDefinition"))
+        .filteredOn(name -> !name.matches("(CustomResourceDefinition|Job) .*"))
         .containsExactly(OPERATOR, "PodDisruptionBudget kserf-system/kserf-operator");
   }
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KustomizeFilesTest {
   private static final String HEADER = "# Generated from charts/kserf by KustomizeFilesTest.\n";
   private static final String DEPLOYMENT = "Deployment kserf-system/kserf-operator";
+  private static final String HELM_HOOK = "uninstallCheck.enabled";
   private static final String ENVIRONMENT = "/spec/template/spec/containers/0/env";
   private static final List<String> HELM_LABELS =
       List.of(
@@ -50,7 +51,8 @@ class KustomizeFilesTest {
 
   @Test
   void theOperatorIsCurrent() throws IOException {
-    var objects = Rendered.with(Map.of("rbac.create", false, "crds.install", false));
+    var objects =
+        Rendered.with(Map.of("rbac.create", false, "crds.install", false, HELM_HOOK, false));
     var text = new StringBuilder(HEADER);
     // In reverse order, the ServiceAccount precedes the Deployment that uses it.
     for (JsonNode object : objects.byName().descendingMap().values()) {
@@ -64,8 +66,8 @@ class KustomizeFilesTest {
   /** The overlay holds the difference between two renderings of the chart. */
   @Test
   void theNamespacedOverlayIsCurrent() throws IOException {
-    var base = Rendered.with(Map.of());
-    var namespaced = Rendered.with(Map.of("watchNamespaces[0]", "kserf-system"));
+    var base = Rendered.with(Map.of(HELM_HOOK, false));
+    var namespaced = Rendered.with(Map.of("watchNamespaces[0]", "kserf-system", HELM_HOOK, false));
     var text =
         new StringBuilder(HEADER)
             .append(

@@ -2,14 +2,20 @@ package io.kserf.charts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.InstallCommand;
 import com.marcnuri.helm.UpgradeCommand;
+import io.kserf.binaries.FetchedBinary;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -25,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReleaseIT {
   private static final String HOME = "kserf-system";
+  private static final String CHECK = "kserf-uninstall-check-see-its-log";
+  private static final Duration SOON = Duration.ofMinutes(2);
 
   @TempDir private static Path folder;
   private static ChartApiServer cluster;
@@ -62,6 +70,7 @@ class ReleaseIT {
             .set("cluster.create", true)
             .set("cluster.namespace", "clusters")
             .set("cluster.spec.tags.role", "node")
+            .set("networkPolicy.enabled", true)
             .call();
 
     assertThat(release.getStatus()).isEqualTo("deployed");
@@ -128,11 +137,27 @@ class ReleaseIT {
 
   @Test
   @Order(6)
+  void aFailedUninstallCheckKeepsTheReleaseWhichARollbackMakesUpgradable() {
+    assertThat(uninstallWithCheck("Failed"))
+        .failsWithin(SOON)
+        .withThrowableThat()
+        .withMessageContaining(CHECK);
+
+    assertThat(cluster.kubectl("get", "deployment", "--namespace", HOME, "-o", "name"))
+        .contains("kserf-operator");
+    assertThatThrownBy(() -> upgrade().call()).hasMessageContaining("has no deployed releases");
+    assertThat(helm4("rollback", "kserf", "2")).succeedsWithin(SOON);
+    upgrade().call();
+  }
+
+  @Test
+  @Order(7)
   void whatIsUninstalledLeavesDefinitionsAndClustersAndCanComeBack() {
     var before = uid();
 
-    Helm.uninstall("kserf").withNamespace(HOME).withKubeConfig(cluster.kubeconfig()).call();
+    assertThat(uninstallWithCheck("Complete")).succeedsWithin(SOON);
 
+    assertThat(cluster.kubectl("get", "jobs", "--namespace", HOME)).doesNotContain(CHECK);
     assertThat(cluster.kubectl("get", "clusterroles,clusterrolebindings", "-o", "name"))
         .doesNotContain("kserf");
     assertThat(uid()).isEqualTo(before);
@@ -140,6 +165,49 @@ class ReleaseIT {
     assertThat(install().set("cluster.create", true).set("cluster.namespace", "clusters").call())
         .satisfies(release -> assertThat(release.getStatus()).isEqualTo("deployed"));
     assertThat(uid()).isEqualTo(before);
+  }
+
+  /** No Job controller runs here, so this method reports the result of the pre-delete hook. */
+  private static CompletableFuture<String> uninstallWithCheck(String result) {
+    var previous = uidOfCheck();
+    var uninstall = helm4("uninstall", "kserf");
+    await("Helm creates the Job")
+        .atMost(SOON)
+        .until(ReleaseIT::uidOfCheck, uid -> !uid.isEmpty() && !uid.equals(previous));
+    boolean hasFailed = "Failed".equals(result);
+    var status =
+        """
+        status:
+          startTime: &now "2026-01-01T00:00:00Z"
+          conditions: [{type: %s, status: "True"}, {type: %s, status: "True"}]
+          %s
+        """
+            .formatted(
+                hasFailed ? "FailureTarget" : "SuccessCriteriaMet",
+                result,
+                hasFailed ? "failed: 1" : "completionTime: *now");
+    cluster.kubectl(
+        "patch", "job", CHECK, "-n", HOME, "--subresource=status", "--type=merge", "-p", status);
+    return uninstall;
+  }
+
+  private static String uidOfCheck() {
+    return cluster.kubectl(
+        "get", "job", CHECK, "-n", HOME, "--ignore-not-found", "-o=jsonpath={.metadata.uid}");
+  }
+
+  /** Runs the Helm command in the background. */
+  private static CompletableFuture<String> helm4(String... args) {
+    var command = new ArrayList<>(List.of(FetchedBinary.HELM.orSkip().toString()));
+    command.addAll(List.of(args));
+    command.addAll(List.of("--namespace=" + HOME, "--kubeconfig=" + cluster.kubeconfig()));
+    return CompletableFuture.supplyAsync(
+        () -> {
+          var result = ChartApiServer.execute("", command);
+          assertThat(result.exit()).as(result.text()).isZero();
+          return result.text();
+        },
+        Thread::startVirtualThread);
   }
 
   private static ChartApiServer.Result create(ObjectNode pod) {

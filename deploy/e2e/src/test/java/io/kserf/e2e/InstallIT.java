@@ -2,6 +2,7 @@ package io.kserf.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,27 @@ final class InstallIT {
               assertThat(agent.getSpec().getContainers().getFirst().getImage())
                   .isEqualTo(Images.AGENT);
             });
+  }
+
+  @Test
+  void operatorsThatHadToShareANodeSeparateWhenOtherNodesAreUncordoned() {
+    var others = fleet.nodes().stream().skip(1).toList();
+    try {
+      others.forEach(node -> fleet.kubectl("cordon", node));
+      fleet.kubectl("delete", "pods", "--selector=app.kubernetes.io/name=" + Fleet.OPERATOR);
+      fleet.times.until("one node schedulable: both operators ready", () -> operatorsRunOn(1));
+    } finally {
+      others.forEach(node -> fleet.kubectl("uncordon", node));
+    }
+
+    fleet.times.until("uncordoned: operators on two nodes", () -> operatorsRunOn(2));
+  }
+
+  private boolean operatorsRunOn(int nodes) {
+    var operators = fleet.operators();
+    return operators.size() == 2
+        && operators.stream().allMatch(Readiness::isPodReady)
+        && operators.stream().map(pod -> pod.getSpec().getNodeName()).distinct().count() == nodes;
   }
 
   @Test

@@ -1,7 +1,9 @@
 package io.kserf.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
@@ -19,9 +21,35 @@ final class UninstallIT {
   }
 
   @Test
-  void nothingIsLeft() {
+  void anUninstallDuringAHealingIsRefusedWithCommandsThatLeaveNothing() {
     fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
-    fleet.kubectl("delete", "serfclusters", "--all", "--all-namespaces");
+    fleet.apply("serfhealingpolicy.yaml");
+    // The healing outlasts the fault, so that all nodes can run pods during the uninstall.
+    fleet.patch(
+        "serfhealingpolicy/heal",
+        "spec: {mode: Enforce, steps: [{cordon: {}}], recovery: {stableFor: 30m}, limits: {cooldown: 1s}}");
+    var leader = fleet.nodeOfLeadingOperator();
+    var node = fleet.nodes().stream().filter(name -> !name.equals(leader)).toList().getLast();
+    fleet.times.until(
+        "policy applied, node reachable",
+        () -> fleet.condition(node, "SerfReachable").equals("True"));
+    fleet.moveLeadersFrom(node);
+    fleet.cluster.unplug(node);
+    try {
+      fleet.times.until("link cut: cordoned", () -> fleet.isCordoned(node));
+    } finally {
+      fleet.cluster.plug(node);
+    }
+    fleet.awaitRecovery(node, Instant.MIN);
+
+    assertThatThrownBy(fleet::uninstall).isInstanceOf(AssertionError.class);
+    assertThat(fleet.isCordoned(node)).isTrue();
+    var log = fleet.kubectl("logs", "job/kserf-uninstall-check-see-its-log");
+    assertThat(log).contains("serfhealingpolicies heal", "serfhealings", "serfclusters fleet");
+    log.lines()
+        .filter(line -> line.startsWith("  kubectl "))
+        .forEach(line -> fleet.kubectl.run(Stream.of(line.strip().split(" ")).skip(1).toList()));
+    assertThat(fleet.isCordoned(node)).isFalse();
     fleet.times.until("SerfCluster deleted, no agent left", () -> fleet.agents().isEmpty());
     fleet.uninstall();
     fleet.kubectl("delete", "crds", "--selector", "app.kubernetes.io/part-of=kserf");

@@ -83,7 +83,7 @@ class PlaygroundIT {
     String table = playground.kubectl("get", "serfclusters");
 
     assertThat(table.lines().findFirst().orElseThrow().split("\\s+"))
-        .containsExactly("NAME", "READY", "ALIVE", "FAILED", "REASON", "AGE");
+        .containsExactly("NAME", "READY", "ALIVE", "FAILED", "REASON", "UPDATED", "AGE");
     assertThat(table.lines().skip(1).findFirst().orElseThrow()).matches("fleet +\\S+ +3 +0 .*");
     awaitThat("it is ready", () -> playground.condition("Ready", "status").equals("True"));
     awaitThat("no reason is shown", () -> playground.status("reason").isEmpty());

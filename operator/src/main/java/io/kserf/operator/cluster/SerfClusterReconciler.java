@@ -116,7 +116,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     this.clock = clock;
     this.statusPatcher = new StatusPatcher<>(SerfCluster::new, clock);
     var events = new EventRecorder(settings.instance());
-    this.statusWriter = new StatusWriter(statusPatcher, new MembershipEventRecorder(events));
+    this.statusWriter = new StatusWriter(statusPatcher, new MembershipEventRecorder(events), clock);
     this.keyringPlanExecutor = new KeyringPlanExecutor(events);
     this.scriptFailures = new ScriptFailures(events);
 

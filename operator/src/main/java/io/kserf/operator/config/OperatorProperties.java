@@ -52,6 +52,12 @@ public interface OperatorProperties {
    */
   Optional<Set<String>> watchNamespaces();
 
+  /**
+   * If this is set, the process only checks whether the operator can be uninstalled, and exits. The
+   * value is the command that restores the Helm release after a refusal.
+   */
+  Optional<String> uninstallCheck();
+
   /** The operator's name in Kubernetes Events. */
   @WithDefault("${HOSTNAME:kserf-operator}")
   String instance();

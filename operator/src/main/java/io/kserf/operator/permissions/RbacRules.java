@@ -344,6 +344,12 @@ final class RbacRules {
             "get",
             "create",
             "update",
-            "patch"));
+            "patch"),
+        RbacRule.to(
+            "Delete a standby's pod if it shares the leader's node, so that it moves to another.",
+            "",
+            List.of("pods"),
+            "list",
+            "delete"));
   }
 }

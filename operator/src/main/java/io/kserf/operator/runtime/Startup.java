@@ -28,6 +28,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -56,6 +57,8 @@ final class Startup {
 
   private final Controllers controllers;
   private final KubernetesClient client;
+  private final StandbyMover standbyMover;
+  private final Optional<String> uninstallCheck;
   private final Optional<LeaderElection> election;
   private final Optional<String> leaseNamespace;
   private final List<String> namespaces;
@@ -67,9 +70,12 @@ final class Startup {
       Controllers controllers,
       KubernetesClient client,
       Leadership leadership,
+      StandbyMover standbyMover,
       OperatorProperties config) {
     this.controllers = controllers;
     this.client = client;
+    this.standbyMover = standbyMover;
+    this.uninstallCheck = config.uninstallCheck();
     this.election =
         leadership instanceof LeaderElection elected ? Optional.of(elected) : Optional.empty();
     this.leaseNamespace = election.map(_ -> config.namespace());
@@ -101,6 +107,11 @@ final class Startup {
 
   private void run() {
     try {
+      if (uninstallCheck.isPresent()) {
+        var check = new UninstallCheck(client, Set.copyOf(namespaces));
+        Quarkus.asyncExit(check.run(uninstallCheck.get(), System.out::println));
+        return;
+      }
       awaitApiServer();
       controllers.start();
       started = true;
@@ -109,6 +120,7 @@ final class Startup {
           namespaces.isEmpty() ? "all namespaces" : String.join(", ", namespaces),
           client.getMasterUrl());
       if (election.isPresent()) {
+        Thread.ofVirtual().name("standby-mover").start(() -> standbyMover.runUntil(stopping));
         follow(election.get());
       } else {
         controllers.lead();

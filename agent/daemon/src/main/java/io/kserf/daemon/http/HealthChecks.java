@@ -16,7 +16,8 @@ import org.eclipse.microprofile.health.Startup;
 /** The agent's liveness, readiness and startup checks. */
 @Singleton
 class HealthChecks {
-  private static final Duration EVENT_LOOP_TIMEOUT = Duration.ofSeconds(2);
+  /** Long enough for an event loop that waits for CPU, and shorter than the probe's timeout. */
+  private static final Duration EVENT_LOOP_TIMEOUT = Duration.ofSeconds(8);
 
   private final CurrentAgent currentAgent;
 

@@ -34,6 +34,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Alive", jsonPath = ".status.members.alive", type = Type.INTEGER)
 @AdditionalPrinterColumn(name = "Failed", jsonPath = ".status.members.failed", type = Type.INTEGER)
 @AdditionalPrinterColumn(name = "Reason", jsonPath = ".status.reason")
+@AdditionalPrinterColumn(name = "Updated", jsonPath = ".status.lastUpdateTime", type = Type.DATE)
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @AdditionalPrinterColumn(
     name = "Left",

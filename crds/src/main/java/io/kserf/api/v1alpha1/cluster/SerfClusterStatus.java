@@ -9,6 +9,7 @@ import io.kserf.api.v1alpha1.common.HasConditions;
 import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 public record SerfClusterStatus(
     @JsonPropertyDescription("The generation of the spec that this status reflects.")
         @Nullable Long observedGeneration,
+    @JsonPropertyDescription(
+            "When the operator last refreshed this status, which it does about once per minute"
+                + " even if nothing changes. If this is more than two minutes ago, the status is"
+                + " stale.")
+        @Nullable Instant lastUpdateTime,
     @JsonPropertyDescription("Number of members by status, as most of the sampled agents see them.")
         @Nullable MemberCounts members,
     @JsonPropertyDescription("Number of agents.") @Nullable AgentCounts agents,
@@ -68,6 +74,7 @@ public record SerfClusterStatus(
 
   public static SerfClusterStatus empty() {
     return new SerfClusterStatus(
-        null, null, null, null, List.of(), null, List.of(), null, null, null, null, List.of());
+        null, null, null, null, null, List.of(), null, List.of(), null, null, null, null,
+        List.of());
   }
 }

@@ -155,11 +155,11 @@ class AdmissionIT {
         .containsExactly(
             "NAME", "CLUSTER", "MODE", "READY", "ALLOWED", "UNHEALTHY", "HEALING", "REASON", "AGE");
     assertThat(header("serfclusters"))
-        .containsExactly("NAME", "READY", "ALIVE", "FAILED", "REASON", "AGE");
+        .containsExactly("NAME", "READY", "ALIVE", "FAILED", "REASON", "UPDATED", "AGE");
     assertThat(header("serf", "-o", "wide"))
         .containsExactly(
-            "NAME", "READY", "ALIVE", "FAILED", "REASON", "AGE", "LEFT", "KEY", "SEEDS", "RTT",
-            "P99");
+            "NAME", "READY", "ALIVE", "FAILED", "REASON", "UPDATED", "AGE", "LEFT", "KEY", "SEEDS",
+            "RTT", "P99");
     assertThat(header("sev", "-o", "wide"))
         .endsWith("AGE", "PHASE", "SENT", "BY", "LAMPORT", "TIME", "ATTEMPTS");
     assertThat(header("sq", "-o", "wide"))

@@ -16,6 +16,7 @@ import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,8 @@ class AtRestIT {
 
       // The last write of the startup may be late. The operator is then idle in the next window.
       await().atMost(WINDOW.multipliedBy(6)).untilAsserted(() -> isAtRestForAWindow(agents));
+      var updated = fixture.status().lastUpdateTime();
+      fixture.awaitStatus(SOON, status -> !Objects.equals(status.lastUpdateTime(), updated));
       assertThat(agents)
           .anyMatch(agent -> !agent.requests(RpcRequest.GetCoordinate.class).isEmpty());
     }
@@ -59,7 +62,11 @@ class AtRestIT {
     assertThat(requests)
         .as("requests in %s", WINDOW)
         .hasSizeLessThanOrEqualTo((int) WINDOW.toSeconds());
-    assertThat(requests).as("writes").allMatch(request -> request.startsWith("GET "));
+    assertThat(requests)
+        .as("writes: only the status time, which is refreshed once per minute")
+        .filteredOn(request -> !request.startsWith("GET "))
+        .hasSizeLessThanOrEqualTo(1)
+        .allMatch(request -> request.contains("/serfclusters/fleet/status"));
     assertThat(requestsTo(agents) - before)
         .as("requests to agents in %s: one a second, and a check of each in ten seconds", WINDOW)
         .isLessThanOrEqualTo((int) (WINDOW.toSeconds() + NODES * WINDOW.toSeconds() / 10));

@@ -223,7 +223,12 @@ public final class ClusterStatusFactory {
         observed.reports().stream()
             .filter(report -> report.problem() != null)
             .findFirst()
-            .map(report -> ", such as " + report.agent().name() + ": " + report.problem())
+            .map(
+                report ->
+                    ", such as "
+                        + report.agent().name()
+                        + ": "
+                        + DegradedReasons.problemWithHint(report))
             .orElse(", because none of their pods has an address yet");
     return "none of %d agents answers the operator%s".formatted(desired, first);
   }

@@ -159,6 +159,14 @@ public final class DegradedReasons {
     return Problem.temporary(
         "AgentUnreachable",
         "the agent on node %s does not answer the operator: %s"
-            .formatted(report.agent().name(), report.problem()));
+            .formatted(report.agent().name(), problemWithHint(report)));
+  }
+
+  /** Some network plugins reject the connections that a NetworkPolicy denies. */
+  static String problemWithHint(AgentReport report) {
+    var problem = String.valueOf(report.problem());
+    return problem.contains("connection refused")
+        ? problem + "; also check whether a NetworkPolicy blocks the operator's egress"
+        : problem;
   }
 }

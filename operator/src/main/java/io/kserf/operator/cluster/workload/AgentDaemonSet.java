@@ -133,9 +133,10 @@ final class AgentDaemonSet {
         .withRequests(spec.agent().resources().requests())
         .withLimits(spec.agent().resources().limits())
         .endResources()
-        // A JVM starts within 2 s, but may take longer on a loaded node.
-        .withStartupProbe(probe(httpPort, "/q/health/live", 2, 30))
-        .withLivenessProbe(probe(httpPort, "/q/health/live", 10, 3))
+        // A restart only adds load to an overloaded node, so an agent has at least five minutes to
+        // start, and may be unresponsive for a minute.
+        .withStartupProbe(probe(httpPort, "/q/health/live", 2, 150))
+        .withLivenessProbe(probe(httpPort, "/q/health/live", 10, 6))
         .withReadinessProbe(probe(httpPort, "/q/health/ready", 5, 2))
         // This makes the pod's status show why the agent stopped.
         .withTerminationMessagePolicy("FallbackToLogsOnError")
@@ -208,7 +209,7 @@ final class AgentDaemonSet {
         .withPort(new IntOrString(port))
         .endHttpGet()
         .withPeriodSeconds(periodSeconds)
-        .withTimeoutSeconds(2)
+        .withTimeoutSeconds(10)
         .withFailureThreshold(failures)
         .build();
   }

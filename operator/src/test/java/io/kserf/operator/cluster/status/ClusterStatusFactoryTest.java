@@ -239,7 +239,8 @@ class ClusterStatusFactoryTest {
 
     assertThat(says(status(observed), "Ready"))
         .isEqualTo(
-            "False NoReachableAgent: none of 1 agents answers the operator, such as a: connection refused");
+            "False NoReachableAgent: none of 1 agents answers the operator, such as a: connection refused"
+                + "; also check whether a NetworkPolicy blocks the operator's egress");
     assertThat(says(status(observed), "Converged")).startsWith("Unknown");
   }
 
