@@ -18,6 +18,17 @@
       <artifactId>kserf-rpc</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- For SslContextSubstitution. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.graalvm.sdk</groupId>
+      <artifactId>nativeimage</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-binaries</artifactId>
