@@ -33,6 +33,9 @@ spec:
     - jsonPath: ".status.reason"
       name: "Reason"
       type: "string"
+    - jsonPath: ".status.lastUpdateTime"
+      name: "Updated"
+      type: "date"
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
       type: "date"
@@ -920,6 +923,12 @@ spec:
                         type: "string"
                     type: "object"
                 type: "object"
+              lastUpdateTime:
+                description: "When the operator last refreshed this status, which\
+                  \ it does about once per minute even if nothing changes. If this\
+                  \ is more than two minutes ago, the status is stale."
+                format: "date-time"
+                type: "string"
               memberList:
                 description: "All members of a cluster of up to 50. In a larger cluster,\
                   \ the members that are not alive or are external. Failed members\

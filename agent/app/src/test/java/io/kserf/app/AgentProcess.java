@@ -1,9 +1,9 @@
 package io.kserf.app;
 
-import io.kserf.binaries.MissingPrerequisite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.binaries.MissingPrerequisite;
 import io.kserf.binaries.Repository;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -78,7 +78,8 @@ class HostNamesIT {
     Files.writeString(
         directory.resolve("agent.json"),
         "{\"handlers\": [{\"on\": \"member-join\", \"http\": \"http://%s/\"}]}".formatted(host));
-    try (var agent = withOwnHosts("agent", "-node=a", "-bind=" + IP, RPC, "-config-file=agent.json")) {
+    try (var agent =
+        withOwnHosts("agent", "-node=a", "-bind=" + IP, RPC, "-config-file=agent.json")) {
       agent.awaitRunning();
       await().untilAsserted(() -> assertThat(seenHosts).as(agent.text()).contains(host));
     } finally {
@@ -86,7 +87,9 @@ class HostNamesIT {
     }
   }
 
-  /** /etc/hosts is a pipe without a writer, so a lookup waits as it does for a silent DNS server. */
+  /**
+   * /etc/hosts is a pipe without a writer, so a lookup waits as it does for a silent DNS server.
+   */
   @Test
   void aCommandWithTlsLooksUpNoName() throws IOException, InterruptedException {
     var authority = new TestAuthority("agents");

@@ -42,7 +42,10 @@ class NativeSafetyTest {
       for (Path module : modules.toList()) {
         for (Path file : mainFiles(module)) {
           if (file.toString().endsWith(".java")) {
-            SETTING.matcher(Files.readString(file)).results().forEach(s -> settings.add(s.group(1)));
+            SETTING
+                .matcher(Files.readString(file))
+                .results()
+                .forEach(s -> settings.add(s.group(1)));
           }
         }
       }

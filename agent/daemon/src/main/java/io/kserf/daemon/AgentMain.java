@@ -117,7 +117,9 @@ public final class AgentMain {
     }
   }
 
-  /** Turns off Java's DNS cache, which would keep addresses for 30 s and failed lookups for 10 s. */
+  /**
+   * Turns off Java's DNS cache, which would keep addresses for 30 s and failed lookups for 10 s.
+   */
   private static void disableDnsCache() {
     Security.setProperty("networkaddress.cache.ttl", "0");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");

@@ -1,6 +1,5 @@
 package io.kserf.images;
 
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** An unpacked image archive that can run without a container engine. */
@@ -69,7 +69,8 @@ final class UnpackedImage {
    *
    * @param tmp the container's {@code /tmp}
    */
-  Process start(Path tmp, Path output, Map<String, String> environment, String... words) throws IOException {
+  Process start(Path tmp, Path output, Map<String, String> environment, String... words)
+      throws IOException {
     var probe =
         new ProcessBuilder(
             Repository.path("deploy/images/run-in-rootfs").toString(), "/", "/tmp", "true");

@@ -15,7 +15,16 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
  * executable. Their own module does not depend on Quarkus.
  */
 @RegisterForReflection(
-    targets = {SerfCluster.class, SerfHandler.class, SerfHealing.class, SerfHealingPolicy.class, SerfMemberSlice.class, SerfEvent.class, SerfQuery.class, SerfService.class},
+    targets = {
+      SerfCluster.class,
+      SerfHandler.class,
+      SerfHealing.class,
+      SerfHealingPolicy.class,
+      SerfMemberSlice.class,
+      SerfEvent.class,
+      SerfQuery.class,
+      SerfService.class
+    },
     classNames = "io.kserf.api.v1alpha1.healing.HealingJob$TemplateReader",
     registerFullHierarchy = true)
 final class ApiReflection {
