@@ -45,6 +45,23 @@ spec:
       priorityClassName: system-cluster-critical
       nodeSelector:
         kubernetes.io/os: linux
+      securityContext:
+        runAsNonRoot: true
+        seccompProfile:
+          type: RuntimeDefault
+      volumes:
+      - name: tmp
+        emptyDir: {}
+      topologySpreadConstraints:
+      - topologyKey: kubernetes.io/hostname
+        maxSkew: 1
+        whenUnsatisfiable: DoNotSchedule
+        nodeTaintsPolicy: Honor
+        matchLabelKeys:
+        - pod-template-hash
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: kserf-operator
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -60,13 +77,24 @@ spec:
               labelSelector:
                 matchLabels:
                   app.kubernetes.io/name: kserf-operator
-      securityContext:
-        runAsNonRoot: true
-        seccompProfile:
-          type: RuntimeDefault
       containers:
       - name: operator
         image: ghcr.io/kserf/kserf-operator:0.1.0-SNAPSHOT
+        resources:
+          limits:
+            memory: 384Mi
+          requests:
+            cpu: 50m
+            memory: 192Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
         env:
         - name: KSERF_LEADER_ELECTION
           value: "true"
@@ -95,30 +123,16 @@ spec:
             path: /q/health/live
             port: http
           periodSeconds: 2
-          failureThreshold: 30
+          timeoutSeconds: 10
+          failureThreshold: 300
         livenessProbe:
           httpGet:
             path: /q/health/live
             port: http
+          timeoutSeconds: 10
+          failureThreshold: 12
         readinessProbe:
           httpGet:
             path: /q/health/ready
             port: http
-        resources:
-          limits:
-            memory: 384Mi
-          requests:
-            cpu: 50m
-            memory: 192Mi
-        securityContext:
-          allowPrivilegeEscalation: false
-          readOnlyRootFilesystem: true
-          capabilities:
-            drop:
-            - ALL
-        volumeMounts:
-        - name: tmp
-          mountPath: /tmp
-      volumes:
-      - name: tmp
-        emptyDir: {}
+          timeoutSeconds: 10
