@@ -322,6 +322,7 @@ class PlaygroundIT {
     playground.shell(
         DocumentedCommands.of("guides/heal-nodes.md", "policy.yaml")
             .replace("policy.yaml", "- <<'END'\n" + firstPolicy + "END"));
+    playground.shell(DocumentedCommands.of("guides/heal-nodes.md", "mode: Enforce"));
     playground.killComponent("kube-apiserver");
     playground.killComponent("operator");
     playground.shell("deploy/local/node off node-1");
