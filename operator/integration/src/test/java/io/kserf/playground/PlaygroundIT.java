@@ -252,9 +252,10 @@ class PlaygroundIT {
       watchHealing(browser);
     }
 
+    // A node is back once its kubelet is, so the healing can end before a slow agent has started.
     assertThat(drill.join())
         .contains("1 of 1 nodes that were turned off were detected, healed and released")
-        .containsPattern("node-\\d-\\w+ +node-\\d +Enforce +Healthy +True +Recovered ");
+        .containsPattern("node-\\d-\\w+ +node-\\d +Enforce +(Healthy|AgentDown) +True +Recovered ");
     Matcher times = Pattern.compile("(node-\\d) +\\S+ s +\\S+ s +\\S+ s").matcher(drill.join());
     assertThat(times.find()).isTrue();
     awaitThat("an Event names the node", () -> events("MemberFailed").contains(times.group(1)));
