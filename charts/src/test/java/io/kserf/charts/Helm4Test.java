@@ -19,6 +19,7 @@ class Helm4Test {
         helm(
             "template",
             "kserf",
+            "--no-hooks", // The Java binding for Helm 3 does not render hooks.
             "--namespace=kserf-system",
             "--kube-version=1.35.0",
             "--set=healing.enabled=true,monitoring.enabled=true,commonLabels.team=a");

@@ -23,9 +23,8 @@ public final class Kserf {
     if (ImageMode.current().isNativeImage()) {
       NativeRuntime.initialize();
     }
-    // Without this property, the first log record looks up the host name. That can block on DNS,
-    // and
-    // it crashes a native executable if a virtual thread creates the record. No log shows the name.
+    // Without this property, the first log record looks up the host name, which no log shows. That
+    // can block on DNS, and it crashes a native executable if a virtual thread creates the record.
     System.setProperty("jboss.host.name", "localhost");
     // Netty would search the network interfaces for a hardware address, and warn if it finds none.
     System.setProperty("io.netty.machineId", "00:00:00:00:00:00:00:01");

@@ -57,7 +57,11 @@ class HealthIT {
   private void awaitProbe(int number, String what, int status) {
     await()
         .atMost(Duration.ofMinutes(2))
-        .untilAsserted(() -> assertThat(probe(number, what)).as(what).isEqualTo(status));
+        .untilAsserted(
+            () ->
+                assertThat(probe(number, what))
+                    .as("%s, after this output:%n%s", what, started.getLast().text())
+                    .isEqualTo(status));
   }
 
   @Test
