@@ -46,8 +46,9 @@ public final class JoinState {
    * true.
    */
   boolean hasJoined(Serf serf) {
-    if (!joined) {
-      joined = !hasSeeds && !serf.isRejoining() || hasOtherAliveMembers(serf);
+    // A join can succeed while the event loop is queried, so a negative answer is never stored.
+    if (!joined && (!hasSeeds && !serf.isRejoining() || hasOtherAliveMembers(serf))) {
+      joined = true;
     }
     return joined;
   }
