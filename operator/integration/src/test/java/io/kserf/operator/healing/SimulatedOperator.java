@@ -4,10 +4,18 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.healing.HealingEffect.Archive;
+import io.kserf.operator.healing.HealingEffect.Attempt;
+import io.kserf.operator.healing.HealingEffect.FollowNodeChanges;
+import io.kserf.operator.healing.HealingEffect.ListHealings;
+import io.kserf.operator.healing.HealingEffect.ReadNode;
+import io.kserf.operator.healing.HealingEffect.ReadPolicy;
+import io.kserf.operator.healing.HealingEffect.RemoveConfirmation;
+import io.kserf.operator.healing.HealingEffect.Wait;
+import io.kserf.operator.healing.HealingEffect.WriteStatus;
 import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.healing.steps.StepOutcome;
@@ -15,6 +23,7 @@ import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.healing.traffic.PodReadinessMarker;
 import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.leadership.Leadership;
 import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,13 +37,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * One operator process: the production code that diagnoses, marks pods and plans steps, with
- * requests that go over the simulated network. This class replaces only the two reconcilers and the
- * executors of steps. Steps and marks are applied by the node's name, without a check of its UID.
+ * requests that go over the simulated network. This class performs the effects of {@link
+ * HealingController}, and replaces the policy's reconciler and the executors of steps. Steps and
+ * marks are applied by the node's name, without a check of its UID.
  */
 final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer {
   /** The tracker of Leases needs a client only for its watch, which is never started. */
@@ -195,7 +206,7 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
         name -> new HealingWorker(Objects.requireNonNull(controlPlane.healings.get(name))));
   }
 
-  /** Does what {@link SerfHealingReconciler} does for one healing. */
+  /** Performs the effects for one healing, as {@link SerfHealingReconciler} does. */
   private final class HealingWorker {
     private final SerfHealing healing;
     private ScheduledTask next = process.after(Duration.ZERO, this::reconcile);
@@ -220,78 +231,68 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
     }
 
     private void reconcile() {
-      if (!HealingPlanner.isActive(healing)) {
-        return;
-      }
       isBusy = true;
       isDirty = false;
-      var node = healing.getSpec().node();
-      boolean isGone =
-          !(cluster.machines.get(node.name()) instanceof SimulatedMachine machine
-              && machine.uid.equals(node.uid()));
-      var verdict = verdicts.of(healing);
-      var decision =
-          new HealingPlanner(healing, clock.instant())
-              .decide(
-                  verdict instanceof HealingPlanner.Ended && isGone
-                      ? new HealingPlanner.Ended(HealingOutcome.NODE_GONE)
-                      : verdict);
-      writeStatus(
-          decision,
-          () ->
-              decision
-                  .action()
-                  .ifPresentOrElse(
-                      action -> attempt(action, verdict), () -> reconcileIn(decision.nextIn())));
+      perform(
+          new HealingController(verdicts, Leadership.SOLE, cluster.random, true).start(healing));
     }
 
-    private void attempt(HealingPlanner.Action action, HealingPlanner.Verdict verdict) {
-      Consumer<StepOutcome> finish =
-          outcome -> {
-            var decision = new HealingPlanner(healing, clock.instant()).after(action, outcome);
-            writeStatus(decision, () -> reconcileIn(decision.nextIn()));
-          };
-      if (action.operation() == HealingPlanner.Operation.EXECUTE
-          && verdict instanceof HealingPlanner.Diagnosed diagnosed
-          && diagnosed.observedAt().plus(StepRequest.OUTDATED_AFTER).isBefore(clock.instant())) {
-        finish.accept(StepRequest.OUTDATED);
-      } else {
-        request(
-            () -> apply(action),
-            outcome -> finish.accept(outcome.orElse(new StepOutcome.Retry("no answer"))));
+    private void perform(HealingEffect effect) {
+      switch (effect) {
+        case Wait(var pause) -> reconcileIn(pause);
+        case Archive() -> {} // The worker stays busy, so nothing triggers it again.
+        // In this world, nobody else changes a Node or confirms a fence.
+        case FollowNodeChanges(var _, var then) -> perform(then.get());
+        case RemoveConfirmation(var then) -> perform(then.get());
+        case ReadNode(var name, var then) ->
+            send(
+                () ->
+                    Optional.ofNullable(cluster.machines.get(name))
+                        .map(machine -> controlPlane.of(machine).node),
+                then);
+        case ReadPolicy(var _, var then) -> send(() -> Optional.of(policy), then);
+        case ListHealings(var then) ->
+            send(() -> List.copyOf(controlPlane.healings.values()), then);
+        case WriteStatus(var _, var status, var then) ->
+            send(
+                () -> {
+                  healing.setStatus(status);
+                  controlPlane.onChange.run();
+                  return healing;
+                },
+                then);
+        case Attempt(var operation, var step, var then) -> {
+          if (operation == HealingPlanner.Operation.EXECUTE && step.isOutdated()) {
+            perform(then.apply(StepRequest.OUTDATED));
+          } else {
+            request(
+                () -> apply(operation, step.index()),
+                outcome -> perform(then.apply(outcome.orElse(new StepOutcome.Retry("no answer")))));
+          }
+        }
       }
     }
 
-    private StepOutcome apply(HealingPlanner.Action action) {
-      boolean isExecuted = action.operation() == HealingPlanner.Operation.EXECUTE;
-      if (action.operation() != HealingPlanner.Operation.CANCEL
+    private <T> void send(Supplier<T> request, Function<T, HealingEffect> then) {
+      request(request, answer -> perform(answer.map(then).orElse(new Wait(AFTER_ERROR))));
+    }
+
+    private StepOutcome apply(HealingPlanner.Operation operation, int step) {
+      boolean isExecuted = operation == HealingPlanner.Operation.EXECUTE;
+      if (operation != HealingPlanner.Operation.CANCEL
           && cluster.machines.get(healing.getSpec().node().name())
               instanceof SimulatedMachine machine) {
         if (isExecuted) {
-          oracle.onStep(machine, healing, action.step());
-          controlPlane.of(machine).steps.add(action.step());
-          if (healing.getSpec().steps().get(action.step()).fence() != null) {
+          oracle.onStep(machine, healing, step);
+          controlPlane.of(machine).steps.add(step);
+          if (healing.getSpec().steps().get(step).fence() != null) {
             machine.fence();
           }
         } else {
-          controlPlane.of(machine).steps.remove(action.step());
+          controlPlane.of(machine).steps.remove(step);
         }
       }
       return StepOutcome.completed(isExecuted ? StepState.DONE : StepState.REVERTED);
-    }
-
-    private void writeStatus(HealingPlanner.Decision decision, Runnable then) {
-      if (decision.status().equals(healing.getStatus())) {
-        then.run();
-        return;
-      }
-      request(
-          () -> {
-            healing.setStatus(decision.status());
-            controlPlane.onChange.run();
-            return then;
-          },
-          written -> written.orElse(() -> reconcileIn(AFTER_ERROR)).run());
     }
   }
 }

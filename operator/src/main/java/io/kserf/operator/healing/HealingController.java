@@ -1,0 +1,287 @@
+package io.kserf.operator.healing;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.kserf.api.v1alpha1.healing.Fence;
+import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec.Mode;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
+import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.conditions.Conditions;
+import io.kserf.operator.healing.HealingEffect.Archive;
+import io.kserf.operator.healing.HealingEffect.Attempt;
+import io.kserf.operator.healing.HealingEffect.FollowNodeChanges;
+import io.kserf.operator.healing.HealingEffect.ListHealings;
+import io.kserf.operator.healing.HealingEffect.ReadNode;
+import io.kserf.operator.healing.HealingEffect.ReadPolicy;
+import io.kserf.operator.healing.HealingEffect.RemoveConfirmation;
+import io.kserf.operator.healing.HealingEffect.Wait;
+import io.kserf.operator.healing.HealingEffect.WriteStatus;
+import io.kserf.operator.healing.HealingPlanner.Action;
+import io.kserf.operator.healing.HealingPlanner.Decision;
+import io.kserf.operator.healing.HealingPlanner.Diagnosed;
+import io.kserf.operator.healing.HealingPlanner.Ended;
+import io.kserf.operator.healing.HealingPlanner.Operation;
+import io.kserf.operator.healing.HealingPlanner.Unknown;
+import io.kserf.operator.healing.HealingPlanner.Verdict;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.steps.StepOutcome;
+import io.kserf.operator.healing.steps.StepRequest;
+import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.watches.SerfClusterLookup;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * Makes one pass over a SerfHealing, with at most one attempt at a step. {@link HealingPlanner}
+ * chooses the step, and this class has the rules that make it safe to run while other operators,
+ * policies and people act too. It does no I/O, and returns {@link HealingEffect}s instead, so that
+ * the operator and the simulator run the same rules. An instance is for one pass.
+ *
+ * <p>The start of a step is written to the status before the step is executed, so the next operator
+ * continues from there. If the healing is deleted, its steps are undone.
+ */
+final class HealingController {
+  /** How long a finished healing still corrects taints that another client brings back. */
+  private static final Duration ARCHIVE_AFTER = Duration.ofSeconds(6);
+
+  private static final Duration SOON = Duration.ofMillis(200);
+
+  private static final StepOutcome DISTRUSTED =
+      new StepOutcome.Completed(
+          StepState.FAILED,
+          "the fence method cannot be trusted, because it reported the machine as off during the preflight check, while the node was running");
+
+  private final Verdicts verdicts;
+  private final Leadership leadership;
+  private final InstantSource clock;
+  private final RandomGenerator random;
+  private final boolean hasCapacity;
+
+  /**
+   * @param hasCapacity whether the runner can afford an attempt, which may hang
+   */
+  HealingController(
+      Verdicts verdicts, Leadership leadership, RandomGenerator random, boolean hasCapacity) {
+    this.verdicts = verdicts;
+    this.leadership = leadership;
+    this.random = random;
+    this.hasCapacity = hasCapacity;
+    clock = verdicts.clock();
+  }
+
+  /** Returns the first effect of the pass. */
+  HealingEffect start(SerfHealing healing) {
+    if (!leadership.leads()) {
+      return new Wait(Leadership.RECHECK_INTERVAL);
+    }
+    if (healing.isMarkedForDeletion()) {
+      return confirmEnd(healing);
+    }
+    var verdict = verdicts.of(healing);
+    return verdict instanceof Diagnosed diagnosed
+            && HealingPlanner.hasStarted(healing)
+            && healing.getSpec().mode() == Mode.ENFORCE
+        ? new FollowNodeChanges(diagnosed.node().node(), () -> proceed(healing, verdict))
+        : proceed(healing, verdict);
+  }
+
+  private HealingEffect proceed(SerfHealing healing, Verdict verdict) {
+    if (hasOutdatedConfirmation(healing)) {
+      return new RemoveConfirmation(() -> new Wait(SOON));
+    }
+    if (HealingPlanner.statusOf(healing).completionTime() instanceof Instant completionTime) {
+      var left = Duration.between(clock.instant(), completionTime.plus(ARCHIVE_AFTER));
+      return left.isPositive() && left.compareTo(ARCHIVE_AFTER) <= 0
+          ? new Wait(left)
+          : new Archive();
+    }
+    return verdict instanceof Ended ? confirmEnd(healing) : advance(healing, verdict);
+  }
+
+  /**
+   * Whether a person has confirmed a fence that has to be repeated. The machine may have booted
+   * without its kubelet reporting the new boot ID, so the confirmation must not count again.
+   */
+  private static boolean hasOutdatedConfirmation(SerfHealing healing) {
+    return healing.getMetadata().getAnnotations().containsKey(SerfHealing.OFF_ANNOTATION)
+        && HealingPlanner.statusOf(healing).steps().stream()
+            .anyMatch(
+                step ->
+                    (step.state() == StepState.REVERTED && step.method() != null)
+                        || (step.state() == StepState.PENDING && step.detail() != null));
+  }
+
+  /**
+   * Asks the API server whether the healing has to end, because a watch may be late or incomplete.
+   */
+  private HealingEffect confirmEnd(SerfHealing healing) {
+    var target = healing.getSpec().node();
+    return new ReadNode(
+        target.name(),
+        found ->
+            found
+                .filter(node -> node.getMetadata().getUid().equals(target.uid()))
+                .map(node -> confirmRelease(healing, node))
+                .orElseGet(() -> advance(healing, new Ended(HealingOutcome.NODE_GONE))));
+  }
+
+  private HealingEffect confirmRelease(SerfHealing healing, Node node) {
+    var released = new Ended(HealingOutcome.RELEASED);
+    if (healing.isMarkedForDeletion()) {
+      return advance(healing, released);
+    }
+    if (NodeExemption.isPaused(node)) {
+      return advance(healing, new Unknown());
+    }
+    return new ReadPolicy(
+        healing.getSpec().policy().name(),
+        policy ->
+            policy.filter(found -> covers(found, healing, node)).isPresent()
+                ? advance(healing, new Unknown())
+                : advance(healing, released));
+  }
+
+  private static boolean covers(SerfHealingPolicy policy, SerfHealing healing, Node node) {
+    return HealingPlanner.belongsTo(healing, policy)
+        && !policy.isMarkedForDeletion()
+        && policy.getSpec().nodeSelector().matches(node.getMetadata().getLabels())
+        && PolicyStatusFactory.statusOf(policy)
+            .condition(Conditions.READY)
+            .filter(ready -> ready.reason().equals(SerfClusterLookup.NOT_FOUND))
+            .isEmpty();
+  }
+
+  private HealingEffect advance(SerfHealing healing, Verdict verdict) {
+    var decision = planner(healing).decide(verdict);
+    if (decision.action().isEmpty()) {
+      return conclude(healing, decision);
+    }
+    if (!leadership.isExclusive() || !hasCapacity) {
+      return new Wait(SOON);
+    }
+    var action = decision.action().get();
+    boolean wasStarted = HealingPlanner.hasStarted(healing);
+    return write(
+        healing,
+        decision.status(),
+        started ->
+            started.getSpec().controlPlane() && (!wasStarted || isAtFirstAttempt(started))
+                ? takeTurn(started, wasStarted, action, verdict)
+                : attempt(started, action, verdict, next -> conclude(started, next)));
+  }
+
+  private static boolean isAtFirstAttempt(SerfHealing healing) {
+    var first = HealingPlanner.statusOf(healing).steps().getFirst();
+    return first.state() == StepState.RUNNING && first.detail() == null;
+  }
+
+  /**
+   * Two policies or operators may each create a healing of a control plane node at the same time.
+   * Each healing first records its start and then lists the others, so at least one of them sees
+   * the other and yields.
+   */
+  private HealingEffect takeTurn(
+      SerfHealing healing, boolean wasStarted, Action action, Verdict verdict) {
+    var spec = healing.getSpec();
+    return new ListHealings(
+        all ->
+            HealingBudget.controlPlaneBlocker(
+                    spec.node().name(),
+                    spec.mode(),
+                    all.stream().filter(HealingPlanner::hasStarted))
+                .map(blocker -> yieldTo(blocker, healing, wasStarted))
+                .orElseGet(
+                    () -> attempt(healing, action, verdict, next -> conclude(healing, next))));
+  }
+
+  /** If two healings yield to each other, the random pause lets one go first. */
+  private HealingEffect yieldTo(
+      HealingBudget.Blocker blocker, SerfHealing healing, boolean wasStarted) {
+    var pause = Duration.ofMillis(random.nextLong(2_000, 10_000));
+    if (!wasStarted) {
+      return conclude(healing, planner(healing).yieldTo(blocker, pause));
+    }
+    // An operator that has crashed may have executed the step already.
+    return attempt(
+        healing,
+        new Action(Operation.UNDO, 0),
+        new Unknown(),
+        undone ->
+            undone.status().steps().getFirst().state() == StepState.REVERTED
+                ? conclude(healing, planner(healing).yieldTo(blocker, pause))
+                : new Wait(pause));
+  }
+
+  private HealingEffect attempt(
+      SerfHealing healing, Action action, Verdict verdict, Function<Decision, HealingEffect> then) {
+    var step = healing.getStatus().steps().get(action.step());
+    var request =
+        new StepRequest(
+            healing,
+            action.step(),
+            Objects.requireNonNullElse(step.method(), 0),
+            Objects.requireNonNull(step.operationStartTime()),
+            () ->
+                verdict instanceof Diagnosed diagnosed
+                    ? verdicts.confirmedAt(healing, diagnosed)
+                    : Instant.EPOCH,
+            leadership,
+            clock);
+    Function<StepOutcome, HealingEffect> onOutcome =
+        outcome -> cancelIfAbandoned(request, planner(healing).after(action, outcome), then);
+    return action.operation() == Operation.EXECUTE && isDistrusted(request)
+        ? onOutcome.apply(DISTRUSTED)
+        : new Attempt(action.operation(), request, onOutcome);
+  }
+
+  private boolean isDistrusted(StepRequest request) {
+    return request.step().fence() instanceof Fence fence
+        && fence.methods().get(request.method()).method().controlsPower()
+        && verdicts.isUnfenceable(request.healing());
+  }
+
+  /**
+   * A Job's deadline runs only while a controller-manager leads, so the Job of a fence method that
+   * has failed could still start much later. The failure is recorded only once that Job is gone.
+   */
+  private static HealingEffect cancelIfAbandoned(
+      StepRequest request, Decision decision, Function<Decision, HealingEffect> then) {
+    var before = request.healing().getStatus().steps().get(request.index());
+    var after = decision.status().steps().get(request.index());
+    boolean isAbandoned =
+        request.step().fence() != null
+            && (after.state() == StepState.FAILED
+                || !Objects.equals(after.method(), before.method()));
+    if (!isAbandoned) {
+      return then.apply(decision);
+    }
+    return new Attempt(
+        Operation.CANCEL,
+        request,
+        outcome ->
+            outcome instanceof StepOutcome.Retry
+                ? new Wait(Duration.ofSeconds(1))
+                : then.apply(decision));
+  }
+
+  private static HealingEffect conclude(SerfHealing healing, Decision decision) {
+    return write(healing, decision.status(), _ -> new Wait(decision.nextIn()));
+  }
+
+  private static HealingEffect write(
+      SerfHealing healing, SerfHealingStatus status, Function<SerfHealing, HealingEffect> then) {
+    return status.equals(healing.getStatus())
+        ? then.apply(healing)
+        : new WriteStatus(healing, status, then);
+  }
+
+  private HealingPlanner planner(SerfHealing healing) {
+    return new HealingPlanner(healing, clock.instant());
+  }
+}
