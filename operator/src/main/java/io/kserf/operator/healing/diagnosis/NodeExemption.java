@@ -120,22 +120,23 @@ public final class NodeExemption {
         case TAINT -> node.getSpec().getTaints().stream().map(Taint::getKey).anyMatch(name::equals);
         case CONDITION ->
             switch (name) {
-              case DRAIN_IN_PROGRESS -> isTrue(name, node) && !isTrue(SHUTDOWN_IN_PROGRESS, node);
-              case DRAINED -> isStillDrained(node);
+              case DRAIN_IN_PROGRESS ->
+                  isCurrent(name, node) && !isTrue(SHUTDOWN_IN_PROGRESS, node);
+              case DRAINED -> isCurrent(name, node);
               default -> isTrue(name, node);
             };
       };
     }
 
     /**
-     * Drained can stay true after a node was uncordoned and has pods again, so it counts only while
-     * the node is cordoned. A healing's own cordon must not revive an old condition, because the
-     * healing would then block itself and never uncordon the node.
+     * The conditions of a drain can stay true after a node was uncordoned and has pods again, so
+     * they count only while the node is cordoned. A healing's own cordon must not revive an old
+     * condition, because the healing would then block itself and never uncordon the node.
      */
-    private static boolean isStillDrained(Node node) {
-      return isTrue(DRAINED, node)
+    private static boolean isCurrent(String type, Node node) {
+      return isTrue(type, node)
           && Boolean.TRUE.equals(node.getSpec().getUnschedulable())
-          && (!isCordonedByHealing(node) || wasDrainedAfterCordon(node));
+          && (!isCordonedByHealing(node) || wasSetAfterCordon(type, node));
     }
 
     private static boolean isCordonedByHealing(Node node) {
@@ -145,7 +146,7 @@ public final class NodeExemption {
           .anyMatch(annotation -> List.of(annotation.getValue().split(",", -1)).contains(cordon));
     }
 
-    private static boolean wasDrainedAfterCordon(Node node) {
+    private static boolean wasSetAfterCordon(String type, Node node) {
       var cordonedAt =
           node.getSpec().getTaints().stream()
               .filter(taint -> CORDON_TAINT.equals(taint.getKey()))
@@ -154,7 +155,7 @@ public final class NodeExemption {
               .map(Instant::parse);
       var drainedAt =
           node.getStatus().getConditions().stream()
-              .filter(condition -> DRAINED.equals(condition.getType()))
+              .filter(condition -> type.equals(condition.getType()))
               .findFirst()
               .map(NodeCondition::getLastTransitionTime)
               .map(Instant::parse);

@@ -65,7 +65,7 @@ class NodeExemptionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"MaintenanceInProgress", "DrainInProgress"})
+  @ValueSource(strings = "MaintenanceInProgress")
   void aNodeUnderMaintenanceIsLeftAloneWhileItsConditionIsTrue(String type) {
     assertThat(NodeExemption.of(with(node(), type, "True").build(), LATELY))
         .get()
@@ -83,13 +83,14 @@ class NodeExemptionTest {
     assertThat(NodeExemption.requiringCordon(planned)).isEmpty();
   }
 
-  @Test
-  void aDrainedNodeIsExemptOnlyWhileItIsCordoned() {
-    var drained = with(node(), "Drained", "True");
+  @ParameterizedTest
+  @ValueSource(strings = {"DrainInProgress", "Drained"})
+  void aDrainedNodeIsExemptOnlyWhileItIsCordoned(String type) {
+    var drained = with(node(), type, "True");
     assertThat(NodeExemption.of(drained.build(), LATELY)).isEmpty();
 
     var cordoned = drained.editSpec().withUnschedulable(true).endSpec().build();
-    assertThat(NodeExemption.of(cordoned, LATELY)).get().asString().contains("condition Drained");
+    assertThat(NodeExemption.of(cordoned, LATELY)).get().asString().contains("condition " + type);
   }
 
   @ParameterizedTest
@@ -130,6 +131,7 @@ class NodeExemptionTest {
   void aMachineThatWasShutDownIsHealed() {
     var down =
         with(with(node(), "DrainInProgress", "True"), "GracefulNodeShutdownInProgress", "True");
+    down.editSpec().withUnschedulable(true).endSpec();
 
     assertThat(NodeExemption.of(down.build(), LATELY)).isEmpty();
   }
