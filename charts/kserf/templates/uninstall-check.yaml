@@ -24,18 +24,15 @@ spec:
   template:
     metadata:
       labels:
-        {{- with merge (dict) .Values.operator.podLabels .Values.commonLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        # The sidecar of a service mesh would keep the Job from ending.
+        {{- merge (dict "sidecar.istio.io/inject" "false") (.Values.operator.podLabels | default dict) (.Values.commonLabels | default dict) | toYaml | nindent 8 }}
         app.kubernetes.io/name: kserf-uninstall-check
         app.kubernetes.io/part-of: kserf
-      {{- with .Values.operator.podAnnotations }}
-      annotations: {{- toYaml . | nindent 8 }}
-      {{- end }}
+      annotations: {{- merge (dict "linkerd.io/inject" "disabled") (.Values.operator.podAnnotations | default dict) | toYaml | nindent 8 }}
     spec:
       restartPolicy: Never
       {{- include "kserf.podSettings" . | nindent 6 }}
-      {{- with .Values.operator.affinity.nodeAffinity }}
+      {{- with (.Values.operator.affinity).nodeAffinity }}
       affinity:
         nodeAffinity: {{- toYaml . | nindent 10 }}
       {{- end }}
@@ -46,6 +43,8 @@ spec:
             {{- include "kserf.environment" . | nindent 12 }}
             - name: KSERF_UNINSTALL_CHECK
               value: helm rollback {{ .Release.Name }} {{ .Release.Revision }} --namespace {{ .Release.Namespace }}
+            {{- if not (hasKey (.Values.operator.env | default dict) "QUARKUS_LOG_CONSOLE_LEVEL") }}
             - name: QUARKUS_LOG_CONSOLE_LEVEL
               value: WARN
+            {{- end }}
 {{- end }}

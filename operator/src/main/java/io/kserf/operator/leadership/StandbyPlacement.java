@@ -56,6 +56,7 @@ public final class StandbyPlacement {
     }
     var standby = standbys.getFirst();
     if (now.isBefore(nextDeletion)
+        || nodes.stream().anyMatch(node -> isBeingDrained(node, standby.getSpec()))
         || nodes.stream().noneMatch(node -> canMoveTo(node, standby.getSpec()))) {
       return Optional.empty();
     }
@@ -71,6 +72,12 @@ public final class StandbyPlacement {
         operators.stream().map(it -> it.getMetadata().getLabels().get("pod-template-hash"));
     return revisions.distinct().count() == 1
         && operators.stream().allMatch(it -> Readiness.isPodReady(it) && !it.isMarkedForDeletion());
+  }
+
+  /** A drain may evict the leader at any moment, and relies on the standby. */
+  private static boolean isBeingDrained(Node node, PodSpec pod) {
+    return node.getMetadata().getName().equals(pod.getNodeName())
+        && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
   }
 
   private static boolean canMoveTo(Node node, PodSpec pod) {

@@ -8,6 +8,7 @@ import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.leadership.StandbyPlacement;
 import io.kserf.operator.watches.NodeWatch;
 import jakarta.inject.Singleton;
+import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -27,6 +28,7 @@ final class StandbyMover {
   private final Clock clock;
   private final String namespace;
   private final StandbyPlacement placement;
+  private boolean hasWarned;
 
   StandbyMover(
       KubernetesClient client,
@@ -79,7 +81,10 @@ final class StandbyMover {
                 pods.resource(pod).delete();
               });
     } catch (KubernetesClientException e) {
-      LOG.debug("the placement of the operators was not checked: {}", ApiServerErrors.of(e));
+      if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN && !hasWarned) {
+        hasWarned = true;
+        LOG.warn("the operators may stay together on one node: {}", ApiServerErrors.of(e));
+      }
     }
   }
 }

@@ -74,7 +74,10 @@ final class UninstallCheck {
     var clusters =
         namespaces.isEmpty()
             ? list(all.inAnyNamespace())
-            : namespaces.stream().sorted().flatMap(namespace -> list(all.inNamespace(namespace)));
+            : namespaces.stream()
+                .sorted()
+                .filter(this::exists)
+                .flatMap(namespace -> list(all.inNamespace(namespace)));
     clusters.forEach(
         cluster ->
             addCommand(
@@ -82,6 +85,11 @@ final class UninstallCheck {
                 "--namespace %s serfclusters".formatted(cluster.getMetadata().getNamespace()),
                 Stream.of(cluster)));
     return commands;
+  }
+
+  /** The operator's Role is deleted with its namespace, so a list would be forbidden there. */
+  private boolean exists(String namespace) {
+    return client.namespaces().withName(namespace).get() != null;
   }
 
   private boolean manages(String namespace) {

@@ -72,6 +72,14 @@ class StandbyPlacementTest {
   }
 
   @Test
+  void nothingIsDeletedWhileTheSharedNodeMayBeDrained() {
+    var shared = NODE.replace("name: b", "name: a").replace("false", "true");
+    var nodes = List.of(YAML.unmarshal(shared, Node.class), YAML.unmarshal(NODE, Node.class));
+
+    assertThat(placement.podToDelete(pods(STANDBY), nodes, Instant.EPOCH)).isEmpty();
+  }
+
+  @Test
   void anOperatorOutsideTheDeploymentDeletesNothing() {
     assertThat(
             new StandbyPlacement("laptop").podToDelete(pods(STANDBY), nodes(NODE), Instant.EPOCH))
