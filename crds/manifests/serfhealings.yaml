@@ -529,6 +529,11 @@ spec:
             - "startTime"
             - "steps"
             type: "object"
+            x-kubernetes-validations:
+            - message: "the spec of a SerfHealing cannot change: delete it to undo\
+                \ its steps, or hold it with the annotation kserf.io/paused on its\
+                \ Node"
+              rule: "self == oldSelf"
           status:
             default:
               observedGeneration: -1

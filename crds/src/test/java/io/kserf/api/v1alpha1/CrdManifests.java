@@ -136,7 +136,8 @@ final class CrdManifests {
       }
       withoutRules(properties.get("status"));
       if (kind == SerfHealing.class) {
-        withoutRules(properties.get("spec")); // It is a copy of a policy.
+        // The fields are copies of a policy's, which were validated there.
+        properties.get("spec").getProperties().values().forEach(CrdManifests::withoutRules);
       }
       describe(properties.get("spec"), "The desired state.");
       describe(properties.get("status"), "The current state, written by the operator.");

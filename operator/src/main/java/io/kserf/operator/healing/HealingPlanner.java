@@ -119,8 +119,10 @@ final class HealingPlanner {
     return healing.getSpec().policy().uid().equals(policy.getMetadata().getUid());
   }
 
+  /** Backup tools restore the label of a finished healing, but not its status. */
   static boolean isActive(SerfHealing healing) {
-    return statusOf(healing).outcome() == null;
+    return statusOf(healing).outcome() == null
+        && !healing.getMetadata().getLabels().containsKey(SerfHealing.FINISHED_LABEL);
   }
 
   /** Whether any step has left its initial state. */
@@ -131,10 +133,9 @@ final class HealingPlanner {
   /** Whether a fence has succeeded since the node last showed a sign of life. */
   static boolean isFenced(SerfHealing healing, NodeHealth node) {
     var progress = statusOf(healing).steps();
-    return IntStream.range(0, progress.size())
-        .anyMatch(
-            i ->
-                healing.getSpec().steps().get(i).fence() != null && isProof(progress.get(i), node));
+    var steps = healing.getSpec().steps();
+    return IntStream.range(0, Math.min(steps.size(), progress.size()))
+        .anyMatch(i -> steps.get(i).fence() != null && isProof(progress.get(i), node));
   }
 
   private static boolean isProof(StepStatus fence, NodeHealth node) {

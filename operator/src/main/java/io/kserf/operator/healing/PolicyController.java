@@ -30,7 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -120,8 +119,13 @@ final class PolicyController {
    *
    * @return the time until the next pass
    */
-  Duration standBy(SerfHealingPolicy policy, List<Node> nodes, Optional<String> leaderNode) {
-    var findings = monitor.observe(policy.getSpec(), nodes);
+  Duration standBy(
+      SerfHealingPolicy policy,
+      List<Node> nodes,
+      List<SerfHealing> healings,
+      Optional<String> leaderNode) {
+    var findings =
+        monitor.observe(policy.getSpec(), nodes, activeByNode(policy, healings).keySet());
     podReadiness.update(
         policy,
         findings.nodes(),
@@ -137,7 +141,7 @@ final class PolicyController {
    */
   Result run(SerfHealingPolicy policy, List<Node> nodes, List<SerfHealing> watched) {
     var spec = policy.getSpec();
-    var findings = monitor.observe(spec, nodes);
+    var findings = monitor.observe(spec, nodes, activeByNode(policy, watched).keySet());
     var now = findings.observedAt();
     watched.forEach(healing -> created.remove(ResourceNames.nameOf(healing)));
     created
@@ -145,14 +149,7 @@ final class PolicyController {
         .removeIf(healing -> healing.getSpec().startTime().plus(WATCH_DELAY).isBefore(now));
     var all = Stream.concat(watched.stream(), created.values().stream()).toList();
     var own = all.stream().filter(healing -> HealingPlanner.belongsTo(healing, policy)).toList();
-    var active =
-        own.stream()
-            .filter(HealingPlanner::isActive)
-            .collect(
-                Collectors.toMap(
-                    healing -> healing.getSpec().node().uid(),
-                    healing -> healing,
-                    (first, _) -> first));
+    var active = activeByNode(policy, all);
     trackCooldowns(spec, own, now);
     previouslyActive = active.values();
 
@@ -209,6 +206,18 @@ final class PolicyController {
         nextPoll(findings, active));
   }
 
+  /** Returns the policy's unfinished healings, by the UIDs of their nodes. */
+  static Map<String, SerfHealing> activeByNode(SerfHealingPolicy policy, List<SerfHealing> all) {
+    return all.stream()
+        .filter(healing -> HealingPlanner.belongsTo(healing, policy))
+        .filter(HealingPlanner::isActive)
+        .collect(
+            Collectors.toMap(
+                healing -> healing.getSpec().node().uid(),
+                healing -> healing,
+                (first, _) -> first));
+  }
+
   private static boolean isSuspect(NodeHealth node) {
     return node.member() == MemberState.FAILED
         || (node.isUnhealthy() && node.member() != MemberState.UNREACHABLE);
@@ -237,8 +246,7 @@ final class PolicyController {
             healing ->
                 cooldownStarts.merge(
                     healing.getSpec().node().uid(),
-                    Objects.requireNonNullElse(
-                        HealingPlanner.statusOf(healing).completionTime(), now),
+                    endOf(healing, now),
                     (one, other) -> one.isAfter(other) ? one : other));
     cooldownStarts.values().removeIf(at -> at.plus(Duration.ofDays(1)).isBefore(now));
   }
@@ -301,15 +309,19 @@ final class PolicyController {
   private static List<SerfHealing> expired(
       SerfHealingPolicySpec spec, List<SerfHealing> own, Instant now) {
     var countsFor = Durations.parse(spec.limits().cooldown()).plusMinutes(1);
-    Function<SerfHealing, Instant> endOf =
-        healing ->
-            Objects.requireNonNullElse(HealingPlanner.statusOf(healing).completionTime(), now);
     return own.stream()
         .filter(healing -> !HealingPlanner.isActive(healing))
-        .sorted(Comparator.comparing(endOf).reversed())
+        .sorted(Comparator.comparing((SerfHealing healing) -> endOf(healing, now)).reversed())
         .skip(HISTORY_SIZE)
-        .filter(healing -> endOf.apply(healing).plus(countsFor).isBefore(now))
+        .filter(healing -> endOf(healing, now).plus(countsFor).isBefore(now))
         .toList();
+  }
+
+  /** The start stands in for the end of a healing that was restored without its status. */
+  private static Instant endOf(SerfHealing healing, Instant now) {
+    return Objects.requireNonNullElse(
+        HealingPlanner.statusOf(healing).completionTime(),
+        HealingPlanner.isActive(healing) ? now : healing.getSpec().startTime());
   }
 
   private Duration nextPoll(NodeMonitor.Findings findings, Map<String, SerfHealing> active) {

@@ -3,6 +3,7 @@ package io.kserf.operator.healing;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.operator.apiserver.RequestTimeout;
@@ -29,8 +30,17 @@ record PolicyState(
     FencePreflight fences,
     ConnectionResets resets,
     BackgroundValue<List<String>> drainedNodes,
+    BackgroundValue<Boolean> cleanup,
     Set<String> writeProblems)
     implements AutoCloseable {
+  /** Deletes healings in the background, so that a refusal or a delay holds up no diagnosis. */
+  void deleteExpired(List<SerfHealing> expired, KubernetesClient client) {
+    if (!expired.isEmpty()) {
+      cleanup.get(
+          "", () -> !client.resourceList(expired).delete().isEmpty(), _ -> Duration.ofSeconds(1));
+    }
+  }
+
   /**
    * Notifies the cluster of nodes that were cordoned or uncordoned, and returns the nodes that are
    * announced as drained.

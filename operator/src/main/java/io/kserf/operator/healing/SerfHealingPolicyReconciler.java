@@ -121,8 +121,12 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     if (!namespaces.isEmpty() && !namespaces.contains(cluster.namespace())) {
       return UpdateControl.noUpdate(); // Another operator manages that SerfCluster.
     }
-    var state = policies().stateOf(policy);
     var healings = policies().healings.list().toList();
+    // The SDK empties its caches when the operator stops, and that of the policies first.
+    if (EventSources.isDeleted(policy, context)) {
+      return UpdateControl.noUpdate();
+    }
+    var state = policies().stateOf(policy);
     var problem =
         state
             .checks()
@@ -136,7 +140,8 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
                                 "Connecting", "the operator is connecting to the agents")));
     if (!leadership.leads()) {
       return UpdateControl.<SerfHealingPolicy>noUpdate()
-          .rescheduleAfter(problem.isPresent() ? RETRY_WHEN_NOT_READY : standBy(policy, state));
+          .rescheduleAfter(
+              problem.isPresent() ? RETRY_WHEN_NOT_READY : standBy(policy, state, healings));
     }
     if (problem.isPresent()) {
       // Without its SerfCluster, a policy covers no node, so its healings are undone.
@@ -175,7 +180,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
       create(healing, context.getClient());
       state.controller().onCreated(healing);
     }
-    result.toDelete().forEach(healing -> context.getClient().resource(healing).delete());
+    state.deleteExpired(result.toDelete(), context.getClient());
     if (EventSources.isDeleted(policy, context)) {
       policies().onResourceDeleted(policy);
       return UpdateControl.noUpdate();
@@ -199,10 +204,13 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
     return control;
   }
 
-  private Duration standBy(SerfHealingPolicy policy, PolicyState state) {
+  private Duration standBy(
+      SerfHealingPolicy policy, PolicyState state, List<SerfHealing> healings) {
     policies().leases.startWatch();
     state.probes().use(policy.getSpec().evidence());
-    return state.controller().standBy(policy, nodeWatch.list(), leadership.nodeOfOtherLeader());
+    return state
+        .controller()
+        .standBy(policy, nodeWatch.list(), healings, leadership.nodeOfOtherLeader());
   }
 
   /**
@@ -211,12 +219,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
    */
   private Optional<Map<String, HealingPlanner.Diagnosed>> verdictsToRecover(
       SerfHealingPolicy policy, PolicyState state, List<SerfHealing> healings) {
-    boolean hasHealings =
-        healings.stream()
-            .anyMatch(
-                healing ->
-                    HealingPlanner.isActive(healing) && HealingPlanner.belongsTo(healing, policy));
-    if (!hasHealings
+    if (PolicyController.activeByNode(policy, healings).isEmpty()
         || agents.find(state.cluster().namespace(), state.cluster().name()).isEmpty()) {
       return Optional.empty();
     }
@@ -378,6 +381,7 @@ public final class SerfHealingPolicyReconciler implements Reconciler<SerfHealing
                     (current, node, count) ->
                         eventRecorder.recordResets(current, node, count, client)),
                 new BackgroundValue<>(clock, changed),
+                new BackgroundValue<>(clock, () -> {}),
                 new HashSet<>());
           });
     }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -54,6 +55,7 @@ public final class LeaderElection implements Leadership {
   /** The Lease as this operator last wrote it; null until it has led. */
   private @Nullable Lease held;
 
+  private String newestVersion = "";
   private String seenVersion = "";
   private String seenHolder = "";
   private Instant seenSince = Instant.MIN;
@@ -80,8 +82,8 @@ public final class LeaderElection implements Leadership {
     /** The operator only observes until it knows whether another operator has taken over. */
     PAUSED,
     /**
-     * The operator must exit, because another operator may have acted and its own state is
-     * outdated.
+     * The operator must exit, because its state is outdated: another operator may have acted, or
+     * etcd was restored.
      */
     DEPOSED
   }
@@ -176,6 +178,13 @@ public final class LeaderElection implements Leadership {
       if (isFailing) {
         lastFailure = clock.instant(); // The outage may have lasted until this answer.
       }
+      if (lease.filter(this::isFromRestore).isPresent()) {
+        LOG.error(
+            "the Lease is older than one that this operator has read before, so etcd was restored: exiting, because the watches would miss all changes");
+        renewedAt = Instant.MIN;
+        return Role.DEPOSED;
+      }
+      lease.ifPresent(found -> newestVersion = found.getMetadata().getResourceVersion());
       if (held != null && lease.filter(this::isStillHeld).isEmpty()) {
         LOG.error("this operator has lost the Lease: exiting, because another one may lead now");
         renewedAt = Instant.MIN;
@@ -214,6 +223,17 @@ public final class LeaderElection implements Leadership {
         && holderOf(lease).equals(self.identity())
         && lease.getMetadata().getUid().equals(held.getMetadata().getUid())
         && transitionsOf(lease) == transitionsOf(held);
+  }
+
+  /**
+   * Resource versions are decimal numbers that only grow, unless etcd is restored from a copy. A
+   * watch then waits for a version that lies in the future, and reports no error.
+   */
+  private boolean isFromRestore(Lease lease) {
+    return Comparator.comparing(String::length)
+            .thenComparing(Comparator.naturalOrder())
+            .compare(lease.getMetadata().getResourceVersion(), newestVersion)
+        < 0;
   }
 
   private boolean mayTake(Optional<Lease> lease) {

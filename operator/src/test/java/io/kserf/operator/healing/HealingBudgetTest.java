@@ -105,5 +105,8 @@ class HealingBudgetTest {
 
     down.node().getMetadata().setLabels(Map.of("node-role.kubernetes.io/control-plane", ""));
     assertThat(blocker("{}")).hasValue(BlockedBy.CONTROL_PLANE);
+
+    other.getMetadata().setLabels(Map.of(SerfHealing.FINISHED_LABEL, "true"));
+    assertThat(blocker("{}")).as("a finished healing, restored without its status").isEmpty();
   }
 }

@@ -100,6 +100,17 @@ class LeaderElectionTest {
   }
 
   @Test
+  void bothOperatorsExitWhenEtcdIsRestoredFromACopy() {
+    var copy = stored;
+    run(30);
+
+    stored = copy;
+    run(0.25);
+
+    assertThat(List.of(one.role, two.role)).containsOnly(Role.DEPOSED);
+  }
+
+  @Test
   void aCandidateTakesALeaseThatHasNotChangedForItsDuration() {
     run(14.5, two);
     assertThat(two.role).isEqualTo(Role.STANDBY);

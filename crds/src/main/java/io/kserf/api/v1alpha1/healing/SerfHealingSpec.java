@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
@@ -18,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
+@ValidationRule(
+    value = "self == oldSelf",
+    message =
+        "the spec of a SerfHealing cannot change: delete it to undo its steps, or hold it with the annotation kserf.io/paused on its Node")
 @RecordBuilder
 public record SerfHealingSpec(
     @JsonPropertyDescription("The SerfHealingPolicy that has started the healing.") @Required

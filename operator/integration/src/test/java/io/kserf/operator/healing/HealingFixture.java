@@ -233,6 +233,16 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
     allAgentsSee(Set.of(full(name)), "left");
   }
 
+  /** The agents list only living members, as they do after a restart of all of them. */
+  void forgetFailedMembers() {
+    var members =
+        NAMES.stream()
+            .filter(name -> agents.containsKey(full(name)))
+            .map(name -> member(name, "alive"))
+            .toArray(RpcMember[]::new);
+    agents.values().forEach(agent -> agent.sees(members));
+  }
+
   private Set<String> gone() {
     return NAMES.stream()
         .map(this::full)

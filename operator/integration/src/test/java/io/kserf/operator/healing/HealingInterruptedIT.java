@@ -3,8 +3,11 @@ package io.kserf.operator.healing;
 import static io.kserf.operator.healing.HealingFixture.QUICK;
 import static io.kserf.operator.healing.HealingFixture.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
@@ -12,9 +15,12 @@ import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.fixtures.RunningOperator;
+import io.kserf.operator.healing.traffic.NodeConditionReporter;
 import io.kserf.operator.kube.Edits;
+import java.time.Clock;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -66,6 +72,52 @@ class HealingInterruptedIT {
 
     healing.awaitSteps("heal", StepState.DONE);
     assertThat(jobs.list().getItems()).hasSize(1);
+  }
+
+  @Test
+  void aNodeThatIsBeingHealedGetsNoTimeToRebootAfterOperatorAndAgentsRestart() {
+    healing.policy("heal", QUICK + ", steps: [{cordon: {}}, {after: 8s, event: {name: lost}}]");
+    healing.die("d");
+    healing.awaitSteps("heal", StepState.DONE, StepState.PENDING);
+    healing.stopOperator();
+    healing.forgetFailedMembers();
+    healing.patchStatus(
+        "node/" + healing.full("d"), "{conditions: [{type: Ready, status: Unknown}]}");
+
+    healing.startOperator();
+
+    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+  }
+
+  @Test
+  void anOperatorWhoseWatchHasStoppedLeavesTheConditionsOfNodes() {
+    healing.policy("heal", QUICK + ", steps: []");
+    var status = "{.status.conditions[?(@.type==\"SerfReachable\")].status}";
+    await().atMost(SOON).until(() -> healing.kubectlNode("a", status).equals("True"));
+    await().atMost(SOON).until(() -> healing.kubectlNode("b", status).equals("True"));
+    healing.stopOperator();
+    var unselected = healing.node("b").edit().editMetadata().withLabels(Map.<String, String>of());
+
+    new NodeConditionReporter(healing.fixture.client, Clock.systemUTC())
+        .removeOthers(List.of(), List.of(healing.node("a"), unselected.endMetadata().build()));
+
+    await().atMost(SOON).until(() -> healing.kubectlNode("b", status).isEmpty());
+    assertThat(healing.kubectlNode("a", status)).isEqualTo("True");
+  }
+
+  @Test
+  void theStepsOfAHealingCannotBeEdited() {
+    healing.policy("heal", QUICK + ", steps: [{cordon: {}}, {after: 10m, evict: {}}]");
+    healing.die("d");
+    healing.awaitSteps("heal", StepState.DONE, StepState.PENDING);
+    var resource = healing.fixture.client.resource(healing.healing("heal").orElseThrow());
+
+    assertThatThrownBy(
+            () ->
+                resource.patch(
+                    PatchContext.of(PatchType.JSON),
+                    "[{\"op\": \"remove\", \"path\": \"/spec/steps/1\"}]"))
+        .hasMessageContaining("the spec of a SerfHealing cannot change");
   }
 
   @Test

@@ -77,6 +77,7 @@ public final class NodeMonitor {
   private final InstantSource clock;
   private final Instant startedAt;
   private final Map<String, History> historyByUid = new HashMap<>();
+  private Set<String> beingHealed = Set.of();
   private Instant lastObservedAt;
   private boolean hasProbed;
   private boolean kubeletsReachApiServer = true;
@@ -186,8 +187,10 @@ public final class NodeMonitor {
    * Diagnoses the nodes that the policy selects. Blocks while it reads the Leases of suspect nodes.
    *
    * @param all every Node, as the watch has them
+   * @param beingHealed the UIDs of the Nodes that have an unfinished healing
    */
-  public Findings observe(SerfHealingPolicySpec policy, List<Node> all) {
+  public Findings observe(SerfHealingPolicySpec policy, List<Node> all, Set<String> beingHealed) {
+    this.beingHealed = beingHealed;
     var selected =
         all.stream()
             .filter(node -> policy.nodeSelector().matches(node.getMetadata().getLabels()))
@@ -325,13 +328,9 @@ public final class NodeMonitor {
                     now,
                     Instant.parse(node.getMetadata().getCreationTimestamp()).isAfter(startedAt)));
     var member = observers.memberOf(node);
-    // Agents that have restarted do not list a member that failed before.
-    var state =
-        member.reports().isEmpty()
-            ? (history.member == MemberState.FAILED || observers.isEmpty()
-                ? history.member
-                : MemberState.ABSENT)
-            : member.majority();
+    boolean hasFailed =
+        history.member == MemberState.FAILED || beingHealed.contains(node.getMetadata().getUid());
+    var state = observers.isEmpty() ? history.member : member.state(hasFailed);
     history.ignoresMember &= state != MemberState.ALIVE;
     if (history.ignoresMember) {
       return new Observed(node, history, List.of(), "");
@@ -373,19 +372,13 @@ public final class NodeMonitor {
             Comparator.comparing((Observed node) -> node.history.member.isLost())
                 .thenComparing(node -> node.history.memberSince)
                 .reversed())
-        .filter(node -> all.stream().noneMatch(other -> hasTakenAddress(other, node)))
+        .filter(
+            node ->
+                all.stream()
+                    .noneMatch(other -> Observers.hasTakenAddress(other, node.node, node.address)))
         .limit(RpcRequest.ProbePort.MAX_NODES)
         .map(Observed::name)
         .toList();
-  }
-
-  private static boolean hasTakenAddress(Node other, Observed lost) {
-    return other
-                .getMetadata()
-                .getCreationTimestamp()
-                .compareTo(lost.node.getMetadata().getCreationTimestamp())
-            > 0
-        && Observers.hasAddress(other, lost.address);
   }
 
   private Optional<NodeSnapshot.Lease> leaseOf(Observed node) {

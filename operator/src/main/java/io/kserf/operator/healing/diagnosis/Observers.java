@@ -29,6 +29,18 @@ final class Observers {
    * @param address the member's address; empty if there are no reports
    */
   record ReportedMember(List<PeerReport> reports, String address) {
+    /**
+     * Agents that have restarted do not list a member that failed before.
+     *
+     * @param hasFailed whether the operator or a healing remembers that the member has failed
+     */
+    MemberState state(boolean hasFailed) {
+      if (reports.isEmpty()) {
+        return hasFailed ? MemberState.FAILED : MemberState.ABSENT;
+      }
+      return majority();
+    }
+
     MemberState majority() {
       if (most(MemberState::isLost)) {
         return most(MemberState.FAILED::equals) ? MemberState.FAILED : MemberState.UNREACHABLE;
@@ -106,6 +118,13 @@ final class Observers {
         .substring(0, member.address().lastIndexOf(':'))
         .replace("[", "")
         .replace("]", "");
+  }
+
+  /** Whether a Node that is newer than the lost one has its address. */
+  static boolean hasTakenAddress(Node other, Node lost, String ip) {
+    var created = other.getMetadata().getCreationTimestamp();
+    return created.compareTo(lost.getMetadata().getCreationTimestamp()) > 0
+        && hasAddress(other, ip);
   }
 
   /**

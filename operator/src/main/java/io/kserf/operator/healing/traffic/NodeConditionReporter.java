@@ -25,6 +25,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes the node condition {@value #TYPE}, on which other tools act. The condition is True while a
@@ -34,6 +36,8 @@ import java.util.stream.Collectors;
  */
 public final class NodeConditionReporter {
   public static final String TYPE = "SerfReachable";
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeConditionReporter.class);
 
   /** After a refusal, a node is not written for this long. */
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -151,18 +155,33 @@ public final class NodeConditionReporter {
     downByPolicy
         .keySet()
         .retainAll(policies.stream().map(policy -> policy.getMetadata().getUid()).toList());
+    var unreported = unreported(policies, nodes);
+    if (!unreported.isEmpty()) {
+      Thread.ofVirtual().name("node-condition").start(() -> confirmAndRemove(unreported));
+    }
+  }
+
+  /** A watch may be late, and it is empty while the operator stops, so the API server is asked. */
+  private void confirmAndRemove(List<Node> nodes) {
+    try {
+      var policies = client.resources(SerfHealingPolicy.class).list().getItems();
+      unreported(policies, nodes).forEach(node -> start(node, Report.NONE));
+    } catch (RuntimeException e) {
+      LOG.debug("the condition {} stays, because the policies cannot be listed", TYPE, e);
+    }
+  }
+
+  private static List<Node> unreported(List<SerfHealingPolicy> policies, List<Node> nodes) {
     var selectors =
         policies.stream()
             .filter(NodeConditionReporter::reports)
             .map(policy -> policy.getSpec().nodeSelector())
             .toList();
-    nodes.stream()
+    return nodes.stream()
+        .filter(node -> !Report.NONE.isOn(node))
         .filter(
-            node ->
-                !Report.NONE.isOn(node)
-                    && selectors.stream()
-                        .noneMatch(selector -> selector.matches(node.getMetadata().getLabels())))
-        .forEach(node -> start(node, Report.NONE));
+            node -> selectors.stream().noneMatch(it -> it.matches(node.getMetadata().getLabels())))
+        .toList();
   }
 
   /**
