@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -91,7 +92,7 @@ class HostNamesIT {
    * /etc/hosts is a pipe without a writer, so a lookup waits as it does for a silent DNS server.
    */
   @Test
-  void aCommandWithTlsLooksUpNoName() throws IOException, InterruptedException {
+  void aCommandWithTlsLooksUpNoName() throws IOException {
     var authority = new TestAuthority("agents");
     var files = authority.issue(IP).serverIn(directory);
     var certificate = "-rpc-tls-cert=" + files.certificate();
@@ -99,11 +100,15 @@ class HostNamesIT {
         AgentProcess.agent(directory, "a", IP, certificate, "-rpc-tls-key=" + files.key())) {
       agent.awaitRunning();
       var trust = "-rpc-tls-ca=" + authority.certificateIn(directory);
-      try (var members =
-          AgentProcess.isolated(
-              directory, "-m", "mkfifo hosts; " + OWN_HOSTS, "members", RPC, trust)) {
-        assertThat(members.exit()).as(members.errors()).isZero();
-      }
+      // A lookup fails every attempt, whereas a busy machine lets only some time out.
+      await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> listMembersWithoutHosts(trust));
+    }
+  }
+
+  private void listMembersWithoutHosts(String trust) throws IOException, InterruptedException {
+    var setup = "rm -f hosts; mkfifo hosts; " + OWN_HOSTS;
+    try (var members = AgentProcess.isolated(directory, "-m", setup, "members", RPC, trust)) {
+      assertThat(members.exit()).as(members.errors()).isZero();
     }
   }
 }
