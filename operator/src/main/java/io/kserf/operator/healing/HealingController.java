@@ -67,12 +67,16 @@ final class HealingController {
    * @param hasCapacity whether the runner can afford an attempt, which may hang
    */
   HealingController(
-      Verdicts verdicts, Leadership leadership, RandomGenerator random, boolean hasCapacity) {
+      Verdicts verdicts,
+      Leadership leadership,
+      InstantSource clock,
+      RandomGenerator random,
+      boolean hasCapacity) {
     this.verdicts = verdicts;
     this.leadership = leadership;
+    this.clock = clock;
     this.random = random;
     this.hasCapacity = hasCapacity;
-    clock = verdicts.clock();
   }
 
   /** Returns the first effect of the pass. */

@@ -117,7 +117,8 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
     boolean hasPermit = attempts.tryAcquire();
     try {
       var controller =
-          new HealingController(verdicts, leadership, ThreadLocalRandom.current(), hasPermit);
+          new HealingController(
+              verdicts, leadership, clock, ThreadLocalRandom.current(), hasPermit);
       return perform(controller.start(healing), healing, context);
     } finally {
       attempts.release(hasPermit ? 1 : 0);

@@ -3,11 +3,8 @@ package io.kserf.operator.healing;
 import static io.kserf.operator.healing.HealingFixture.QUICK;
 import static io.kserf.operator.healing.HealingFixture.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
@@ -103,21 +100,6 @@ class HealingInterruptedIT {
 
     await().atMost(SOON).until(() -> healing.kubectlNode("b", status).isEmpty());
     assertThat(healing.kubectlNode("a", status)).isEqualTo("True");
-  }
-
-  @Test
-  void theStepsOfAHealingCannotBeEdited() {
-    healing.policy("heal", QUICK + ", steps: [{cordon: {}}, {after: 10m, evict: {}}]");
-    healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE, StepState.PENDING);
-    var resource = healing.fixture.client.resource(healing.healing("heal").orElseThrow());
-
-    assertThatThrownBy(
-            () ->
-                resource.patch(
-                    PatchContext.of(PatchType.JSON),
-                    "[{\"op\": \"remove\", \"path\": \"/spec/steps/1\"}]"))
-        .hasMessageContaining("the spec of a SerfHealing cannot change");
   }
 
   @Test

@@ -234,7 +234,8 @@ final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer
       isBusy = true;
       isDirty = false;
       perform(
-          new HealingController(verdicts, Leadership.SOLE, cluster.random, true).start(healing));
+          new HealingController(verdicts, Leadership.SOLE, clock, cluster.random, true)
+              .start(healing));
     }
 
     private void perform(HealingEffect effect) {
