@@ -162,7 +162,7 @@ class SerfHandlerIT {
     shop.pod("broken", node).responds(500, "");
     var slow = shop.pod("slow", node).hangs();
     var good = shop.pod("good", node);
-    shop.handler("port: http, timeout: 2m");
+    shop.handler("port: http");
     shop.awaitReachable(3);
 
     event(shop, "v1");
@@ -369,7 +369,7 @@ class SerfHandlerIT {
 
   private FakePod readyApplication(ReceivingApplication application) {
     var pod = application.pod("web-1", node);
-    application.handler("port: http, timeout: 2m");
+    application.handler("port: http");
     application.awaitReachable(1);
     return pod;
   }
