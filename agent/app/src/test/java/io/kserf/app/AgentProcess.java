@@ -153,6 +153,10 @@ final class AgentProcess implements AutoCloseable {
     return this;
   }
 
+  void closeInput() throws IOException {
+    process.getOutputStream().close();
+  }
+
   long pid() {
     return process.pid();
   }
