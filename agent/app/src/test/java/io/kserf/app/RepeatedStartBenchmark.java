@@ -1,14 +1,14 @@
 package io.kserf.app;
 
-import java.util.Map;
-import java.util.Base64;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.daemon.Loopback;
 import io.kserf.rpc.tls.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,7 +58,9 @@ class RepeatedStartBenchmark {
       try (var agent = AgentProcess.agent(directory, "a", IP, flags)) {
         agent.awaitRunning();
         try (var monitor = AgentProcess.kserf(directory, environment, List.of("monitor"));
-            var ui = AgentProcess.kserf(directory, environment, List.of("ui", "-listen=" + IP + ":8080"))) {
+            var ui =
+                AgentProcess.kserf(
+                    directory, environment, List.of("ui", "-listen=" + IP + ":8080"))) {
           monitor.awaitLine("Serf agent starting");
           ui.awaitLine("http://");
         }
