@@ -11,7 +11,7 @@ import java.util.List;
  * Interprets what gossip reports about the machines that the operator itself depends on: the API
  * servers and the leading operator. These rules need neither a policy nor the API server. Pure.
  */
-final class LostMachines {
+public final class LostMachines {
   private LostMachines() {}
 
   /** Returns the nodes whose machines at least one observer cannot reach. */
@@ -27,7 +27,7 @@ final class LostMachines {
   }
 
   /** Whether all other observers report the member as failed, and none reaches its machine. */
-  static boolean isGone(String node, List<AgentView> views) {
+  public static boolean isGone(String node, List<AgentView> views) {
     var observations =
         views.stream()
             .filter(view -> !view.agent().equals(node))

@@ -7,6 +7,8 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec.Mode;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.healing.HealingEffect.Archive;
@@ -26,6 +28,7 @@ import io.kserf.operator.healing.HealingPlanner.Operation;
 import io.kserf.operator.healing.HealingPlanner.Unknown;
 import io.kserf.operator.healing.HealingPlanner.Verdict;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.leadership.Leadership;
@@ -35,6 +38,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -57,17 +61,18 @@ final class HealingController {
           StepState.FAILED,
           "the fence method cannot be trusted, because it reported the machine as off during the preflight check, while the node was running");
 
-  private final Verdicts verdicts;
+  private final Supplier<Verdicts> verdicts;
   private final Leadership leadership;
   private final InstantSource clock;
   private final RandomGenerator random;
   private final boolean hasCapacity;
 
   /**
+   * @param verdicts supplies the latest verdicts
    * @param hasCapacity whether the runner can afford an attempt, which may hang
    */
   HealingController(
-      Verdicts verdicts,
+      Supplier<Verdicts> verdicts,
       Leadership leadership,
       InstantSource clock,
       RandomGenerator random,
@@ -85,9 +90,9 @@ final class HealingController {
       return new Wait(Leadership.RECHECK_INTERVAL);
     }
     if (healing.isMarkedForDeletion()) {
-      return confirmEnd(healing);
+      return HealingPlanner.isActive(healing) ? confirmEnd(healing) : new Archive();
     }
-    var verdict = verdicts.of(healing);
+    var verdict = verdicts.get().of(healing);
     return verdict instanceof Diagnosed diagnosed
             && HealingPlanner.hasStarted(healing)
             && healing.getSpec().mode() == Mode.ENFORCE
@@ -136,9 +141,8 @@ final class HealingController {
   }
 
   private HealingEffect confirmRelease(SerfHealing healing, Node node) {
-    var released = new Ended(HealingOutcome.RELEASED);
     if (healing.isMarkedForDeletion()) {
-      return advance(healing, released);
+      return release(healing, node);
     }
     if (NodeExemption.isPaused(node)) {
       return advance(healing, new Unknown());
@@ -148,7 +152,26 @@ final class HealingController {
         policy ->
             policy.filter(found -> covers(found, healing, node)).isPresent()
                 ? advance(healing, new Unknown())
-                : advance(healing, released));
+                : release(healing, node));
+  }
+
+  /** If a backup has restored the healing without its status, the node shows what to undo. */
+  private HealingEffect release(SerfHealing healing, Node node) {
+    var released = new Ended(HealingOutcome.RELEASED);
+    if (HealingPlanner.hasStarted(healing)) {
+      return advance(healing, released);
+    }
+    var steps =
+        healing.getSpec().steps().stream()
+            .map(
+                step ->
+                    NodeMarks.of(node).isHeldBy(healing, step)
+                        ? new StepStatus(
+                            step.title(), StepState.DONE, null, clock.instant(), null, null)
+                        : HealingPlanner.pending(step))
+            .toList();
+    var status = SerfHealingStatusBuilder.builder(SerfHealingStatus.empty()).steps(steps).build();
+    return write(healing, status, written -> advance(written, released));
   }
 
   private static boolean covers(SerfHealingPolicy policy, SerfHealing healing, Node node) {
@@ -233,7 +256,7 @@ final class HealingController {
             Objects.requireNonNull(step.operationStartTime()),
             () ->
                 verdict instanceof Diagnosed diagnosed
-                    ? verdicts.confirmedAt(healing, diagnosed)
+                    ? verdicts.get().confirmedAt(healing, diagnosed)
                     : Instant.EPOCH,
             leadership,
             clock);
@@ -247,7 +270,7 @@ final class HealingController {
   private boolean isDistrusted(StepRequest request) {
     return request.step().fence() instanceof Fence fence
         && fence.methods().get(request.method()).method().controlsPower()
-        && verdicts.isUnfenceable(request.healing());
+        && verdicts.get().isUnfenceable(request.healing());
   }
 
   /**

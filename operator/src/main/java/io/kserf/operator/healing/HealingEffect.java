@@ -21,7 +21,10 @@ sealed interface HealingEffect {
   /** Ends the pass. The next pass is due after the pause, or when the verdict changes. */
   record Wait(Duration pause) implements HealingEffect {}
 
-  /** Labels the healing as finished and removes its finalizer. No further pass follows. */
+  /**
+   * Removes the finalizer, and labels the healing as finished unless it is being deleted. No
+   * further pass follows.
+   */
   record Archive() implements HealingEffect {}
 
   /** Corrects the record of applied steps and the taints after others have changed the Node. */

@@ -18,9 +18,9 @@ import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.HealingBudget.Blocker;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.healing.steps.StepDelays;
 import io.kserf.operator.healing.steps.StepOutcome;
-import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.kubernetes.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,8 +115,10 @@ final class HealingPlanner {
     return Objects.requireNonNullElse(healing.getStatus(), SerfHealingStatus.empty());
   }
 
+  /** Backup tools restore a healing without its owner and its status, so it cannot continue. */
   static boolean belongsTo(SerfHealing healing, SerfHealingPolicy policy) {
-    return healing.getSpec().policy().uid().equals(policy.getMetadata().getUid());
+    return healing.getSpec().policy().uid().equals(policy.getMetadata().getUid())
+        && !healing.getMetadata().getOwnerReferences().isEmpty();
   }
 
   /** Backup tools restore the label of a finished healing, but not its status. */
@@ -242,7 +244,7 @@ final class HealingPlanner {
     if (unproven.isPresent()) {
       return unproven.get();
     }
-    if (verdict.observedAt().plus(StepRequest.OUTDATED_AFTER).isBefore(now)) {
+    if (verdict.observedAt().plus(NodeMonitor.EVIDENCE_LIFETIME).isBefore(now)) {
       return waitFor(
           "InsufficientData",
           "the evidence is outdated, and is being collected again",
@@ -473,7 +475,7 @@ final class HealingPlanner {
         .findFirst();
   }
 
-  private static StepStatus pending(HealingStep step) {
+  static StepStatus pending(HealingStep step) {
     return new StepStatus(step.title(), StepState.PENDING, null, null, null, null);
   }
 

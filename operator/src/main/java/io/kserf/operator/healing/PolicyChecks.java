@@ -7,7 +7,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.operator.apiserver.RequestTimeout;
 import io.kserf.operator.conditions.Problem;
-import io.kserf.operator.healing.steps.NodeMarkExecutor;
+import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.steps.PreflightCheck;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.TolerationMatcher;
@@ -117,7 +117,7 @@ final class PolicyChecks {
       SerfHealingPolicySpec spec, SerfCluster cluster) {
     var tolerations = cluster.getSpec().nodes().tolerations();
     return spec.steps().stream()
-        .flatMap(step -> NodeMarkExecutor.taintOf(step).stream())
+        .flatMap(step -> NodeMarks.taintOf(step).stream())
         .filter(
             taint ->
                 !TolerationMatcher.tolerates(

@@ -6,20 +6,25 @@ import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpecBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
 import io.kserf.operator.conditions.Durations;
+import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.HealingBudget.Blocker;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.watches.SerfClusterLookup;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,15 +34,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies one SerfHealingPolicy: it requests the diagnosis of the nodes and the marking of their
- * pods, and decides which nodes get a SerfHealing. The caller creates and deletes those objects.
- * Not thread-safe.
+ * Applies one SerfHealingPolicy: it has the nodes diagnosed and their pods marked, and decides
+ * which nodes get a SerfHealing. Not thread-safe.
+ *
+ * <p>A standby operator does the same, so that it knows how long each node has been away or blocked
+ * when it takes over. But it writes nothing except the marks of the pods on the leader's node,
+ * which the leader cannot write itself. Marking is idempotent, and is undone if the node returns.
  */
 final class PolicyController {
   /**
@@ -65,10 +73,16 @@ final class PolicyController {
   private static final Duration IDLE_POLL = Duration.ofSeconds(10);
   private static final Duration URGENT_FOR = Duration.ofMinutes(1);
 
+  /** After a refusal, no healing is created or deleted for this long. */
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+  private final Effects effects;
+  private final Leadership leadership;
+  private final InstantSource clock;
   private final NodeMonitor monitor;
   private final PodReadiness podReadiness;
 
-  /** Healings that were created and are not in the watch yet, by name. */
+  /** Healings that are being created, or are not in the watch yet, by name. */
   private final Map<String, SerfHealing> created = new HashMap<>();
 
   /** When the cooldown of each node started, by the node's UID. */
@@ -79,96 +93,142 @@ final class PolicyController {
 
   private Collection<SerfHealing> previouslyActive = List.of();
   private SerfHealingPolicySpec.@Nullable Mode lastMode;
+  private Optional<String> refusal = Optional.empty();
+  private Instant nextCreation = Instant.MIN;
+  private Instant nextDeletion = Instant.MIN;
+
+  /** The I/O for one policy, with the same thread rules as the interfaces that it extends. */
+  interface Effects extends NodeMonitor.Effects, PodReadiness.Writer {
+    /**
+     * Returns why the policy cannot be applied. If it can, its evidence is collected from now on.
+     */
+    Optional<Problem> prepare(SerfHealingPolicy policy);
+
+    /**
+     * @param then gets the reason if the request has failed
+     */
+    void create(SerfHealing healing, Consumer<Optional<String>> then);
+
+    void delete(List<SerfHealing> healings, Runnable then);
+
+    /** Passes the diagnoses to the nodes that reset connections. */
+    void updateResets(SerfHealingPolicy policy, List<NodeHealth> selected, List<Node> all);
+
+    /** Releases the resources of a policy that was deleted. */
+    void close();
+  }
 
   /**
-   * The result of one pass.
+   * The conclusions of one pass.
    *
+   * @param problem why the policy cannot be applied
+   * @param result empty if the nodes were not diagnosed
+   */
+  record Report(SerfHealingPolicy policy, Optional<Problem> problem, Optional<Result> result) {
+    /** Without its SerfCluster, a policy covers no node, so its healings are undone. */
+    boolean coversNodes() {
+      return problem.filter(it -> it.reason().equals(SerfClusterLookup.NOT_FOUND)).isEmpty();
+    }
+
+    Duration nextIn() {
+      return result.map(Result::nextIn).orElse(POLL);
+    }
+  }
+
+  /**
+   * The diagnoses of one pass, and what follows from them.
+   *
+   * @param confirmed the nodes whose diagnosis {@link NodeMonitor#isConfirmed is confirmed}
    * @param verdicts the verdict for each healing, by the UID of its node
    * @param waiting the nodes that may be down but get no healing now, each with the rule that
    *     blocks it, if any
    * @param active the number of unfinished healings, including those to create
+   * @param refusal why the last request to create a healing has failed
+   * @param markedNodes see {@link PodReadiness#markedNodes}
+   * @param podProblems see {@link PodReadiness#problems}
    */
   record Result(
       NodeMonitor.Findings findings,
+      List<NodeHealth> confirmed,
       HealingBudget budget,
       Map<String, HealingPlanner.Diagnosed> verdicts,
       SequencedMap<NodeHealth, Optional<Blocker>> waiting,
-      List<SerfHealing> toCreate,
-      List<SerfHealing> toDelete,
       int active,
+      Optional<String> refusal,
+      List<String> markedNodes,
+      Map<String, String> podProblems,
       Duration nextIn) {}
 
-  PolicyController(NodeMonitor monitor, PodReadiness podReadiness) {
-    this.monitor = monitor;
-    this.podReadiness = podReadiness;
+  PolicyController(
+      Effects effects, NodeLeaseTracker leases, Leadership leadership, InstantSource clock) {
+    this.effects = effects;
+    this.leadership = leadership;
+    this.clock = clock;
+    monitor = new NodeMonitor(effects, leases, clock);
+    podReadiness = new PodReadiness(effects, clock);
   }
 
-  PodReadiness podReadiness() {
-    return podReadiness;
-  }
-
-  /** Reports that a healing of {@link Result#toCreate} exists now. */
-  void onCreated(SerfHealing healing) {
-    created.put(ResourceNames.nameOf(healing), healing);
-  }
-
-  /**
-   * Runs a pass in a standby operator. The standby observes the nodes, so that it knows how long
-   * each has been away when it takes over. It marks only the pods on the leader's node, because the
-   * leader cannot do that itself. Marking is idempotent, and is undone if the node returns.
-   *
-   * @return the time until the next pass
-   */
-  Duration standBy(
-      SerfHealingPolicy policy,
-      List<Node> nodes,
-      List<SerfHealing> healings,
-      Optional<String> leaderNode) {
-    var findings =
-        monitor.observe(policy.getSpec(), nodes, activeByNode(policy, healings).keySet());
-    podReadiness.update(
-        policy,
-        findings.nodes(),
-        findings.lostElsewhere(),
-        Set.of(),
-        name -> leaderNode.equals(Optional.of(name)));
-    return nextPoll(findings, Map.of());
+  void close() {
+    effects.close();
   }
 
   /**
-   * @param nodes all Nodes
+   * @param nodes all Nodes, sorted by name
    * @param watched the healings of all policies
    */
-  Result run(SerfHealingPolicy policy, List<Node> nodes, List<SerfHealing> watched) {
+  Report run(SerfHealingPolicy policy, List<Node> nodes, List<SerfHealing> watched) {
+    var problem = effects.prepare(policy);
+    var report = new Report(policy, problem, Optional.empty());
+    if (problem.isPresent() && !problem.get().isPermanent()) {
+      return report;
+    }
+    // A policy that needs a correction only observes its healings, to release nodes that are back.
+    var result =
+        problem.isEmpty()
+            ? Optional.of(apply(policy, nodes, watched))
+            : report.coversNodes() && !activeByNode(policy, watched).isEmpty()
+                ? Optional.of(apply(observing(policy), nodes, watched))
+                : Optional.<Result>empty();
+    if (leadership.leads()) {
+      var selected =
+          problem.isEmpty() ? result.orElseThrow().findings().nodes() : List.<NodeHealth>of();
+      effects.updateResets(policy, selected, nodes);
+    }
+    return new Report(policy, problem, result);
+  }
+
+  private static SerfHealingPolicy observing(SerfHealingPolicy policy) {
+    var observing = new SerfHealingPolicy();
+    observing.setMetadata(policy.getMetadata());
+    observing.setSpec(
+        SerfHealingPolicySpecBuilder.builder(policy.getSpec())
+            .mode(SerfHealingPolicySpec.Mode.OBSERVE)
+            .steps(List.of())
+            .build());
+    return observing;
+  }
+
+  private Result apply(SerfHealingPolicy policy, List<Node> nodes, List<SerfHealing> watched) {
     var spec = policy.getSpec();
-    var findings = monitor.observe(spec, nodes, activeByNode(policy, watched).keySet());
-    var now = findings.observedAt();
+    var now = clock.instant();
     watched.forEach(healing -> created.remove(ResourceNames.nameOf(healing)));
     created
         .values()
         .removeIf(healing -> healing.getSpec().startTime().plus(WATCH_DELAY).isBefore(now));
     var all = Stream.concat(watched.stream(), created.values().stream()).toList();
-    var own = all.stream().filter(healing -> HealingPlanner.belongsTo(healing, policy)).toList();
     var active = activeByNode(policy, all);
-    trackCooldowns(spec, own, now);
-    previouslyActive = active.values();
-
-    var fenced =
-        findings.nodes().stream()
-            .filter(
-                node ->
-                    active.get(node.uid()) instanceof SerfHealing healing
-                        && HealingPlanner.isFenced(healing, node))
-            .map(NodeHealth::uid)
-            .collect(Collectors.toSet());
-    podReadiness.update(policy, findings.nodes(), findings.lostElsewhere(), fenced, _ -> true);
+    var findings = monitor.observe(spec, nodes, active.keySet());
+    trackCooldowns(
+        spec, all.stream().filter(it -> HealingPlanner.belongsTo(it, policy)).toList(), now);
+    previouslyActive = activeByNode(policy, watched).values();
+    markPods(policy, findings, active);
+    deleteExpired(policy, watched, now);
 
     var budget = new HealingBudget(policy, findings.nodes(), all, now);
     var verdicts = new HashMap<String, HealingPlanner.Diagnosed>();
     var waiting = new LinkedHashMap<NodeHealth, Optional<Blocker>>();
-    var toCreate = new ArrayList<SerfHealing>();
     var withHealings =
-        own.stream().map(healing -> healing.getSpec().node().uid()).collect(Collectors.toSet());
+        all.stream().map(healing -> healing.getSpec().node().uid()).collect(Collectors.toSet());
     var relevant =
         findings.nodes().stream()
             .filter(node -> isSuspect(node) || withHealings.contains(node.uid()))
@@ -182,28 +242,70 @@ final class PolicyController {
       var cooldownStart = Optional.ofNullable(cooldownStarts.get(node.uid()));
       var stepBlocker =
           budget.stepBlocker(node, cooldownStart, Optional.ofNullable(lastBlocked.get(node.uid())));
-      verdicts.put(node.uid(), new HealingPlanner.Diagnosed(spec, node, stepBlocker, now));
+      var confirmedAt = monitor.confirmedAt(node);
+      verdicts.put(node.uid(), new HealingPlanner.Diagnosed(spec, node, stepBlocker, confirmedAt));
       if (active.containsKey(node.uid()) || !isSuspect(node)) {
         continue;
       }
       boolean isDue = node.diagnosis() == Diagnosis.NODE_DOWN && !spec.steps().isEmpty();
       var blocker = isDue ? budget.startBlocker(node) : Optional.<Blocker>empty();
-      if (isDue && blocker.isEmpty()) {
-        toCreate.add(newHealing(policy, node, cooldownStart, now));
-        budget.add(toCreate.getLast());
+      if (isDue && blocker.isEmpty() && mayCreate(node, now)) {
+        var healing = newHealing(policy, node, cooldownStart, watched, now);
+        create(healing);
+        budget.add(healing);
+        active.put(node.uid(), healing);
       } else {
         waiting.put(node, blocker);
       }
     }
+    refusal = refusal.filter(_ -> !waiting.isEmpty() || !created.isEmpty());
     return new Result(
         findings,
+        findings.nodes().stream().filter(monitor::isConfirmed).toList(),
         budget,
         verdicts,
         waiting,
-        toCreate,
-        expired(spec, own, now),
-        active.size() + toCreate.size(),
+        active.size(),
+        refusal,
+        podReadiness.markedNodes(),
+        podReadiness.problems(),
         nextPoll(findings, active));
+  }
+
+  private void markPods(
+      SerfHealingPolicy policy, NodeMonitor.Findings findings, Map<String, SerfHealing> active) {
+    var fenced =
+        findings.nodes().stream()
+            .filter(
+                node ->
+                    active.get(node.uid()) instanceof SerfHealing healing
+                        && HealingPlanner.isFenced(healing, node))
+            .map(NodeHealth::uid)
+            .collect(Collectors.toSet());
+    podReadiness.update(
+        policy,
+        findings.nodes(),
+        findings.lostElsewhere(),
+        fenced,
+        name -> leadership.leads() || leadership.nodeOfOtherLeader().equals(Optional.of(name)));
+  }
+
+  /** A leader that has been replaced would create a second healing for the node. */
+  private boolean mayCreate(NodeHealth node, Instant now) {
+    return leadership.isExclusive() && !now.isBefore(nextCreation) && monitor.isConfirmed(node);
+  }
+
+  private void create(SerfHealing healing) {
+    created.put(ResourceNames.nameOf(healing), healing);
+    effects.create(
+        healing,
+        failure -> {
+          refusal = failure;
+          if (failure.isPresent()) {
+            created.remove(ResourceNames.nameOf(healing));
+            nextCreation = clock.instant().plus(RETRY_INTERVAL);
+          }
+        });
   }
 
   /** Returns the policy's unfinished healings, by the UIDs of their nodes. */
@@ -215,7 +317,8 @@ final class PolicyController {
             Collectors.toMap(
                 healing -> healing.getSpec().node().uid(),
                 healing -> healing,
-                (first, _) -> first));
+                (first, _) -> first,
+                HashMap::new));
   }
 
   private static boolean isSuspect(NodeHealth node) {
@@ -256,13 +359,24 @@ final class PolicyController {
    * creates no duplicate.
    */
   private static SerfHealing newHealing(
-      SerfHealingPolicy policy, NodeHealth node, Optional<Instant> cooldownStart, Instant now) {
+      SerfHealingPolicy policy,
+      NodeHealth node,
+      Optional<Instant> cooldownStart,
+      List<SerfHealing> watched,
+      Instant now) {
     var awaySince = node.awaySince().orElse(now);
+    long earlier =
+        watched.stream()
+            .filter(
+                it ->
+                    HealingPlanner.belongsTo(it, policy)
+                        && it.getSpec().node().uid().equals(node.uid()))
+            .count();
     var suffix =
         Digest.of(
                 policy.getMetadata().getUid(),
                 node.uid(),
-                policy.getSpec().mode() + " " + awaySince + " " + cooldownStart)
+                policy.getSpec().mode() + " " + awaySince + " " + cooldownStart + " " + earlier)
             .substring(0, 6);
     var prefix =
         node.name().substring(0, Math.min(node.name().length(), 200)).replaceFirst("[-.]+$", "");
@@ -306,15 +420,22 @@ final class PolicyController {
   }
 
   /** The next operator needs the healings that still count for the cooldown and the start rate. */
-  private static List<SerfHealing> expired(
-      SerfHealingPolicySpec spec, List<SerfHealing> own, Instant now) {
-    var countsFor = Durations.parse(spec.limits().cooldown()).plusMinutes(1);
-    return own.stream()
-        .filter(healing -> !HealingPlanner.isActive(healing))
-        .sorted(Comparator.comparing((SerfHealing healing) -> endOf(healing, now)).reversed())
-        .skip(HISTORY_SIZE)
-        .filter(healing -> endOf(healing, now).plus(countsFor).isBefore(now))
-        .toList();
+  private void deleteExpired(SerfHealingPolicy policy, List<SerfHealing> all, Instant now) {
+    var countsFor = Durations.parse(policy.getSpec().limits().cooldown()).plusMinutes(1);
+    // After a restore from a backup, a healing refers to its policy only by name.
+    var expired =
+        all.stream()
+            .filter(
+                healing -> healing.getSpec().policy().name().equals(ResourceNames.nameOf(policy)))
+            .filter(healing -> !HealingPlanner.isActive(healing))
+            .sorted(Comparator.comparing((SerfHealing healing) -> endOf(healing, now)).reversed())
+            .skip(HISTORY_SIZE)
+            .filter(healing -> endOf(healing, now).plus(countsFor).isBefore(now))
+            .toList();
+    if (!expired.isEmpty() && leadership.leads() && !now.isBefore(nextDeletion)) {
+      nextDeletion = Instant.MAX;
+      effects.delete(expired, () -> nextDeletion = clock.instant().plus(RETRY_INTERVAL));
+    }
   }
 
   /** The start stands in for the end of a healing that was restored without its status. */
@@ -327,6 +448,7 @@ final class PolicyController {
   private Duration nextPoll(NodeMonitor.Findings findings, Map<String, SerfHealing> active) {
     var nodes = findings.nodes();
     var now = findings.observedAt();
+    var marked = podReadiness.markedNodes();
     boolean isUrgent =
         nodes.stream()
             .anyMatch(
@@ -335,14 +457,14 @@ final class PolicyController {
                         ? !node.isAwayFor(URGENT_FOR, now)
                             || (active.get(node.uid()) instanceof SerfHealing healing
                                 && HealingPlanner.statusOf(healing).currentStep() != null)
-                        : node.isFlapping() && podReadiness.markedNodes().contains(node.name()));
+                        : node.isFlapping() && marked.contains(node.name()));
     boolean awaitsFirstProbe = !findings.hasProbed() && findings.insufficientData().isEmpty();
     if (isUrgent || awaitsFirstProbe || findings.hasLeavingNodes()) {
       return URGENT_POLL;
     }
     return active.isEmpty()
             && nodes.stream().noneMatch(PolicyController::isSuspect)
-            && podReadiness.markedNodes().isEmpty()
+            && marked.isEmpty()
         ? IDLE_POLL
         : POLL;
   }

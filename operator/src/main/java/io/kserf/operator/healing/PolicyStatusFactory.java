@@ -135,8 +135,7 @@ final class PolicyStatusFactory {
       Optional<List<String>> stepProblems,
       List<String> writeProblems,
       List<String> missingForEndpoints,
-      List<String> drainedNodes,
-      List<String> notReadyNodes) {
+      List<String> drainedNodes) {
     var budget = result.budget();
     var nodes = result.findings().nodes();
     var neverHeals = whyItNeverHeals(result.findings());
@@ -188,7 +187,7 @@ final class PolicyStatusFactory {
             nodes.size(), failed, budget.unhealthy(), budget.maxUnhealthy(), result.active()),
         pending,
         drainedNodes,
-        notReadyNodes,
+        result.markedNodes(),
         unfenceableNodes,
         conditions.list());
   }
@@ -243,6 +242,11 @@ final class PolicyStatusFactory {
           .findings()
           .insufficientData()
           .map(why -> Problem.temporary("InsufficientData", why));
+    }
+    if (result.refusal().isPresent()) {
+      return Optional.of(
+          Problem.temporary(
+              "CreateFailed", "a SerfHealing cannot be created: " + result.refusal().get()));
     }
     return result.findings().hasProbed()
         ? Optional.empty()

@@ -44,7 +44,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -66,8 +65,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
    */
   private final Semaphore attempts = new Semaphore(32);
 
-  private final Set<String> namespaces;
-  private final Verdicts verdicts;
+  private final HealingRunner runner;
   private final Leadership leadership;
   private final Clock clock;
   private final StatusPatcher<SerfHealing, SerfHealingStatus> statusPatcher;
@@ -75,12 +73,11 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   private final HealingEventRecorder eventRecorder;
 
   public SerfHealingReconciler(
-      OperatorSettings settings, Verdicts verdicts, Leadership leadership) {
+      OperatorSettings settings, HealingRunner runner, Leadership leadership) {
     this.leadership = leadership;
-    this.namespaces = settings.namespaces();
-    this.verdicts = verdicts;
+    this.runner = runner;
     executors = new StepExecutors(settings.agentImage());
-    clock = verdicts.clock();
+    clock = runner.clock();
     statusPatcher = new StatusPatcher<>(SerfHealing::new, clock).urgent();
     eventRecorder = new HealingEventRecorder(settings.instance());
   }
@@ -96,20 +93,16 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
 
   @Override
   public DeleteControl cleanup(SerfHealing healing, Context<SerfHealing> context) {
-    var control = DeleteControl.noFinalizerRemoval();
-    if (isOfAnotherOperator(healing)) {
-      return control;
-    }
-    if (leadership.leads() && !HealingPlanner.isActive(healing)) {
-      return DeleteControl.defaultDelete();
-    }
-    runPass(healing, context).ifPresent(control::rescheduleAfter);
-    return control;
+    var keep = DeleteControl.noFinalizerRemoval();
+    return isOfAnotherOperator(healing)
+        ? keep
+        : runPass(healing, context)
+            .map(keep::rescheduleAfter)
+            .orElseGet(DeleteControl::defaultDelete);
   }
 
   private boolean isOfAnotherOperator(SerfHealing healing) {
-    return !namespaces.isEmpty()
-        && !namespaces.contains(healing.getSpec().clusterRef().namespace());
+    return !runner.manages(healing.getSpec().clusterRef());
   }
 
   /** Returns the pause until the next pass; empty if the healing needs none. */
@@ -118,7 +111,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
     try {
       var controller =
           new HealingController(
-              verdicts, leadership, clock, ThreadLocalRandom.current(), hasPermit);
+              runner::verdicts, leadership, clock, ThreadLocalRandom.current(), hasPermit);
       return perform(controller.start(healing), healing, context);
     } finally {
       attempts.release(hasPermit ? 1 : 0);
@@ -135,7 +128,9 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
           return Optional.of(pause);
         }
         case Archive() -> {
-          archive(healing, client);
+          if (!healing.isMarkedForDeletion()) {
+            archive(healing, client);
+          }
           return Optional.empty();
         }
         case FollowNodeChanges(var node, var then) -> {
@@ -210,7 +205,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   public List<EventSource<?, SerfHealing>> prepareEventSources(
       EventSourceContext<SerfHealing> context) {
     var changes = new SimpleInboundEventSource<SerfHealing>("verdicts");
-    verdicts.onChange(changes::propagateEvent);
+    runner.onVerdictChange(changes::propagateEvent);
     return List.of(changes);
   }
 }

@@ -1,8 +1,9 @@
 /**
- * Healing of nodes. {@link io.kserf.operator.healing.PolicyController} diagnoses the nodes of a
- * SerfHealingPolicy and decides which get a SerfHealing. {@link
- * io.kserf.operator.healing.HealingController} runs one SerfHealing, whose next step {@link
- * io.kserf.operator.healing.HealingPlanner} decides. The two reconcilers do their I/O.
+ * Healing of nodes. {@link io.kserf.operator.healing.HealingCore} diagnoses the nodes of each
+ * SerfHealingPolicy and decides which get a SerfHealing, and {@link
+ * io.kserf.operator.healing.HealingRunner} does its I/O. {@link
+ * io.kserf.operator.healing.HealingController} runs one SerfHealing, and {@link
+ * io.kserf.operator.healing.SerfHealingReconciler} does its I/O.
  */
 @NullMarked
 package io.kserf.operator.healing;

@@ -156,4 +156,9 @@ public final class ResourceNames {
     var namespace = object.getMetadata().getNamespace();
     return namespace == null ? nameOf(object) : namespace + "/" + nameOf(object);
   }
+
+  /** Resource versions increase, so that reads and watch events of one kind can be put in order. */
+  public static long versionOf(HasMetadata object) {
+    return Long.parseLong(object.getMetadata().getResourceVersion());
+  }
 }

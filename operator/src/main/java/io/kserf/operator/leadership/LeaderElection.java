@@ -5,13 +5,13 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.ResourceNames;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -55,7 +55,7 @@ public final class LeaderElection implements Leadership {
   /** The Lease as this operator last wrote it; null until it has led. */
   private @Nullable Lease held;
 
-  private String newestVersion = "";
+  private long newestVersion;
   private String seenVersion = "";
   private String seenHolder = "";
   private Instant seenSince = Instant.MIN;
@@ -184,7 +184,7 @@ public final class LeaderElection implements Leadership {
         renewedAt = Instant.MIN;
         return Role.DEPOSED;
       }
-      lease.ifPresent(found -> newestVersion = found.getMetadata().getResourceVersion());
+      lease.ifPresent(found -> newestVersion = ResourceNames.versionOf(found));
       if (held != null && lease.filter(this::isStillHeld).isEmpty()) {
         LOG.error("this operator has lost the Lease: exiting, because another one may lead now");
         renewedAt = Instant.MIN;
@@ -230,10 +230,7 @@ public final class LeaderElection implements Leadership {
    * watch then waits for a version that lies in the future, and reports no error.
    */
   private boolean isFromRestore(Lease lease) {
-    return Comparator.comparing(String::length)
-            .thenComparing(Comparator.naturalOrder())
-            .compare(lease.getMetadata().getResourceVersion(), newestVersion)
-        < 0;
+    return ResourceNames.versionOf(lease) < newestVersion;
   }
 
   private boolean mayTake(Optional<Lease> lease) {

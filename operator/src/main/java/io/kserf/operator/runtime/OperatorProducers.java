@@ -15,9 +15,8 @@ import io.kserf.operator.apiserver.ApiConnections;
 import io.kserf.operator.apiserver.RequestTimeout;
 import io.kserf.operator.config.OperatorProperties;
 import io.kserf.operator.config.OperatorSettings;
+import io.kserf.operator.healing.HealingRunner;
 import io.kserf.operator.healing.MonotonicClock;
-import io.kserf.operator.healing.SerfHealingPolicyReconciler;
-import io.kserf.operator.healing.Verdicts;
 import io.kserf.operator.leadership.LeaderElection;
 import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.watches.NodeWatch;
@@ -56,13 +55,18 @@ final class OperatorProducers {
   @Produces
   @Singleton
   NodeWatch nodes() {
-    return new NodeWatch(SerfHealingPolicyReconciler.nodeStore());
+    return new NodeWatch(HealingRunner.nodeStore());
   }
 
   @Produces
   @Singleton
-  Verdicts verdicts(Clock clock) {
-    return new Verdicts(clock);
+  HealingRunner healing(
+      OperatorSettings settings,
+      AgentEventSource agents,
+      NodeWatch nodes,
+      Leadership leadership,
+      Clock clock) {
+    return new HealingRunner(settings, agents, nodes, leadership, clock);
   }
 
   @Produces

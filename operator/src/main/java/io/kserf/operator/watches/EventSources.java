@@ -28,7 +28,15 @@ public final class EventSources {
   /** Watches the nodes. Heartbeats do not trigger a reconciliation. */
   public static EventSource<Node, SerfCluster> nodeSource(
       NodeWatch nodes, EventSourceContext<SerfCluster> context) {
-    return nodes.eventSource(EventSources::isRelevantChange, context);
+    return nodes.eventSource(
+        EventSources::isRelevantChange,
+        source ->
+            context
+                .getPrimaryCache()
+                .list()
+                .map(ResourceID::fromResource)
+                .forEach(source::reconcile),
+        context.getClient());
   }
 
   public static List<InformerEventSource<Pod, SerfCluster>> podSources(

@@ -5,9 +5,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.health.Status;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.EventSourceStartPriority;
 import io.kserf.operator.kubernetes.TriggeringEventSource;
@@ -15,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,15 +47,18 @@ public final class NodeWatch {
   }
 
   /**
-   * An event source that triggers every object of the primary type if a Node is added or deleted,
-   * or has changed in a relevant way. It starts before the reconciler's other event sources, and
-   * waits until all Nodes are listed: a Node that is missing would count as deleted.
+   * An event source that calls the listener if a Node is added or deleted, or has changed in a
+   * relevant way. It starts before the reconciler's other event sources, and waits until all Nodes
+   * are listed: a Node that is missing would count as deleted.
    *
    * @param isRelevant gets the new and the previous Node
+   * @param listener gets the event source, to trigger objects with it, and must not block
    */
   public <P extends HasMetadata> EventSource<Node, P> eventSource(
-      BiPredicate<Node, Node> isRelevant, EventSourceContext<P> context) {
-    return new Source<>(isRelevant, context);
+      BiPredicate<Node, Node> isRelevant,
+      Consumer<TriggeringEventSource<Node, P>> listener,
+      KubernetesClient client) {
+    return new Source<>(isRelevant, listener, client);
   }
 
   private synchronized Started start(KubernetesClient client) {
@@ -87,19 +89,24 @@ public final class NodeWatch {
   private final class Source<P extends HasMetadata> extends TriggeringEventSource<Node, P>
       implements ResourceEventHandler<Node> {
     private final BiPredicate<Node, Node> isRelevant;
-    private final EventSourceContext<P> context;
+    private final Consumer<TriggeringEventSource<Node, P>> listener;
+    private final KubernetesClient client;
 
-    Source(BiPredicate<Node, Node> isRelevant, EventSourceContext<P> context) {
+    Source(
+        BiPredicate<Node, Node> isRelevant,
+        Consumer<TriggeringEventSource<Node, P>> listener,
+        KubernetesClient client) {
       super(Node.class, "nodes");
       this.isRelevant = isRelevant;
-      this.context = context;
+      this.listener = listener;
+      this.client = client;
       setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
     }
 
     @Override
     public void start() {
       super.start();
-      var watch = NodeWatch.this.start(context.getClient());
+      var watch = NodeWatch.this.start(client);
       watch.listed().toCompletableFuture().join();
       watch.informer().addEventHandler(this);
     }
@@ -117,23 +124,19 @@ public final class NodeWatch {
 
     @Override
     public void onAdd(Node node) {
-      triggerAll();
+      listener.accept(this);
     }
 
     @Override
     public void onUpdate(Node previous, Node node) {
       if (isRelevant.test(node, previous)) {
-        triggerAll();
+        listener.accept(this);
       }
     }
 
     @Override
     public void onDelete(Node node, boolean isFinalStateUnknown) {
-      triggerAll();
-    }
-
-    private void triggerAll() {
-      context.getPrimaryCache().list().map(ResourceID::fromResource).forEach(this::reconcile);
+      listener.accept(this);
     }
   }
 }

@@ -1,24 +1,29 @@
 package io.kserf.operator.healing;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
 
-/** The simulator can run the classes that decide only while they leave the I/O to others. */
+/** The simulator can run the core only while the core leaves I/O, threads and time to others. */
 @AnalyzeClasses(
     packages = "io.kserf.operator.healing",
     importOptions = ImportOption.DoNotIncludeTests.class)
 class HealingArchitectureTest {
+  private static final String CORE =
+      ".*\\.(diagnosis\\.\\w+|Healing(Core|Controller|Effect|Planner|Budget)|Policy(Controller|StatusFactory)"
+          + "|Verdicts|Pod(Readiness|Changes)|LastEndpoints|Node(Conditions|Marks)|Step(Delays|Outcome))(\\$.*)?";
+
   @ArchTest
-  static final ArchRule classesThatDecideUseNoClientThreadOrSystemClock =
+  static final ArchRule theCoreUsesNoClientThreadOrSystemClock =
       noClasses()
           .that()
-          .haveNameMatching(
-              ".*\\.(PolicyController|Healing(Controller|Planner|Budget)|NodeMonitor|NodeHealthEvaluator|Observers|FlapDetector)(\\$.*)?")
+          .haveNameMatching(CORE)
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -32,4 +37,13 @@ class HealingArchitectureTest {
           .areAssignableTo(Thread.class)
           .orShould()
           .callMethod(Instant.class, "now");
+
+  @ArchTest
+  static final ArchRule theCoreTakesNoLock =
+      noMethods()
+          .that()
+          .areDeclaredInClassesThat()
+          .haveNameMatching(CORE)
+          .should()
+          .haveModifier(JavaModifier.SYNCHRONIZED);
 }

@@ -3,9 +3,6 @@ package io.kserf.operator.healing;
 import io.kserf.simulation.VirtualHost;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /** The rows of the matrix. */
@@ -29,9 +26,9 @@ enum Fault {
       run -> {
         for (var machine : run.some(1 + run.random.nextInt(2))) {
           var delay = run.seconds(0.1, 3);
-          machine.hosts.all().forEach(host -> run.cluster.network.setDelay(host, delay));
+          machine.setDelay(delay);
         }
-        run.in(45, 90, run.cluster.network::heal);
+        run.in(45, 90, run.cluster::healNetwork);
       }),
   SHORT_OUTAGES(
       "A link is down five times, for up to 3.5 s",
@@ -42,22 +39,17 @@ enum Fault {
   PAUSED_MACHINE(
       "A virtual machine is paused for 1 to 70 s",
       run -> run.one().pause(run.random.nextBoolean() ? run.seconds(1, 12) : run.seconds(12, 70))),
-  FROZEN_AGENT(
-      "An agent is frozen",
-      run -> {
-        var duration = run.seconds(5, 150);
-        run.one().freezeAgent(duration);
-        run.cluster.in(duration, () -> {});
-      }),
+  FROZEN_AGENT("An agent is frozen", run -> run.one().freezeAgent(run.seconds(5, 150))),
   PARTITION(
       "The network is partitioned",
       run -> {
-        var side =
-            new ArrayList<VirtualHost<?>>(List.of(run.cluster.apiServer, run.cluster.operatorHost));
-        side.removeIf(_ -> run.random.nextInt(3) > 0);
-        run.some(1 + run.random.nextInt(9)).forEach(machine -> side.addAll(machine.hosts.all()));
+        var side = new ArrayList<VirtualHost<?>>();
+        run.some(1 + run.random.nextInt(9)).forEach(machine -> side.addAll(machine.allHosts()));
+        if (!run.cluster.shape.isStacked() && run.random.nextInt(3) == 0) {
+          side.addAll(run.cluster.apiServers);
+        }
         run.cluster.network.partition(side);
-        run.in(20, 150, run.cluster.network::heal);
+        run.in(20, 150, run.cluster::healNetwork);
       }),
   ONE_WAY(
       "Gossip passes in one direction only, and another machine cannot send",
@@ -67,51 +59,44 @@ enum Fault {
         run.cluster.network.setDeaf(machines.getFirst().hosts.agent(), isDeaf);
         run.cluster.network.setMute(machines.getFirst().hosts.agent(), !isDeaf);
         if (run.random.nextBoolean()) {
-          machines.getLast().hosts.all().forEach(host -> run.cluster.network.setMute(host, true));
+          machines.getLast().allHosts().forEach(host -> run.cluster.network.setMute(host, true));
         }
-        run.in(20, 150, run.cluster.network::heal);
+        run.in(20, 150, run.cluster::healNetwork);
       }),
   API_SERVER_DOWN(
       "The API server is down, and sometimes a machine too",
       run -> {
-        run.in(
-            0,
-            40,
-            () -> {
-              run.cluster.apiServer.crash();
-              run.in(5, 120, run.cluster.apiServer::start);
-            });
+        run.in(0, 40, () -> run.stopApiServersFor(run.seconds(5, 120)));
         if (run.random.nextBoolean()) {
           run.in(0, 60, () -> run.one().turnOffFor(run.seconds(60, 180)));
         }
       }),
   OPERATOR_DOWN(
-      "The operator is killed or cut off, and a machine loses power",
+      "The leading operator is killed, paused or cut off, and a machine loses power",
       run -> {
-        var operator = run.cluster.operatorHost;
         run.in(0, 60, () -> run.one().turnOffFor(run.seconds(60, 180)));
-        run.in(
-            0,
-            60,
-            () -> {
-              if (run.random.nextBoolean()) {
-                operator.crash();
-                run.in(3, 60, operator::start);
-              } else {
-                run.cluster.network.interrupt(operator, run.seconds(3, 60));
-              }
-            });
+        run.in(0, 60, () -> run.leader().ifPresent(run::stopOperator));
+      }),
+  LEADER_LOST(
+      "The machine of the leading operator loses its power or its link",
+      run -> run.leader().ifPresent(leader -> run.lose(leader.machine, run.seconds(20, 120)))),
+  STALE_LEADER(
+      "The leader cannot renew its Lease, gossip reports it as gone, and a machine loses power",
+      run -> {
+        run.leader().ifPresent(run::blockElection);
+        run.in(1, 5, () -> run.one().turnOffFor(run.seconds(60, 90)));
       }),
   MASS_RESTART(
       "Half of the machines restart at once",
       run -> run.some(5).forEach(machine -> machine.turnOffFor(run.seconds(5, 90)))),
-  AGENT_UPDATE("Every agent is replaced, some by force", Run::replaceAgents),
+  AGENT_UPDATE("Every agent is replaced, some by force", FaultInjector::replaceAgents),
   CLOCK_JUMPS(
       "Clocks jump, and a machine loses power",
       run -> {
         run.in(0, 60, () -> run.one().turnOffFor(run.seconds(60, 120)));
         for (var machine : run.some(3)) {
-          run.in(0, 120, () -> run.cluster.operatorClockError = run.clockError());
+          run.in(
+              0, 120, () -> run.leader().ifPresent(it -> it.machine.clockError = run.clockError()));
           run.in(0, 120, () -> machine.clockError = run.clockError());
           run.in(
               0,
@@ -126,8 +111,7 @@ enum Fault {
   REUSED_NAME(
       "A new machine gets the name of a dead machine",
       run -> {
-        var dead = run.one();
-        dead.destroy();
+        var dead = run.oneToReplace();
         run.in(
             2,
             70,
@@ -145,17 +129,21 @@ enum Fault {
   REUSED_ADDRESS(
       "A new machine gets the address of a dead machine",
       run -> {
-        var dead = run.one();
-        dead.destroy();
+        var dead = run.oneToReplace();
         run.in(
-            1, 40, () -> run.cluster.add("new", dead.ip(), dead.zone).turnOn(run.seconds(1, 20)));
+            1,
+            40,
+            () ->
+                run.cluster
+                    .add("new-" + dead.uid, dead.ip(), dead.zone)
+                    .turnOn(run.seconds(1, 20)));
         run.in(100, 110, () -> {});
       }),
   POWEROFF(
       "An agent leaves, and its machine stays off",
       run -> {
         var machine = run.one();
-        machine.stopAgent(machine::destroy);
+        machine.stopAgent(machine::turnOff);
         run.in(200, 210, () -> {});
       }),
   REBOOT(
@@ -168,15 +156,13 @@ enum Fault {
   AGENT_UPDATE_WITH_DEAD_NODE(
       "Every agent is replaced while a machine is dead",
       run -> {
-        run.one().destroy();
+        run.one().turnOff();
         run.in(0, 20, run::replaceAgents);
       }),
   HUNG_MACHINE(
       "A machine hangs, but its kernel answers",
       run -> {
-        var duration = run.seconds(30, 180);
-        run.one().hang(duration);
-        run.cluster.in(duration, () -> {});
+        run.one().hang(run.seconds(30, 180));
       }),
   BACK_WITHOUT_AGENT(
       "A healed machine is back, but its agent does not start",
@@ -191,8 +177,9 @@ enum Fault {
         var zone =
             run.cluster.machines.values().stream()
                 .filter(machine -> machine.zone.equals("zone-0"))
-                .iterator();
-        run.repeat(4, 0.2, 2, () -> zone.next().turnOffFor(run.seconds(60, 90)));
+                .toList();
+        var remaining = zone.iterator();
+        run.repeat(zone.size(), 0.2, 2, () -> remaining.next().turnOffFor(run.seconds(60, 90)));
       }),
   SUSPICION_THEN_DEATH(
       "A machine is briefly unreachable, and dies later",
@@ -209,13 +196,116 @@ enum Fault {
             run.random.nextBoolean() ? machine::turnOffFor : machine::disconnect;
         run.repeat(4, 30, 60, () -> outage.accept(run.seconds(2, 26)));
       }),
+  LATE_WATCH(
+      "A watch is late by up to a minute, and a machine is lost",
+      run -> run.loseOneDuring(run.cluster.controlPlane.watchDelays, run.seconds(2, 60))),
+  HANGING_WRITES(
+      "A webhook holds the writes of one kind for up to 30 s, and a machine is lost",
+      run -> run.loseOneDuring(run.cluster.controlPlane.writeDelays, run.seconds(2, 30))),
+  REFUSED_WRITES(
+      "A webhook refuses the writes of one kind, and a machine is lost",
+      run -> {
+        var kind = run.kind();
+        var refused = run.cluster.controlPlane.refused;
+        run.in(
+            0,
+            30,
+            () ->
+                run.disturb(
+                    run.seconds(5, 90), () -> refused.add(kind), () -> refused.remove(kind)));
+        run.lose(run.one(), run.seconds(10, 150));
+      }),
+  CONFLICTS(
+      "Another client keeps writing a lost machine's Node",
+      run -> {
+        var machine = run.one();
+        var controlPlane = run.cluster.controlPlane;
+        run.lose(machine, run.seconds(20, 60));
+        run.disturb(Duration.ofSeconds(20), () -> {}, () -> {});
+        run.repeat(
+            5_000,
+            0.001,
+            0.006,
+            () -> controlPlane.writeCondition(machine, controlPlane.conditionOf(machine)));
+      }),
+  PAUSED_POLICY(
+      "A user pauses the policy while a machine is lost",
+      run -> {
+        run.lose(run.one(), run.seconds(30, 150));
+        run.in(0, 40, () -> run.pausePolicyFor(run.seconds(5, 60)));
+      }),
+  HEALING_DELETED(
+      "A user deletes a healing",
+      run -> {
+        var controlPlane = run.cluster.controlPlane;
+        run.lose(run.one(), run.seconds(30, 150));
+        run.cluster.hasDeletedHealing = true;
+        run.in(
+            5,
+            60,
+            () ->
+                run.disturb(
+                    Duration.ofSeconds(1),
+                    () ->
+                        controlPlane.healings.values().stream()
+                            .findFirst()
+                            .ifPresent(controlPlane::delete),
+                    () -> {}));
+      }),
+  BROKEN_BMC(
+      "A machine loses its link, and its BMC refuses or belongs to another machine",
+      run -> {
+        var machine = run.one();
+        if (run.random.nextBoolean()) {
+          machine.bmc = SimulatedMachine.Bmc.REFUSES;
+        } else {
+          run.miswireBmc(machine);
+        }
+        run.in(1, 2, () -> machine.disconnect(run.seconds(40, 120)));
+      }),
+  FENCE_UNDONE(
+      "A user pauses the policy and turns a fenced machine on, which is still cut off",
+      run -> {
+        var machine = run.one();
+        machine.disconnect(Duration.ofSeconds(130));
+        machine.onFence =
+            () -> {
+              machine.onFence = () -> {};
+              run.pausePolicyFor(Duration.ofSeconds(30));
+              run.in(15, 25, machine::unfence);
+            };
+      }),
+  CONTROL_PLANE_NODES(
+      "Two control plane nodes are lost while the watch of healings is late",
+      run -> {
+        var delays = run.cluster.controlPlane.watchDelays;
+        var kind = ControlPlane.Kind.HEALING;
+        run.disturb(
+            Duration.ofSeconds(70),
+            () -> delays.put(kind, Duration.ofSeconds(35)),
+            () -> delays.remove(kind));
+        var nodes = run.cluster.machines.values().stream().filter(it -> it.isControlPlane).limit(2);
+        nodes.forEach(machine -> run.in(0, 10, () -> run.lose(machine, run.seconds(100, 120))));
+      }),
+  ETCD_RESTORED(
+      "etcd is restored from a copy, and a machine is lost",
+      run -> {
+        run.in(0, 90, () -> run.lose(run.one(), run.seconds(60, 180)));
+        run.in(0, 30, () -> run.restoreEtcdLater(run.cluster.controlPlane.backUpEtcd()));
+      }),
+  BACKUP_RESTORED(
+      "A backup tool restores policies and healings while a machine is lost",
+      run -> {
+        run.lose(run.one(), run.seconds(30, 180));
+        run.in(10, 120, run::restoreFromBackup);
+      }),
   RACK(
       "A rack of 40 of 200 machines loses power",
       run -> {
         run.cluster.machines.values().stream()
             .filter(machine -> machine.zone.equals("zone-0"))
             .limit(40)
-            .forEach(SimulatedMachine::destroy);
+            .forEach(SimulatedMachine::turnOff);
         run.in(35, 36, () -> {});
       });
 
@@ -223,9 +313,9 @@ enum Fault {
   final String description;
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
-  private final Consumer<Run> injection;
+  private final Consumer<FaultInjector> injection;
 
-  Fault(String description, Consumer<Run> injection) {
+  Fault(String description, Consumer<FaultInjector> injection) {
     this.description = description;
     this.injection = injection;
   }
@@ -238,8 +328,8 @@ enum Fault {
   /**
    * In every second run, an agent also dies for a while, on a random machine that may be the same.
    */
-  void inject(SimulatedCluster cluster) {
-    var run = new Run(cluster);
+  void inject(SimulatedCluster cluster, long seed) {
+    var run = new FaultInjector(cluster, seed);
     injection.accept(run);
     if (this != RACK && this != BACK_WITHOUT_AGENT && run.random.nextBoolean()) {
       var machine = run.one();
@@ -249,61 +339,6 @@ enum Fault {
           () -> {
             machine.killAgent();
             run.in(20, 90, machine::startAgent);
-          });
-    }
-  }
-
-  /** The random choices of one run. Times are in seconds. */
-  private static final class Run {
-    final SimulatedCluster cluster;
-    final SplittableRandom random;
-
-    Run(SimulatedCluster cluster) {
-      this.cluster = cluster;
-      random = cluster.random;
-    }
-
-    Duration seconds(double min, double max) {
-      return Duration.ofMillis((long) (1000 * random.nextDouble(min, max)));
-    }
-
-    void in(double min, double max, Runnable event) {
-      cluster.in(seconds(min, max), event);
-    }
-
-    void repeat(int times, double minInterval, double maxInterval, Runnable event) {
-      event.run();
-      if (times > 1) {
-        in(minInterval, maxInterval, () -> repeat(times - 1, minInterval, maxInterval, event));
-      }
-    }
-
-    List<SimulatedMachine> some(int count) {
-      var machines = new ArrayList<>(cluster.machines.values());
-      Collections.shuffle(machines, random);
-      return machines.subList(0, count);
-    }
-
-    SimulatedMachine one() {
-      return some(1).getFirst();
-    }
-
-    Duration clockError() {
-      return random.nextBoolean() ? seconds(-60, 60) : seconds(-3600, 3600);
-    }
-
-    void replaceAgents() {
-      var machines = some(cluster.machines.size()).iterator();
-      repeat(
-          cluster.machines.size(),
-          5,
-          15,
-          () -> {
-            var machine = machines.next();
-            if (random.nextInt(3) == 0) {
-              machine.killAgent();
-            }
-            machine.stopAgent(() -> in(2, 8, machine::startAgent));
           });
     }
   }

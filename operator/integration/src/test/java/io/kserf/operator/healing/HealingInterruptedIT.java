@@ -5,6 +5,9 @@ import static io.kserf.operator.healing.HealingFixture.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
@@ -12,12 +15,9 @@ import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.fixtures.RunningOperator;
-import io.kserf.operator.healing.traffic.NodeConditionReporter;
 import io.kserf.operator.kube.Edits;
-import java.time.Clock;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -87,19 +87,47 @@ class HealingInterruptedIT {
   }
 
   @Test
-  void anOperatorWhoseWatchHasStoppedLeavesTheConditionsOfNodes() {
+  void anOperatorThatStopsLeavesTheConditionOfADeadNode() {
     healing.policy("heal", QUICK + ", steps: []");
-    var status = "{.status.conditions[?(@.type==\"SerfReachable\")].status}";
-    await().atMost(SOON).until(() -> healing.kubectlNode("a", status).equals("True"));
-    await().atMost(SOON).until(() -> healing.kubectlNode("b", status).equals("True"));
+    var condition = "{.status.conditions[?(@.type==\"SerfReachable\")]}";
+    healing.die("d");
+    await().atMost(SOON).until(() -> healing.kubectlNode("d", condition).contains("NodeDown"));
+    var before = healing.kubectlNode("d", condition);
+
     healing.stopOperator();
-    var unselected = healing.node("b").edit().editMetadata().withLabels(Map.<String, String>of());
+    healing.startOperator();
 
-    new NodeConditionReporter(healing.fixture.client, Clock.systemUTC())
-        .removeOthers(List.of(), List.of(healing.node("a"), unselected.endMetadata().build()));
+    healing.die("c");
+    await().atMost(SOON).until(() -> healing.kubectlNode("c", condition).contains("NodeDown"));
+    assertThat(healing.kubectlNode("d", condition)).isEqualTo(before);
+  }
 
-    await().atMost(SOON).until(() -> healing.kubectlNode("b", status).isEmpty());
-    assertThat(healing.kubectlNode("a", status)).isEqualTo("True");
+  /** The restored objects have new UIDs, no status and no owners. */
+  @Test
+  void aHealingThatIsRestoredFromABackupUndoesItsMarksAndRepeatsNothing() {
+    healing.policy("heal", QUICK + ", " + STEPS);
+    healing.die("d");
+    healing.awaitSteps("heal", ALL_DONE);
+    healing.stopOperator();
+    var backup = healing.healing("heal").orElseThrow();
+    var stored = healing.fixture.client.resource(backup);
+    stored.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
+    stored.delete();
+    var metadata = backup.getMetadata();
+    backup.setMetadata(
+        new ObjectMetaBuilder()
+            .withName(metadata.getName())
+            .withFinalizers(metadata.getFinalizers())
+            .build());
+    backup.setStatus(null);
+    healing.fixture.client.resource(backup).create();
+    healing.comeBack("d");
+
+    healing.startOperator();
+
+    healing.awaitEnd("heal", HealingOutcome.RELEASED);
+    healing.assertUntouched("d");
+    assertThat(healing.events()).filteredOn(event -> event.startsWith("node-lost ")).hasSize(1);
   }
 
   @Test

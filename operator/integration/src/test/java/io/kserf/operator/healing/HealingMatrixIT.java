@@ -2,241 +2,222 @@ package io.kserf.operator.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.swim.SwimConfig.Profile;
+import io.kserf.api.v1alpha1.healing.StepState;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every {@link Fault} in virtual time, with the real Serf engine and the operator's healing, judged
- * by the {@link HealingOracle}. Each build runs one seed of each fault. {@code kserf-bench
- * healing-matrix} runs many, and prints the table of docs/reference/healing-matrix.md.
+ * Healing in virtual time, with the real Serf engine and the operator's core, judged by the {@link
+ * HealingOracle}. Each build runs one seed of each {@link Fault}, and a few random combinations.
+ * {@code kserf-bench healing-matrix} runs many, and prints the table of
+ * docs/reference/healing-matrix.md.
  */
 @Order(Integer.MAX_VALUE) // It only computes, while the last other tests wait.
 class HealingMatrixIT {
-  static final Duration LEASE_DURATION = Duration.ofSeconds(40);
-
-  /** The time before the fault, in which the operator gets to know the cluster. */
-  static final Duration WARM_UP = Duration.ofSeconds(15);
-
-  private static final Duration COOL_DOWN = Duration.ofSeconds(20);
-
-  /** The seeds take turns. The short rebootTimeout only keeps the runs short. */
-  private static final List<SerfHealingPolicy> POLICIES =
-      Stream.of(
-              """
-              evidence: {rebootTimeout: 90s}
-              steps: [{cordon: {}}, {after: 30s, taint: {key: kserf.io/down, effect: NoExecute}}]
-              """,
-              """
-              evidence: {rebootTimeout: 90s}
-              steps: [{cordon: {}}, {after: 10s, fence: {methods: [{webhook: {url: 'https://bmc'}}]}}, {outOfService: {}}]
-              """,
-              """
-              evidence: {rebootTimeout: 90s, nodeLease: Stale}
-              steps: [{cordon: {}}, {after: 20s, evict: {}}]
-              """)
-          .map(Healings::policy)
-          .toList();
-
-  @BeforeAll
-  static void printHeader() {
-    System.out.println(
-        "| fault | runs | rung 1: false alarms | undone late | rung 2: wrong | rung 3: wrong | rung 4: wrong | healed | missed | longest false alarm |");
-    System.out.println("|---".repeat(10) + "|");
-  }
+  private static final Duration WARM_UP = HealingScenario.WARM_UP;
 
   @ParameterizedTest
   @EnumSource
   @Execution(ExecutionMode.SAME_THREAD)
-  void onlyMachinesThatAreAwayAreHealed(Fault fault) {
-    var range =
-        System.getProperty("healing.seeds", fault.ordinal() + "-" + fault.ordinal()).split("-", 2);
-    var results =
+  void noFaultBreaksARule(Fault fault) {
+    var seeds = System.getProperty("healing.seeds", fault.ordinal() + "-" + fault.ordinal());
+    check(fault.description, seeds, seed -> HealingScenario.of(fault, seed));
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void noCombinationOfFaultsBreaksARule() {
+    var seeds = System.getProperty("healing.random-seeds", "1-4");
+    check("Two to four of these faults at random", seeds, HealingScenario::random);
+  }
+
+  /** Each of these runs breaks a rule of the oracle if the named safety rule is removed. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "volumes are released only after a fence, BROKEN_BMC, 6",
+    "a BMC that has failed the preflight check is not trusted, BROKEN_BMC, 11",
+    "a fence is repeated after a pause, FENCE_UNDONE, 26",
+    "a person's confirmation counts once, FENCE_UNDONE, 8",
+    "only an exclusive leader acts, STALE_LEADER, 5",
+    "control plane nodes take turns, CONTROL_PLANE_NODES, 12",
+    "no step runs while the policy is paused, PAUSED_POLICY, 5",
+    "a Service keeps its last endpoint, POWER_LOSS, 16",
+    "a shared mark stays until its last holder undoes it, HEALING_DELETED, 15",
+    "a restored healing undoes its marks, BACKUP_RESTORED, 5"
+  })
+  @Execution(ExecutionMode.SAME_THREAD)
+  void safetyRuleHolds(String rule, Fault fault, long seed) {
+    assertThat(HealingScenario.of(fault, seed).run().violations()).as(rule).isEmpty();
+  }
+
+  /** Prints a row of the table: the runs, the healings, and the runs that break each rule. */
+  private static void check(String title, String seeds, LongFunction<HealingScenario> scenarios) {
+    record Run(HealingScenario scenario, HealingOracle.Result result) {}
+    var range = seeds.split("-", 2);
+    var runs =
         LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[1]))
             .parallel()
-            .mapToObj(seed -> simulate(fault, seed))
+            .mapToObj(scenarios)
+            .map(scenario -> new Run(scenario, scenario.run()))
             .toList();
-    var counts =
-        Stream.of(HealingOracle.Count.values())
-            .map(
-                count ->
-                    results.stream()
-                        .mapToInt(result -> result.counts().getOrDefault(count, 0))
-                        .sum())
+    var broken =
+        Stream.of(HealingOracle.Rule.values())
+            .map(rule -> runs.stream().filter(run -> run.result().breaks(rule)).count())
             .map(String::valueOf)
             .collect(Collectors.joining(" | "));
-    var longest =
-        results.stream()
-            .map(HealingOracle.Result::longestFalseAlarm)
-            .max(Comparator.naturalOrder())
-            .orElseThrow();
-    System.out.printf(
-        Locale.ROOT,
-        "| %s | %d | %s | %.1f s |%n",
-        fault.description,
-        results.size(),
-        counts,
-        longest.toMillis() / 1000.0);
+    int healed = runs.stream().mapToInt(run -> run.result().healed()).sum();
+    System.out.printf("| %s | %d | %d | %s |%n", title, runs.size(), healed, broken);
 
-    assertThat(results.stream().flatMap(result -> result.violations().stream())).isEmpty();
+    assertThat(runs.stream().flatMap(run -> run.scenario().explain(run.result()).stream()))
+        .isEmpty();
   }
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   void briefOutagesOfAMachineWhoseAgentHasCrashedAreNotFlapping() {
-    assertThat(simulate(Fault.SHORT_OUTAGES, 193).violations()).isEmpty();
-  }
+    var world = new World();
+    world.cluster.in(WARM_UP, world.machine::killAgent);
+    for (int second : List.of(20, 35, 50)) {
+      world.cluster.in(
+          WARM_UP.plusSeconds(second), () -> world.machine.disconnect(Duration.ofMillis(2500)));
+    }
 
-  @Test
-  @Execution(ExecutionMode.SAME_THREAD)
-  void kubeletsGetTimeToRenewAfterAPartitionThatCutOffTheOperator() {
-    assertThat(simulate(Fault.PARTITION, 811).violations()).isEmpty();
+    assertThat(world.lastNotReadyWithin(Duration.ofSeconds(90)))
+        .isBefore(world.start.plusSeconds(65));
   }
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   void aMachineThatFailsAgainBeforeItsMemberIsBackIsFlapping() {
-    assertThat(simulate(Fault.FLAPPING, 745).violations()).isEmpty();
+    var world = new World();
+    world.cluster.in(WARM_UP, world.machine::turnOff);
+    world.cluster.in(WARM_UP.plusSeconds(15), world.machine.hosts.kernel()::start);
+    world.cluster.in(WARM_UP.plusSeconds(20), world.machine.hosts.kernel()::losePower);
+    world.cluster.in(
+        WARM_UP.plusSeconds(35), () -> world.machine.turnOn(SimulatedMachine.POD_START));
+
+    assertThat(world.lastNotReadyWithin(Duration.ofSeconds(120)))
+        .isAfter(world.start.plusSeconds(90));
   }
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   void aMachineWhoseKubeletStartsLongAfterItsKernelIsNotFlapping() {
-    assertTrafficReturnsAfterOneOutage(
-        (cluster, machine) -> {
-          machine.turnOffFor(Duration.ofSeconds(70));
-          cluster.in(Duration.ofSeconds(20), machine.hosts.kernel()::start);
-          cluster.in(Duration.ofSeconds(69), machine.hosts.kernel()::losePower); // For turnOn.
-        });
+    var world = new World();
+    var kernel = world.machine.hosts.kernel();
+    world.cluster.in(WARM_UP, () -> world.machine.turnOffFor(Duration.ofSeconds(70)));
+    world.cluster.in(WARM_UP.plusSeconds(20), kernel::start);
+    world.cluster.in(WARM_UP.plusSeconds(69), kernel::losePower); // For turnOn.
+
+    assertTrafficReturnsAfter70Seconds(world);
   }
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   void aGapInTheProbesOfADeadMachineIsNotFlapping() {
-    assertTrafficReturnsAfterOneOutage(
-        (cluster, machine) -> {
-          machine.killAgent();
-          cluster.in(Duration.ofSeconds(25), () -> machine.turnOffFor(Duration.ofSeconds(45)));
-          cluster.in(
-              Duration.ofSeconds(40),
-              () -> cluster.network.interrupt(cluster.operatorHost, Duration.ofMillis(2500)));
-        });
+    var world = new World();
+    var cluster = world.cluster;
+    cluster.in(WARM_UP, world.machine::killAgent);
+    cluster.in(WARM_UP.plusSeconds(25), () -> world.machine.turnOffFor(Duration.ofSeconds(45)));
+    cluster.in(
+        WARM_UP.plusSeconds(40),
+        () ->
+            cluster.operators.forEach(
+                it -> cluster.network.interrupt(it.host, Duration.ofMillis(2500))));
+
+    assertTrafficReturnsAfter70Seconds(world);
+  }
+
+  /** The pods would wait for another 60 s if the machine flapped. */
+  private static void assertTrafficReturnsAfter70Seconds(World world) {
+    assertThat(world.lastNotReadyWithin(Duration.ofSeconds(100)))
+        .isBetween(world.start.plusSeconds(68), world.start.plusSeconds(85));
   }
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   void aMachineThatShutsDownInOrderLosesItsTrafficInSeconds() {
-    var cluster = new SimulatedCluster(1, 10, Profile.LAN, LEASE_DURATION);
-    var machine = cluster.machines.get("n5");
-    var policy = POLICIES.getFirst();
-    var off = cluster.now().plus(WARM_UP).plusSeconds(10);
-    cluster.in(WARM_UP, () -> machine.stopAgent(() -> {}));
-    cluster.in(WARM_UP.plusSeconds(10), machine::destroy);
+    var world = new World();
+    var off = world.start.plusSeconds(10);
+    world.cluster.in(WARM_UP, () -> world.machine.stopAgent(() -> {}));
+    world.cluster.in(WARM_UP.plusSeconds(10), world.machine::turnOff);
 
-    SimulatedOperator.run(
-        cluster,
-        policy,
-        new HealingOracle(cluster, policy, "shutdown"),
-        () -> !ControlPlane.isReady(cluster.controlPlane.of(machine).replica));
+    world.runUntil(() -> !world.replica.isReady);
 
-    assertThat(cluster.now()).isBetween(off, off.plusSeconds(3));
+    assertThat(world.cluster.now()).isBetween(off, off.plusSeconds(3));
   }
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   void theLastMachinesToReturnFromAStormAreNotEvicted() {
-    var cluster = new SimulatedCluster(1, 10, Profile.LAN, LEASE_DURATION);
-    var policy = POLICIES.getFirst();
-    var end = cluster.now().plus(WARM_UP).plusSeconds(130);
+    var world = new World();
     for (int i = 0; i < 3; i++) {
-      var machine = cluster.machines.get("n" + (5 + i));
+      var machine = world.workers.get(i);
       var outage = Duration.ofSeconds(95 + 10 * i);
-      cluster.in(WARM_UP, () -> machine.disconnect(outage));
+      world.cluster.in(WARM_UP, () -> machine.disconnect(outage));
     }
 
-    SimulatedOperator.run(
-        cluster,
-        policy,
-        new HealingOracle(cluster, policy, "storm"),
-        () -> cluster.now().isAfter(end));
+    world.runUntil(() -> world.cluster.now().isAfter(world.start.plusSeconds(130)));
 
-    assertThat(cluster.machines.values())
-        .flatMap(machine -> cluster.controlPlane.of(machine).steps)
-        .as("the indexes of the steps that have run")
-        .containsOnly(0);
-  }
-
-  /** The machine must be back after 70 s. Its pods would wait for another 60 s if it flapped. */
-  private static void assertTrafficReturnsAfterOneOutage(
-      BiConsumer<SimulatedCluster, SimulatedMachine> outage) {
-    var cluster = new SimulatedCluster(1, 10, Profile.LAN, LEASE_DURATION);
-    var machine = cluster.machines.get("n5");
-    var policy = POLICIES.getFirst();
-    var back = cluster.now().plus(WARM_UP).plusSeconds(70);
-    var notReady = new ArrayList<Instant>();
-    cluster.in(WARM_UP, () -> outage.accept(cluster, machine));
-    cluster.every(
-        Duration.ofSeconds(1),
-        () -> {
-          if (!ControlPlane.isReady(cluster.controlPlane.of(machine).replica)) {
-            notReady.add(cluster.now());
-          }
-        });
-
-    SimulatedOperator.run(
-        cluster,
-        policy,
-        new HealingOracle(cluster, policy, "one outage"),
-        () -> cluster.now().isAfter(back.plusSeconds(30)));
-
-    assertThat(notReady.getLast()).isBetween(back.minusSeconds(2), back.plusSeconds(15));
+    assertThat(world.cluster.controlPlane.healings.values())
+        .isNotEmpty()
+        .allMatch(healing -> healing.getStatus().steps().getLast().state() == StepState.PENDING);
   }
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   void aHealingRecordsTheLastHeartbeatBeforeTheFailure() {
-    var cluster = new SimulatedCluster(1, 10, Profile.LAN, LEASE_DURATION);
-    var policy = POLICIES.getFirst();
-    var failure = cluster.now().plus(WARM_UP);
-    cluster.in(WARM_UP, () -> cluster.machines.get("n5").destroy());
-    var healings = cluster.controlPlane.healings;
+    var world = new World();
+    var healings = world.cluster.controlPlane.healings;
+    world.cluster.in(WARM_UP, world.machine::turnOff);
 
-    SimulatedOperator.run(
-        cluster,
-        policy,
-        new HealingOracle(cluster, policy, "heartbeat"),
-        () -> !healings.isEmpty());
+    world.runUntil(() -> !healings.isEmpty());
 
     assertThat(healings.firstEntry().getValue().getSpec().lastHeartbeatTime())
-        .isBetween(failure.minus(LEASE_DURATION.dividedBy(4)), failure);
+        .isBetween(world.start.minusSeconds(10), world.start);
   }
 
-  static HealingOracle.Result simulate(Fault fault, long seed) {
-    var cluster = new SimulatedCluster(seed, fault.clusterSize(), Profile.LAN, LEASE_DURATION);
-    var policy = POLICIES.get((int) (seed % POLICIES.size()));
-    var oracle = new HealingOracle(cluster, policy, "%s, seed %d".formatted(fault, seed));
-    cluster.in(WARM_UP, () -> fault.inject(cluster));
-    SimulatedOperator.run(
-        cluster,
-        policy,
-        oracle,
-        () -> cluster.sinceLastFault().compareTo(COOL_DOWN) > 0 && oracle.isSettled());
-    return oracle.result();
+  /** A cluster with the first policy, for a test that scripts its own faults. */
+  private static final class World {
+    final SimulatedCluster cluster = new SimulatedCluster(1, SimulatedCluster.Shape.USUAL);
+    final List<SimulatedMachine> workers =
+        cluster.machines.values().stream()
+            .filter(it -> !it.isControlPlane && it.operatorHost.isEmpty())
+            .toList();
+    final SimulatedMachine machine = workers.getFirst();
+    final SimulatedPod replica = cluster.controlPlane.replicaOn(machine);
+
+    /** The end of the warm-up. */
+    final Instant start = cluster.now().plus(WARM_UP);
+
+    World() {
+      HealingScenario.install(cluster, HealingScenario.POLICIES.subList(0, 1));
+    }
+
+    void runUntil(BooleanSupplier condition) {
+      assertThat(cluster.network.time().runUntil(condition, Duration.ofMinutes(5))).isTrue();
+    }
+
+    Instant lastNotReadyWithin(Duration duration) {
+      var last = start;
+      while (cluster.now().isBefore(start.plus(duration))) {
+        cluster.network.time().run(Duration.ofSeconds(1));
+        last = replica.isReady ? last : cluster.now();
+      }
+      return last;
+    }
   }
 }

@@ -1,416 +1,409 @@
 package io.kserf.operator.healing;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
-import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.conditions.Durations;
-import io.kserf.operator.healing.diagnosis.NodeMonitor;
-import io.kserf.serf.ClusterEvent;
-import io.kserf.simulation.VirtualHost;
+import io.kserf.operator.healing.steps.NodeMarks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Judges the operator by the true state of a {@link SimulatedCluster}, which the operator cannot
- * see. It never relies on the operator's diagnoses. docs/reference/healing-matrix.md lists the
- * rules.
+ * Judges the operators by the true state of a {@link SimulatedCluster}, which they cannot see. It
+ * never relies on their diagnoses. docs/reference/healing-matrix.md lists the rules.
  */
 final class HealingOracle {
-  /** What is counted in a run. */
-  enum Count {
-    FALSE_ALARM,
-    SLOW_RELEASE,
-    WRONG_CORDON,
-    WRONG_IRREVERSIBLE,
-    WRONG_RELEASE_OF_VOLUMES,
-    HEALED,
-    MISSED
+  /** The rules that a run can break. */
+  enum Rule {
+    /** A Service has fewer usable endpoints than without Kserf, or none. */
+    ENDPOINTS,
+    /** A step ran too early, beyond a limit, or in an operator that no longer leads. */
+    STEPS,
+    /** Volumes were released while their machine was on. */
+    VOLUMES,
+    /** A machine that stays away was not healed in time, or the status does not say why. */
+    HEALING,
+    /** Something is left on a Node or a pod. */
+    CLEANUP
   }
 
-  private static final Duration UNDONE_WITHIN = Duration.ofSeconds(150);
+  /** How often the machines are sampled. */
+  static final Duration INTERVAL = Duration.ofMillis(100);
 
-  private static final Duration INTERVAL = Duration.ofMillis(100);
-
-  /** No member may fail in an outage up to this long. */
-  private static final Duration SHORT_OUTAGE = Duration.ofMillis(3500);
+  /** The time for one port probe and one request, in which an operator cannot know better. */
+  static final Duration GRACE = Duration.ofSeconds(3);
 
   private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(5);
 
   /** A kubelet's timeout and longest backoff: a machine that is back may be unheard for so long. */
-  private static final Duration GRACE = Duration.ofSeconds(20);
+  private static final Duration KUBELET_DELAY = Duration.ofSeconds(20);
+
+  private static final Duration FLAP_WINDOW = Duration.ofMinutes(10);
 
   // The deadlines if a healthy machine falls silent at once, and the deadline in all other cases.
-  private static final Duration MARKED_WITHIN = Duration.ofSeconds(10);
-  private static final Duration CORDONED_WITHIN = Duration.ofSeconds(20);
-  private static final Duration DETECTED_WITHIN = Duration.ofSeconds(60);
+  static final Duration MARKED_WITHIN = Duration.ofSeconds(10);
+  private static final Duration FIRST_STEP_WITHIN = Duration.ofSeconds(20);
+  static final Duration DETECTED_WITHIN = Duration.ofSeconds(60);
+  private static final Duration UNDONE_WITHIN = Duration.ofSeconds(100);
 
-  /**
-   * A machine counts towards the limit for this long after a fault, because it is not stable yet.
-   */
+  /** A machine counts towards the limit for this long after a fault, because it is not stable. */
   private static final Duration RECOVERY = Duration.ofSeconds(90);
 
-  /**
-   * @param violations a line for each wrong, missed or late action
-   * @param longestFalseAlarm for which pods stayed marked while their machine was not away
-   */
-  record Result(Map<Count, Integer> counts, List<String> violations, Duration longestFalseAlarm) {}
+  record Violation(Rule rule, String text) {
+    @Override
+    public String toString() {
+      return rule + " " + text;
+    }
+  }
 
-  Instant lastStep = Instant.EPOCH;
+  /**
+   * @param healed the number of absences in which all steps finished in time
+   */
+  record Result(List<Violation> violations, int healed) {
+    boolean breaks(Rule rule) {
+      return violations.stream().anyMatch(violation -> violation.rule() == rule);
+    }
+  }
+
+  final ActionOracle actions;
 
   private final SimulatedCluster cluster;
+  private final ControlPlane controlPlane;
   private final SerfHealingPolicySpec policy;
-  private final String run;
-  private final int limit;
-  private final Map<Count, Integer> counts = new EnumMap<>(Count.class);
-  private final List<String> violations = new ArrayList<>();
-  private Duration longestFalseAlarm = Duration.ZERO;
-  private final Map<SimulatedMachine, History> histories = new HashMap<>();
+  private final Duration after;
+  private final List<Violation> violations = new ArrayList<>();
+  private final Map<SimulatedMachine, MachineHistory> histories = new HashMap<>();
 
-  /** Since when the operator could have healed without interruption. */
-  private Instant clearSince;
+  /** Since when each pod or Service has been worse off than without Kserf. */
+  private final Map<Object, Instant> worseSince = new HashMap<>();
 
-  private record Absence(Instant start, Instant end) {
-    boolean lasted(Duration duration) {
-      return !start.plus(duration).isAfter(end);
-    }
-  }
+  Optional<SimulatedOperator> leaseHolder = Optional.empty();
+  private int healed;
 
-  private final class History {
-    final List<Absence> absences = new ArrayList<>();
-    final Set<String> judged = new HashSet<>();
-    boolean isAway;
-    boolean isSudden;
-    int failures;
-    Instant since = cluster.now();
-    Instant lastFault = Instant.EPOCH;
-    Instant lastWithoutAgent = Instant.EPOCH;
-    Instant lastHealed = Instant.EPOCH;
-    Instant lastNotReady = Instant.EPOCH;
-    Instant lastAction = Instant.EPOCH;
-    Instant lastFailureEnd = Instant.EPOCH;
-    Instant lastUnreachable = Instant.EPOCH;
-    Optional<Instant> markedAt = Optional.empty();
-    String diagnosis = "";
+  /** Since when an operator could act, with no fault except absent machines and agents. */
+  private Instant calmSince;
 
-    /** Whether the current absence, or one that has just ended, has lasted this long. */
-    boolean wasAwayFor(Duration duration, Duration endedWithin) {
-      return (isAway && isOlder(since, duration))
-          || absences.stream()
-              .anyMatch(absence -> absence.lasted(duration) && !isOlder(absence.end, endedWithin));
-    }
-  }
+  /** Since when it has been calm, and no limit could have held a healing. */
+  private Instant freeSince;
 
-  HealingOracle(SimulatedCluster cluster, SerfHealingPolicy policy, String run) {
+  HealingOracle(SimulatedCluster cluster, SerfHealingPolicySpec policy) {
     this.cluster = cluster;
-    this.policy = policy.getSpec();
-    this.run = run;
-    limit = Math.ceilDiv(cluster.machines.size(), 5);
-    clearSince = cluster.now();
-    cluster.memberListeners.add((_, event) -> onMembers(event));
+    this.policy = policy;
+    controlPlane = cluster.controlPlane;
+    after = ActionOracle.delayOf(policy.steps(), policy.steps().size() - 1);
+    actions = new ActionOracle(cluster, this, after);
+    calmSince = cluster.now();
+    freeSince = calmSince;
     cluster.every(INTERVAL, this::inspect);
   }
 
   Result result() {
-    return new Result(counts, violations, longestFalseAlarm);
+    return new Result(violations, healed);
   }
 
-  private History historyOf(SimulatedMachine machine) {
-    return histories.computeIfAbsent(machine, _ -> new History());
+  MachineHistory historyOf(SimulatedMachine machine) {
+    return histories.computeIfAbsent(machine, _ -> new MachineHistory(cluster, machine));
+  }
+
+  Stream<MachineHistory> all() {
+    return cluster.machines.values().stream().map(this::historyOf);
+  }
+
+  /** The default of {@code maxUnhealthy}. */
+  int limit() {
+    return Math.ceilDiv(cluster.machines.size(), 5);
   }
 
   private boolean isOlder(Instant instant, Duration age) {
     return !instant.plus(age).isAfter(cluster.now());
   }
 
-  /** Off, paused or hung, or cut off from both the API server and most other machines. */
-  private boolean isAway(SimulatedMachine machine) {
-    return !machine.isOn()
-        || machine.isFrozen()
-        || (!cluster.areConnected(machine.hosts.kubelet(), cluster.apiServer)
-            && machinesReachedBy(machine.hosts.kubelet()) * 2 <= cluster.machines.size());
+  /** An operator that has just started knows nothing yet. */
+  void onOperatorChange() {
+    calmSince = cluster.now();
   }
 
-  private long machinesReachedBy(VirtualHost<?> host) {
-    return cluster.machines.values().stream()
-        .filter(other -> cluster.areConnected(host, other.hosts.kubelet()))
-        .count();
+  void onPass(SimulatedOperator operator) {
+    operator.lastPass.reports().values().stream()
+        .flatMap(report -> report.problem().stream())
+        .forEach(
+            problem -> report(Rule.HEALING, operator.machine, "has an operator with " + problem));
   }
 
-  /** A machine that works in part, or that still reaches others. Its diagnosis may be ambiguous. */
-  private boolean isDegraded(SimulatedMachine machine, boolean isAway) {
-    var agent = machine.hosts.agent();
-    return isAway
-        ? machine.isOn() && !machine.isFrozen() && machinesReachedBy(agent) > 1
-        : (machine.hasAgent() && !agent.isAtWork())
-            || !cluster.areConnected(agent, cluster.apiServer)
-            || !cluster.areConnected(agent, cluster.operatorHost);
+  private boolean works(SimulatedOperator operator) {
+    return cluster.operators.contains(operator)
+        && operator.host.isAtWork()
+        && cluster.apiServerFor(operator.host).isPresent();
   }
 
   private void inspect() {
     var now = cluster.now();
-    boolean isClear = cluster.operatorReachesApiServer();
-    int unhealthy = 0;
-    for (var machine : cluster.machines.values()) {
-      var history = historyOf(machine);
-      boolean isAway = isAway(machine);
-      if (isAway != history.isAway) {
-        if (history.isAway) {
-          history.absences.add(new Absence(history.since, now));
-          if (history.isSudden && isOlder(history.since, MARKED_WITHIN)) {
-            history.failures++;
-            history.lastFailureEnd = now;
-          }
-        }
-        history.isSudden =
-            isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
-                && !machine.hasLeft
-                && !(machine.isOn()
-                    && cluster.areConnected(machine.hosts.kernel(), cluster.apiServer));
-        history.isAway = isAway;
-        history.since = now;
-        history.judged.clear();
-      }
-      boolean isDegraded = isDegraded(machine, isAway);
-      isClear &= !isDegraded;
-      history.lastFault = isAway || isDegraded ? now : history.lastFault;
-      history.lastWithoutAgent = machine.hasAgent() ? history.lastWithoutAgent : now;
-      history.lastHealed =
-          cluster.controlPlane.of(machine).steps.contains(1) && !isAway ? now : history.lastHealed;
-      unhealthy +=
-          isOlder(history.lastFault, RECOVERY) && cluster.controlPlane.of(machine).steps.isEmpty()
-              ? 0
-              : 1;
+    all().forEach(MachineHistory::sample);
+    // If the leader's machine is gone, the standby must take over at once.
+    boolean canAct =
+        leaseHolder
+                .filter(
+                    it ->
+                        works(it) || historyOf(it.machine).isSudden && historyOf(it.machine).isAway)
+                .isPresent()
+            && cluster.operators.stream().anyMatch(this::works);
+    long withAgents = all().filter(it -> !it.isAway && it.machine.hasAgent()).count();
+    if (!canAct
+        || cluster.disturbances > 0
+        || withAgents * 2 <= cluster.machines.size()
+        || all().anyMatch(it -> it.isDegraded)) {
+      calmSince = now;
     }
-    if (!isClear || unhealthy > limit) {
-      clearSince = now;
+    var unstable =
+        all()
+            .filter(
+                it ->
+                    !isOlder(it.lastFault, RECOVERY)
+                        || !isOlder(it.lastWithoutAgent, MARKED_WITHIN)
+                        || isMarked(it.machine))
+            .toList();
+    if (unstable.size() > limit()
+        || unstable.stream().filter(it -> it.machine.isControlPlane).count() > 1) {
+      freeSince = now;
     }
-    for (var machine : cluster.machines.values()) {
-      var history = historyOf(machine);
-      if (clearSince.isAfter(history.since.minus(FAILURE_TIMEOUT))) {
-        history.isSudden = false;
-        history.failures = 0;
-      }
+    freeSince = Collections.max(List.of(freeSince, calmSince));
+    for (var history : all().toList()) {
       // An address that another machine takes over at once is never silent.
       history.isSudden &=
-          cluster.machineAt(machine.ip()) == machine || isOlder(history.since, FAILURE_TIMEOUT);
-      countFalseAlarm(machine, history);
+          !freeSince.isAfter(history.since.minus(FAILURE_TIMEOUT))
+              && (cluster.machineAt(history.machine.ip()) == history.machine
+                  || isOlder(history.since, FAILURE_TIMEOUT));
       if (history.isAway) {
-        requireHealing(machine, history);
+        requireHealing(history);
       } else {
-        requireRecovery(machine, history);
+        requireEndpoints(history);
+        requireCleanup(history);
+      }
+    }
+    requireServices();
+  }
+
+  /** While a machine is back from a short absence, its pods are as ready as without Kserf. */
+  private void requireEndpoints(MachineHistory history) {
+    // Without the agent, only the kubelet can tell whether the pods have survived.
+    boolean awaitsKubelet =
+        !isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
+            && !isOlder(history.since, KUBELET_DELAY);
+    boolean flaps = history.absencesOf(GRACE, FLAP_WINDOW) > 1;
+    boolean isExempt = awaitsKubelet || flaps || history.wasAwayFor(after, KUBELET_DELAY);
+    for (var pod : controlPlane.podsOn(history.machine)) {
+      if (staysWorse(pod, pod.isReadyWithoutKserf && !pod.isReady && !isExempt)) {
+        reportOnce(
+            Rule.ENDPOINTS,
+            history,
+            "is back, and its pod of %s is not ready".formatted(pod.service));
       }
     }
   }
 
-  private void requireHealing(SimulatedMachine machine, History history) {
-    var objects = cluster.controlPlane.of(machine);
+  /** No Service loses its last endpoint before the user's delay has passed. */
+  private void requireServices() {
+    if (worseSince.isEmpty()
+        && all()
+            .allMatch(
+                it -> controlPlane.podsOn(it.machine).stream().allMatch(pod -> pod.isReady))) {
+      return;
+    }
+    for (var pods : controlPlane.podsByService()) {
+      boolean isEmptied =
+          pods.stream().noneMatch(pod -> pod.isReady)
+              && pods.stream()
+                  .anyMatch(
+                      pod ->
+                          pod.isReadyWithoutKserf
+                              && !historyOf(pod.machine).wasAwayFor(after, RECOVERY));
+      if (staysWorse(pods.getFirst().service, isEmptied)) {
+        reportOnce(
+            Rule.ENDPOINTS,
+            historyOf(pods.getFirst().machine),
+            "has emptied Service " + pods.getFirst().service);
+      }
+    }
+  }
+
+  private boolean staysWorse(Object subject, boolean isWorse) {
+    var since =
+        worseSince.compute(
+            subject,
+            (_, known) -> isWorse ? Objects.requireNonNullElse(known, cluster.now()) : null);
+    return since != null && isOlder(since, GRACE) && isOlder(calmSince, GRACE);
+  }
+
+  private void requireHealing(MachineHistory history) {
+    var machine = history.machine;
     var detection =
         DETECTED_WITHIN.plus(
-            machine.hasLeft ? Durations.parse(policy.evidence().rebootTimeout()) : Duration.ZERO);
-    // In a rack, members die together with the members that watch them, and are detected later.
-    var marking = limit > 2 ? CORDONED_WITHIN : MARKED_WITHIN;
-    require(
-        machine,
-        history.isSudden ? marking : detection,
-        !ControlPlane.isReady(objects.replica),
-        "still gets traffic");
-    var cordon = history.isSudden ? CORDONED_WITHIN : detection;
-    require(machine, cordon, objects.steps.contains(0), "is not cordoned");
-    if (history
-        .lastHealed
-        .plus(Durations.parse(policy.limits().cooldown()))
-        .isAfter(history.since)) {
-      return;
+            machine.hasLeft || !history.isSudden
+                ? Durations.parse(policy.evidence().rebootTimeout())
+                : Duration.ZERO);
+    if (isDue(history, calmSince, detection, "explained") && !isExplained(machine)) {
+      report(Rule.HEALING, machine, "is not healed, and no status says why");
     }
-    boolean isHealed =
-        objects.steps.size() == policy.steps().size() && !ControlPlane.isReady(objects.database);
-    var deadline = cordon.plus(after(policy.steps().size() - 1));
-    if (require(machine, deadline, isHealed, "is not healed") && isHealed) {
-      counts.merge(Count.HEALED, 1, Integer::sum);
+    if (healingsOf(machine).anyMatch(healing -> hasLostMark(healing, machine))) {
+      reportOnce(Rule.HEALING, history, "has lost a mark that a healing reports as present");
+    }
+    // In a rack, members die together with the members that watch them, and are detected later.
+    var marking = history.isSudden ? (limit() > 3 ? FIRST_STEP_WITHIN : MARKED_WITHIN) : detection;
+    if (isDue(history, freeSince, marking, "marked") && controlPlane.replicaOn(machine).isReady) {
+      report(Rule.HEALING, machine, "still gets traffic");
+    }
+    var firstStep = history.isSudden ? FIRST_STEP_WITHIN : detection;
+    if (isDue(history, freeSince, firstStep, "started")
+        && !controlPlane.marksOf(machine).isIntact(policy.steps().getFirst())) {
+      report(Rule.HEALING, machine, "has not got the first step");
+    }
+    // An earlier healing or a deletion starts a cooldown.
+    boolean mayFinish =
+        machine.bmc == SimulatedMachine.Bmc.WORKS
+            && !cluster.hasDeletedHealing
+            && !actions.hadEarlierHealing(machine);
+    if (isDue(
+            history,
+            freeSince,
+            firstStep.plus(after).plus(HealingScenario.PERSON_DELAY),
+            "finished")
+        && mayFinish) {
+      if (isHealed(machine)) {
+        healed++;
+      } else {
+        report(Rule.HEALING, machine, "is not healed");
+      }
     }
   }
 
-  private void requireRecovery(SimulatedMachine machine, History history) {
-    boolean isReady = ControlPlane.isReady(cluster.controlPlane.of(machine).replica);
-    history.lastNotReady = isReady ? history.lastNotReady : cluster.now();
-    if (isOlder(history.lastAction, UNDONE_WITHIN)) {
-      require(
-          machine,
-          UNDONE_WITHIN,
-          isReady && cluster.controlPlane.of(machine).steps.isEmpty(),
-          "is back and not released");
+  private Stream<SerfHealing> healingsOf(SimulatedMachine machine) {
+    return controlPlane.healings.values().stream()
+        .filter(it -> HealingPlanner.isActive(it) && it.getSpec().node().uid().equals(machine.uid));
+  }
+
+  private boolean hasLostMark(SerfHealing healing, SimulatedMachine machine) {
+    var first = HealingPlanner.statusOf(healing).steps().stream().findFirst().map(it -> it.state());
+    return first.filter(Set.of(StepState.DONE, StepState.ALREADY_PRESENT)::contains).isPresent()
+        && !controlPlane.marksOf(machine).isIntact(healing.getSpec().steps().getFirst());
+  }
+
+  private boolean isHealed(SimulatedMachine machine) {
+    var marks = controlPlane.marksOf(machine);
+    return controlPlane.podsOn(machine).stream().noneMatch(pod -> pod.isReady)
+        && policy.steps().stream()
+            .allMatch(
+                step ->
+                    step.cordon() != null || NodeMarks.taintOf(step).isPresent()
+                        ? marks.isIntact(step)
+                        : !step.isIrreversible() || actions.hasRunIrreversibleStep(machine));
+  }
+
+  /** Whether the node has a healing, or is listed in the status that the leader would write. */
+  private boolean isExplained(SimulatedMachine machine) {
+    return healingsOf(machine).findAny().isPresent()
+        || leaseHolder.stream()
+            .flatMap(operator -> operator.lastPass.reports().values().stream().limit(1))
+            .map(
+                report ->
+                    new PolicyStatusFactory(report.policy(), cluster.now())
+                        .of(
+                            report.result().orElseThrow(),
+                            Optional.empty(),
+                            List.of(),
+                            List.of(),
+                            List.of()))
+            .allMatch(
+                status ->
+                    status.pendingNodes().stream().anyMatch(it -> it.node().equals(machine.name)));
+  }
+
+  private void requireCleanup(MachineHistory history) {
+    if (isOlder(history.agentChangedAt, UNDONE_WITHIN)
+        && isDue(history, calmSince, UNDONE_WITHIN, "undone")
+        && !isClean(history.machine)) {
+      report(Rule.CLEANUP, history.machine, "is back and not released");
     }
     // Its kubelet marks the pods ready now and then, and the operator has to correct that.
-    if (history.failures > 1
-        && isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
-        && !isOlder(history.lastFailureEnd, Durations.parse(policy.recovery().stableFor()))
-        && isOlder(history.lastNotReady, Duration.ofSeconds(3))) {
-      require(machine, FAILURE_TIMEOUT, false, "flaps and has its traffic back");
+    var stableFor = Durations.parse(policy.recovery().stableFor());
+    var replica = controlPlane.replicaOn(history.machine);
+    boolean flaps =
+        replica.isReady
+            && !isOlder(history.since, stableFor)
+            && isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
+            && history.absences.stream()
+                    .filter(
+                        it ->
+                            it.lasted(FIRST_STEP_WITHIN)
+                                && it.isSudden()
+                                && calmSince.isBefore(it.start()))
+                    .count()
+                > 1
+            && history.absences.getLast().isSudden();
+    if (staysWorse(history, flaps)) {
+      reportOnce(Rule.HEALING, history, "flaps and has its traffic back");
     }
   }
 
-  /** Checks a condition once for each absence or presence, and returns whether it did so now. */
-  private boolean require(
-      SimulatedMachine machine, Duration deadline, boolean holds, String otherwise) {
-    var history = historyOf(machine);
-    boolean isDue =
-        isOlder(history.since, deadline)
-            && isOlder(clearSince, deadline)
-            && history.judged.add(otherwise);
-    if (isDue && !holds) {
-      report(Count.MISSED, machine, otherwise);
-    }
-    return isDue;
+  boolean isMarked(SimulatedMachine machine) {
+    var marks = controlPlane.marksOf(machine);
+    return marks.isCordoned() || !marks.taints().isEmpty() || !marks.annotations().isEmpty();
   }
 
-  /**
-   * Marked pods were a false alarm if they are ready again, and the machine was not away for long.
-   */
-  private void countFalseAlarm(SimulatedMachine machine, History history) {
-    if (history.markedAt.isPresent()
-        && ControlPlane.isReady(cluster.controlPlane.of(machine).replica)) {
-      var markedAt = history.markedAt.get();
-      history.markedAt = Optional.empty();
-      if (!history.wasAwayFor(FAILURE_TIMEOUT, cluster.since(markedAt).plus(UNDONE_WITHIN))) {
-        counts.merge(Count.FALSE_ALARM, 1, Integer::sum);
-        var back = Collections.max(List.of(markedAt, history.since));
-        longestFalseAlarm = Collections.max(List.of(longestFalseAlarm, cluster.since(back)));
-      }
-    }
+  private boolean isClean(SimulatedMachine machine) {
+    return !isMarked(machine)
+        && !controlPlane.conditionOf(machine).status.matches("False|Unknown")
+        && controlPlane.podsOn(machine).stream().allMatch(pod -> pod.isReady)
+        && healingsOf(machine).findAny().isEmpty();
   }
 
-  /**
-   * The first agent that gets an answer from an unreachable member starts the one-second deadline.
-   */
-  private void onMembers(ClusterEvent.Members event) {
-    if (!(cluster.machines.get(event.members().getFirst().name())
-        instanceof SimulatedMachine machine)) {
-      return;
-    }
-    var history = historyOf(machine);
-    var answeredAt = cluster.now();
-    switch (event.kind()) {
-      case UNREACHABLE, FAILED -> history.lastUnreachable = answeredAt;
-      case REACHABLE ->
-          cluster.in(
-              Duration.ofSeconds(1),
-              () -> {
-                if (!ControlPlane.isReady(cluster.controlPlane.of(machine).replica)
-                    && !history.isAway
-                    && history.since.isBefore(answeredAt.plus(INTERVAL))
-                    && history.lastUnreachable.isBefore(answeredAt)
-                    && !history.wasAwayFor(FAILURE_TIMEOUT, UNDONE_WITHIN)
-                    && cluster.operatorReachesApiServer()
-                    && cluster.areConnected(machine.hosts.agent(), cluster.operatorHost)
-                    && history.judged.add("slow release")) {
-                  report(
-                      Count.SLOW_RELEASE,
-                      machine,
-                      "has answered a second ago, and its pods are not ready");
-                }
-              });
-      default -> {}
-    }
+  /** Returns true once for each absence or presence, when a deadline has passed. */
+  private boolean isDue(MachineHistory history, Instant start, Duration deadline, String what) {
+    return isOlder(history.since, deadline) && isOlder(start, deadline) && history.judged.add(what);
   }
 
-  void onPodMarked(SimulatedMachine machine, Pod pod) {
-    var history = historyOf(machine);
-    if (pod.equals(cluster.controlPlane.of(machine).replica)) {
-      history.markedAt = Optional.of(cluster.now());
-    } else if (!history.wasAwayFor(otherPodsAfter(), GRACE) && !machine.isFenced()) {
-      report(Count.WRONG_IRREVERSIBLE, machine, "has its database marked not ready");
-    }
-  }
-
-  void onStep(SimulatedMachine machine, SerfHealing healing, int index) {
-    lastStep = cluster.now();
-    historyOf(machine).lastAction = lastStep;
-    var step = policy.steps().get(index);
-    var count =
-        step.outOfService() != null
-            ? Count.WRONG_RELEASE_OF_VOLUMES
-            : step.isIrreversible() ? Count.WRONG_IRREVERSIBLE : Count.WRONG_CORDON;
-    long silent =
-        cluster.machines.values().stream()
-            .filter(this::isAway)
-            .map(this::historyOf)
-            .filter(other -> other.isAway && isOlder(other.since, FAILURE_TIMEOUT))
-            .count();
-    long inHealing =
-        cluster.machines.values().stream()
-            .filter(other -> other == machine || !cluster.controlPlane.of(other).steps.isEmpty())
-            .count();
-    if (!machine.uid.equals(healing.getSpec().node().uid())) {
-      report(count, machine, "is another machine, and gets step " + step.title());
-    } else if (!historyOf(machine)
-        .wasAwayFor(step.isIrreversible() ? after(index) : SHORT_OUTAGE, GRACE)) {
-      report(count, machine, "was not away for long enough, and gets step " + step.title());
-    } else if (step.outOfService() != null && machine.isOn()) {
-      report(count, machine, "is on, and loses its volumes");
-    } else if (silent > limit || inHealing > limit) {
-      report(count, machine, "gets step %s beyond the limit".formatted(step.title()));
-    }
-  }
-
-  /** Keeps the diagnoses, only to show them in violations. */
-  void onFindings(NodeMonitor.Findings findings) {
-    for (var node : findings.nodes()) {
-      if (cluster.machines.get(node.name()) instanceof SimulatedMachine machine) {
-        historyOf(machine).diagnosis = node.finding().evidence();
-      }
-    }
-  }
-
-  /**
-   * Whether every machine that is not away has its traffic and no step, or the time for that is
-   * over.
-   */
+  /** Whether every machine that is not away is clean, or the time for that is over. */
   boolean isSettled() {
-    return cluster.sinceLastFault().compareTo(UNDONE_WITHIN.plus(RECOVERY).plus(GRACE)) > 0
-        || cluster.machines.values().stream()
-            .filter(machine -> !historyOf(machine).isAway)
-            .map(cluster.controlPlane::of)
-            .allMatch(objects -> objects.steps.isEmpty() && ControlPlane.isReady(objects.replica));
+    return cluster.machines.values().stream().allMatch(it -> it.fencedAt.isEmpty())
+        && (cluster.sinceLastFault().compareTo(UNDONE_WITHIN.plus(RECOVERY)) > 0
+            || all().allMatch(it -> it.isAway || isClean(it.machine)));
   }
 
-  private Duration after(int index) {
-    return policy.steps().stream()
-        .limit(index + 1L)
-        .flatMap(step -> Stream.ofNullable(step.after()))
-        .map(Durations::parse)
-        .max(Comparator.naturalOrder())
-        .orElse(Duration.ZERO);
+  private void reportOnce(Rule rule, MachineHistory history, String what) {
+    if (history.judged.add(what)) {
+      report(rule, history.machine, what);
+    }
   }
 
-  /** In the matrix's policies, the second step is the first that cannot be undone. */
-  private Duration otherPodsAfter() {
-    return after(1);
-  }
-
-  private void report(Count count, SimulatedMachine machine, String what) {
+  /** The leader's diagnosis only helps to understand the violation. */
+  void report(Rule rule, SimulatedMachine machine, String what) {
     var history = historyOf(machine);
-    counts.merge(count, 1, Integer::sum);
+    var diagnosis =
+        leaseHolder.stream()
+            .flatMap(operator -> operator.lastPass.reports().values().stream())
+            .flatMap(report -> report.result().stream())
+            .flatMap(result -> result.findings().nodes().stream())
+            .filter(node -> node.uid().equals(machine.uid))
+            .map(node -> node.diagnosis() + ", " + node.finding().evidence())
+            .findFirst();
     violations.add(
-        "%s: at %s, %s %s (%s for %s; diagnosis: %s)"
-            .formatted(
-                run,
-                cluster.now(),
-                machine.name,
-                what,
-                history.isAway ? "away" : "present",
-                cluster.since(history.since),
-                history.diagnosis));
+        new Violation(
+            rule,
+            "at %s, %s %s (%s for %s; %s)"
+                .formatted(
+                    cluster.now(),
+                    machine.name,
+                    what,
+                    history.isAway ? "away" : "present",
+                    cluster.since(history.since),
+                    diagnosis.orElse("no diagnosis"))));
   }
 }

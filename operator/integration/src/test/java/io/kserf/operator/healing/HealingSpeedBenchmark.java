@@ -20,10 +20,10 @@ class HealingSpeedBenchmark {
 
   @Test
   void fromPowerLossToTheCordon() {
-    measure(Profile.LAN, "Ignore", HealingMatrixIT.LEASE_DURATION);
-    measure(Profile.LAN, "Stale", HealingMatrixIT.LEASE_DURATION);
+    measure(Profile.LAN, "Ignore", SimulatedCluster.Shape.USUAL.leaseDuration());
+    measure(Profile.LAN, "Stale", SimulatedCluster.Shape.USUAL.leaseDuration());
     measure(Profile.LAN, "Stale", Duration.ofSeconds(4));
-    measure(Profile.FAST, "Ignore", HealingMatrixIT.LEASE_DURATION);
+    measure(Profile.FAST, "Ignore", SimulatedCluster.Shape.USUAL.leaseDuration());
   }
 
   private static void measure(Profile profile, String nodeLease, Duration leaseDuration) {
@@ -34,7 +34,10 @@ class HealingSpeedBenchmark {
             .parallel()
             .mapToDouble(
                 seed ->
-                    secondsToCordon(new SimulatedCluster(seed, 10, profile, leaseDuration), policy))
+                    secondsToCordon(
+                        new SimulatedCluster(
+                            seed, new SimulatedCluster.Shape(10, profile, leaseDuration, false)),
+                        policy))
             .sorted()
             .toArray();
     System.out.printf(
@@ -50,17 +53,16 @@ class HealingSpeedBenchmark {
   }
 
   private static double secondsToCordon(SimulatedCluster cluster, SerfHealingPolicy policy) {
-    var oracle = new HealingOracle(cluster, policy, "speed");
+    var oracle = HealingScenario.install(cluster, List.of(policy));
     var machine = List.copyOf(cluster.machines.values()).get(cluster.random.nextInt(10));
-    var delay = HealingMatrixIT.WARM_UP.plusMillis(cluster.random.nextInt(10_000));
+    var delay = HealingScenario.WARM_UP.plusMillis(cluster.random.nextInt(10_000));
     var lostAt = cluster.now().plus(delay);
-    cluster.in(delay, machine::destroy);
-    SimulatedOperator.run(
-        cluster,
-        policy,
-        oracle,
-        () -> oracle.lastStep.isAfter(lostAt) || cluster.since(lostAt).toMinutes() > 1);
-    assertThat(oracle.lastStep).isAfter(lostAt);
-    return Duration.between(lostAt, oracle.lastStep).toMillis() / 1000.0;
+    cluster.in(delay, machine::turnOff);
+    cluster
+        .network
+        .time()
+        .runUntil(() -> oracle.actions.lastStep.isAfter(lostAt), Duration.ofMinutes(2));
+    assertThat(oracle.actions.lastStep).isAfter(lostAt);
+    return Duration.between(lostAt, oracle.actions.lastStep).toMillis() / 1000.0;
   }
 }

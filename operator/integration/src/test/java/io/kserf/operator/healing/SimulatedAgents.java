@@ -1,16 +1,19 @@
 package io.kserf.operator.healing;
 
+import io.kserf.api.v1alpha1.members.ObservedFailureCause;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.ObserverSelection;
 import io.kserf.operator.agents.PortProbeResult;
 import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.connection.AgentTimeouts;
-import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.MemberObservation;
 import io.kserf.rpc.protocol.RpcPortProbe;
+import io.kserf.serf.FailureCause;
 import io.kserf.serf.SerfMember;
+import io.kserf.simulation.VirtualHost;
+import io.kserf.swim.Address;
 import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +36,7 @@ import java.util.stream.Stream;
  * AgentConnections}, {@code NodePortProber} and the agent's {@code PortProber} do with threads, and
  * has the same timeouts. Every port counts as having answered before.
  */
-final class SimulatedAgents implements NodeMonitor.Agents {
+final class SimulatedAgents {
   private static final AgentTimeouts TIMEOUTS = AgentTimeouts.DEFAULT;
   private static final Duration PROBE_WAIT = Duration.ofMillis(800);
   private static final Duration PROBE_PATIENCE = Duration.ofSeconds(10);
@@ -42,15 +45,16 @@ final class SimulatedAgents implements NodeMonitor.Agents {
 
   private final SimulatedCluster cluster;
   private final SimulatedProcess operator;
+  private final Address address;
   private final Runnable changed;
   private final Map<SimulatedMachine, Connection> connections = new LinkedHashMap<>();
 
-  SimulatedAgents(SimulatedCluster cluster, SimulatedProcess operator, Runnable changed) {
+  SimulatedAgents(
+      SimulatedCluster cluster, VirtualHost<SimulatedProcess> operatorHost, Runnable changed) {
     this.cluster = cluster;
-    this.operator = operator;
+    operator = operatorHost.process();
+    address = operatorHost.address();
     this.changed = changed;
-    cluster.memberListeners.add((agent, _) -> onStreamEvent(agent));
-    cluster.onAgentExit = this::onStreamEvent;
     followNodes();
   }
 
@@ -67,26 +71,18 @@ final class SimulatedAgents implements NodeMonitor.Agents {
     }
   }
 
-  @Override
-  public List<AgentReport> reports() {
+  List<AgentReport> reports() {
     return connections.values().stream().map(connection -> connection.report).toList();
   }
 
-  @Override
-  public void verifyAlive(Collection<String> nodes) {
+  void verifyAlive(Collection<String> nodes) {
     connections.values().stream()
         .filter(
             connection -> connection.report.answers() && nodes.contains(connection.machine.name))
         .forEach(Connection::verifyAlive);
   }
 
-  @Override
-  public boolean hasProbed(Collection<String> nodes) {
-    return true;
-  }
-
-  @Override
-  public void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> onResults) {
+  void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> onResults) {
     var probers =
         connections.values().stream()
             .filter(connection -> connection.isObserver && !nodes.contains(connection.machine.name))
@@ -106,7 +102,7 @@ final class SimulatedAgents implements NodeMonitor.Agents {
                   .kubelet()
                   .process()
                   .push(
-                      SimulatedCluster.OPERATOR,
+                      address,
                       PROBE_WAIT,
                       () -> {
                         probes.add(probe);
@@ -180,14 +176,11 @@ final class SimulatedAgents implements NodeMonitor.Agents {
     return machine.hosts.agent().process().serf().members().stream();
   }
 
-  private void onStreamEvent(SimulatedMachine agent) {
+  /** An agent has seen a member change, or has exited, which closes its connections. */
+  void onStreamEvent(SimulatedMachine agent) {
     if (connections.get(agent) instanceof Connection connection
         && (connection.isObserver || !agent.hasAgent())) {
-      agent
-          .hosts
-          .kubelet()
-          .process()
-          .push(SimulatedCluster.OPERATOR, TIMEOUTS.call(), connection::wake);
+      agent.hosts.kubelet().process().push(address, TIMEOUTS.call(), connection::wake);
     }
   }
 
@@ -301,7 +294,9 @@ final class SimulatedAgents implements NodeMonitor.Agents {
                           member.name(),
                           member.address().toString(),
                           ObservedMemberStatus.valueOf(member.status().name()),
-                          null,
+                          member.failureCause() == FailureCause.UNKNOWN
+                              ? null
+                              : ObservedFailureCause.valueOf(member.failureCause().name()),
                           Map.of(),
                           member.isUnreachable()))
               .toList());

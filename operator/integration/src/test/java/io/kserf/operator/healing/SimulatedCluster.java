@@ -1,6 +1,5 @@
 package io.kserf.operator.healing;
 
-import io.kserf.serf.ClusterEvent;
 import io.kserf.simulation.VirtualHost;
 import io.kserf.simulation.VirtualNetwork;
 import io.kserf.swim.Address;
@@ -10,77 +9,107 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SplittableRandom;
-import java.util.function.BiConsumer;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A Kubernetes cluster in virtual time: machines with the real Serf engine and a kubelet each, an
- * API server and the operator's host, in one network.
+ * A Kubernetes cluster in virtual time: machines with the real Serf engine and a kubelet each, API
+ * servers, and two operators on random machines, in one network.
  */
 final class SimulatedCluster {
   static final int ZONES = 3;
-  static final Address API_SERVER = Address.ipv4(10, 1, 0, 1, 6443);
-  static final Address OPERATOR = Address.ipv4(10, 1, 0, 2, 1);
+  static final int CONTROL_PLANE_NODES = 3;
   private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
   final SplittableRandom random;
-  final Profile profile;
-  final Duration leaseDuration;
+  final Shape shape;
   final VirtualNetwork network;
-  final VirtualHost<SimulatedProcess> apiServer;
-  final VirtualHost<SimulatedProcess> operatorHost;
   final ControlPlane controlPlane;
+  final List<VirtualHost<SimulatedProcess>> apiServers = new ArrayList<>();
 
-  /** The machines that have a Node, by its name. */
-  final SequencedMap<String, SimulatedMachine> machines = new LinkedHashMap<>();
+  /** The machines that have a Node, sorted by its name. */
+  final SequencedMap<String, SimulatedMachine> machines = new TreeMap<>();
 
-  /** Receives each change of a member at an agent, with the agent's machine. */
-  final List<BiConsumer<SimulatedMachine, ClusterEvent.Members>> memberListeners =
-      new ArrayList<>();
+  /** The operators that run. */
+  final List<SimulatedOperator> operators = new ArrayList<>();
 
-  /** Receives each machine whose agent has exited, which closes its RPC connections. */
-  Consumer<SimulatedMachine> onAgentExit = _ -> {};
+  /** Starts an operator on its host, which has just booted. */
+  Consumer<SimulatedMachine> startOperator = _ -> {};
 
-  Duration operatorClockError = Duration.ZERO;
+  /** The number of current faults that excuse a delay, apart from those of machines and links. */
+  int disturbances;
+
+  /** Whether a user has deleted a healing, which starts a cooldown. */
+  boolean hasDeletedHealing;
 
   private final SimulatedProcess.Wire wire = new SimulatedProcess.Wire();
   private final Map<String, SimulatedMachine.Hosts> hostsByIp = new HashMap<>();
   private final Map<String, SimulatedMachine> machinesByIp = new HashMap<>();
   private Instant lastFault = EPOCH;
-  private int machineCount;
+  private final List<SimulatedMachine> allMachines = new ArrayList<>();
 
   /**
    * @param leaseDuration of the Leases of kubelets, which renew them four times as often
+   * @param isStacked whether each control plane node runs an API server and etcd. Otherwise there
+   *     is one API server outside the nodes
    */
-  SimulatedCluster(long seed, int size, Profile profile, Duration leaseDuration) {
-    this.profile = profile;
-    this.leaseDuration = leaseDuration;
-    random = new SplittableRandom(seed);
-    network = new VirtualNetwork(seed);
-    apiServer = host(API_SERVER);
-    operatorHost = host(OPERATOR);
-    apiServer.start();
-    operatorHost.start();
-    controlPlane = new ControlPlane(this);
-    for (int i = 0; i < size; i++) {
-      add("n" + i, unusedIp(), "zone-" + i % ZONES).turnOn(Duration.ZERO);
-      network.time().run(Duration.ofMillis(random.nextLong(20_000 / size)));
-    }
-    network.time().run(Duration.ofSeconds(5));
+  record Shape(int size, Profile profile, Duration leaseDuration, boolean isStacked) {
+    static final Shape USUAL = new Shape(10, Profile.LAN, Duration.ofSeconds(40), false);
   }
 
-  private VirtualHost<SimulatedProcess> host(Address address) {
-    return network.host(address.toString(), address, host -> new SimulatedProcess(host, wire));
+  SimulatedCluster(long seed, Shape shape) {
+    this.shape = shape;
+    random = new SplittableRandom(seed);
+    network = new VirtualNetwork(seed);
+    controlPlane = new ControlPlane(this);
+    for (int i = 0; i < shape.size(); i++) {
+      add("n" + i, unusedIp(), "zone-" + i % ZONES);
+    }
+    for (int i = 0; i < (shape.isStacked() ? CONTROL_PLANE_NODES : 1); i++) {
+      addApiServer(i);
+    }
+    var order = new ArrayList<>(machines.values());
+    Collections.shuffle(order, random);
+    order
+        .subList(0, 2)
+        .forEach(it -> it.operatorHost = Optional.of(host(it.ip() + ":8080", () -> true)));
+    controlPlane.addServices(order.subList(1, 4));
+    for (var machine : List.copyOf(machines.values())) {
+      machine.turnOn(Duration.ZERO);
+      network.time().run(Duration.ofMillis(random.nextLong(20_000 / shape.size())));
+    }
+    network.time().run(Duration.ofSeconds(12));
+  }
+
+  private void addApiServer(int index) {
+    var server =
+        host("10.1.0.%d:6443".formatted(index + 1), () -> hasQuorum(apiServers.get(index)));
+    apiServers.add(server);
+    if (shape.isStacked()) {
+      machine("n" + index).apiServer = Optional.of(server);
+    } else {
+      server.start();
+    }
+  }
+
+  private VirtualHost<SimulatedProcess> host(String address, BooleanSupplier serves) {
+    return network.host(
+        address, Address.parse(address), host -> new SimulatedProcess(host, wire, serves));
+  }
+
+  SimulatedMachine machine(String name) {
+    return Objects.requireNonNull(machines.get(name));
   }
 
   String unusedIp() {
-    return "10.0.0." + (machineCount + 1);
+    return "10.0.0." + (allMachines.size() + 1);
   }
 
   /**
@@ -92,27 +121,31 @@ final class SimulatedCluster {
             ip,
             _ ->
                 new SimulatedMachine.Hosts(
-                    host(Address.parse(ip + ":1")),
-                    host(Address.parse(ip + ":10250")),
+                    host(ip + ":1", () -> true),
+                    host(ip + ":10250", () -> true),
                     network.host(
                         ip, Address.parse(ip + ":7946"), host -> machineAt(ip).newAgent(host))));
-    var machine = new SimulatedMachine(this, name, "uid-" + machineCount++, zone, hosts);
+    var machine = new SimulatedMachine(this, name, allMachines.size(), zone, hosts);
+    allMachines.add(machine);
     machinesByIp.put(ip, machine);
     machines.put(name, machine);
-    controlPlane.setReady(machine, true);
+    controlPlane.register(machine);
     return machine;
   }
 
   /** Deletes the Node of a machine that is off. */
   void remove(SimulatedMachine machine) {
-    machine.destroy();
     machines.remove(machine.name);
-    controlPlane.onChange.run();
+    controlPlane.changed(ControlPlane.Kind.NODE);
   }
 
   /** The machine that got this address last. */
   SimulatedMachine machineAt(String ip) {
     return Objects.requireNonNull(machinesByIp.get(ip));
+  }
+
+  SimulatedMachine machineWithUid(String uid) {
+    return allMachines.stream().filter(machine -> machine.uid.equals(uid)).findAny().orElseThrow();
   }
 
   /** The true time. */
@@ -127,7 +160,11 @@ final class SimulatedCluster {
   /** Schedules the start or end of a fault. */
   void in(Duration delay, Runnable event) {
     lastFault = Collections.max(List.of(lastFault, now().plus(delay)));
-    var _ = network.time().after(delay.toNanos(), event);
+    after(delay, event);
+  }
+
+  void after(Duration delay, Runnable task) {
+    var _ = network.time().after(delay.toNanos(), task);
   }
 
   /** How long ago the last scheduled event happened; negative while events are pending. */
@@ -136,24 +173,35 @@ final class SimulatedCluster {
   }
 
   void every(Duration interval, Runnable task) {
-    var _ =
-        network
-            .time()
-            .after(
-                interval.toNanos(),
-                () -> {
-                  task.run();
-                  every(interval, task);
-                });
+    after(
+        interval,
+        () -> {
+          task.run();
+          every(interval, task);
+        });
+  }
+
+  /** Removes all faults of the network. */
+  void healNetwork() {
+    network.heal();
+    machines.values().forEach(machine -> machine.setDelay(Duration.ZERO));
   }
 
   boolean areConnected(VirtualHost<?> one, VirtualHost<?> other) {
     return network.reaches(one, other) && network.reaches(other, one);
   }
 
-  boolean operatorReachesApiServer() {
-    return apiServer.isRunning()
-        && operatorHost.isRunning()
-        && areConnected(operatorHost, apiServer);
+  /** Whether an API server runs, and its etcd reaches most members. */
+  boolean hasQuorum(VirtualHost<?> server) {
+    int reached = 0;
+    for (var other : apiServers) {
+      reached += other.isAtWork() && (other == server || areConnected(server, other)) ? 1 : 0;
+    }
+    return server.isAtWork() && reached * 2 > apiServers.size();
+  }
+
+  /** An API server that would answer this host. */
+  Optional<VirtualHost<SimulatedProcess>> apiServerFor(VirtualHost<?> client) {
+    return apiServers.stream().filter(it -> areConnected(client, it) && hasQuorum(it)).findFirst();
   }
 }

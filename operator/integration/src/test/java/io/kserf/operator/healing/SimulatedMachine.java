@@ -14,6 +14,7 @@ import io.kserf.swim.membership.JoinTarget;
 import io.kserf.swim.runtime.CompletionHandler;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -22,11 +23,8 @@ import java.util.Optional;
 
 /** A machine with a kernel, a kubelet and an agent, and the faults that it can have. */
 final class SimulatedMachine {
-  /** From the start of a machine until its agent's container runs. */
-  static final Duration AGENT_START = Duration.ofSeconds(3);
-
-  /** A fenced machine stays off for this long. */
-  private static final Duration FENCED_FOR = Duration.ofSeconds(40);
+  /** From the start of a machine until its containers run. */
+  static final Duration POD_START = Duration.ofSeconds(3);
 
   // The kubelet's timing, from Kubernetes' component-helpers, apimachinery/lease.
   private static final Duration RENEW_TIMEOUT = Duration.ofSeconds(10);
@@ -36,23 +34,44 @@ final class SimulatedMachine {
   final String name;
   final String uid;
   final String zone;
+  final boolean isControlPlane;
   final Hosts hosts;
   final Instant createdAt;
 
   /** Until when the late answer of each IP address counts for the probes of its agent. */
   final Map<String, Instant> lateAnswers = new HashMap<>();
 
+  Optional<VirtualHost<SimulatedProcess>> apiServer = Optional.empty();
+  Optional<VirtualHost<SimulatedProcess>> operatorHost = Optional.empty();
   Duration clockError = Duration.ZERO;
+  Bmc bmc = Bmc.WORKS;
+  Runnable onFence = () -> {};
+  int boots;
 
   /** Whether its last agent has left the cluster, and did not fail. */
   boolean hasLeft;
 
+  /** When a fence turned the machine off; empty if the machine may run. */
+  Optional<Instant> fencedAt = Optional.empty();
+
   private final SimulatedCluster cluster;
-  private boolean isOn;
-  private boolean isDestroyed;
-  private Instant fencedUntil = Instant.MIN;
+  private int apiServerIndex;
+
+  /** The number of reasons for which the machine is off. */
+  private int outages = 1;
+
+  private Duration delay = Duration.ZERO;
+  private Duration lag = Duration.ZERO;
   private Instant frozenUntil = Instant.MIN;
   private Instant agentFrozenUntil = Instant.MIN;
+
+  /** What the machine's BMC does with a request to turn it off. */
+  enum Bmc {
+    WORKS,
+    REFUSES,
+    /** It reports success, but belongs to another machine. */
+    IS_WRONG
+  }
 
   /**
    * The simulator's hosts for one IP address.
@@ -63,18 +82,16 @@ final class SimulatedMachine {
   record Hosts(
       VirtualHost<SimulatedProcess> kernel,
       VirtualHost<SimulatedProcess> kubelet,
-      VirtualHost<SerfProcess> agent) {
-    List<VirtualHost<?>> all() {
-      return List.of(kernel, kubelet, agent);
-    }
-  }
+      VirtualHost<SerfProcess> agent) {}
 
-  SimulatedMachine(SimulatedCluster cluster, String name, String uid, String zone, Hosts hosts) {
+  SimulatedMachine(SimulatedCluster cluster, String name, int number, String zone, Hosts hosts) {
     this.cluster = cluster;
     this.name = name;
-    this.uid = uid;
     this.zone = zone;
     this.hosts = hosts;
+    uid = "uid-" + number;
+    isControlPlane = number < SimulatedCluster.CONTROL_PLANE_NODES;
+    apiServerIndex = number;
     createdAt = cluster.now();
   }
 
@@ -82,57 +99,68 @@ final class SimulatedMachine {
     return hosts.agent.address().ipText();
   }
 
+  List<VirtualHost<?>> allHosts() {
+    var all = new ArrayList<VirtualHost<?>>(List.of(hosts.kernel, hosts.kubelet, hosts.agent));
+    apiServer.ifPresent(all::add);
+    operatorHost.ifPresent(all::add);
+    return all;
+  }
+
+  /** Removes one reason for which the machine is off. */
   void turnOn(Duration agentDelay) {
-    if (isFenced()) {
-      cluster.in(Duration.between(cluster.now(), fencedUntil), () -> turnOn(agentDelay));
-    } else if (!isOn && !isDestroyed) {
-      isOn = true;
+    if (--outages == 0) {
+      boots++;
       hosts.kernel.start();
+      apiServer.ifPresent(VirtualHost::start);
       renewLease(hosts.kubelet.start(), MIN_BACKOFF);
       cluster.in(agentDelay, this::startAgent);
+      cluster.in(POD_START, this::startOperator);
     }
   }
 
+  /** Turns the machine off until a matching {@link #turnOn}. */
   void turnOff() {
-    if (isOn) {
-      isOn = false;
+    if (outages++ == 0) {
       frozenUntil = Instant.MIN;
       agentFrozenUntil = Instant.MIN;
-      hosts.all().forEach(VirtualHost::losePower);
+      allHosts().forEach(VirtualHost::losePower);
+      cluster.operators.removeIf(operator -> operator.machine == this);
     }
   }
 
   void turnOffFor(Duration duration) {
     turnOff();
-    cluster.in(duration, () -> turnOn(AGENT_START));
+    cluster.in(duration, () -> turnOn(POD_START));
   }
 
-  /** Turns the machine off for good. */
-  void destroy() {
-    turnOff();
-    isDestroyed = true;
-  }
-
-  /** A machine that was still on is turned on again later. */
+  /** Keeps the machine off until {@link #unfence}. */
   void fence() {
-    fencedUntil = cluster.now().plus(FENCED_FOR);
-    if (isOn) {
-      turnOffFor(FENCED_FOR);
+    if (fencedAt.isEmpty()) {
+      turnOff();
     }
+    fencedAt = Optional.of(cluster.now());
+    onFence.run();
   }
 
+  void unfence() {
+    fencedAt.ifPresent(_ -> turnOn(POD_START));
+    fencedAt = Optional.empty();
+  }
+
+  /** After a timeout, the kubelet's load balancer chooses the next API server. */
   private void renewLease(SimulatedProcess kubelet, Duration backoff) {
     kubelet.call(
-        SimulatedCluster.API_SERVER,
+        cluster.apiServers.get(apiServerIndex % cluster.apiServers.size()).address(),
         RENEW_TIMEOUT,
         () -> Optional.of(cluster.controlPlane.renew(this)),
         renewed -> {
+          apiServerIndex += renewed.isPresent() ? 0 : 1;
           var next =
               renewed.isPresent()
                   ? MIN_BACKOFF
                   : Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
           kubelet.after(
-              renewed.isPresent() ? cluster.leaseDuration.dividedBy(4) : backoff,
+              renewed.isPresent() ? cluster.shape.leaseDuration().dividedBy(4) : backoff,
               () -> renewLease(kubelet, next));
         });
   }
@@ -142,27 +170,44 @@ final class SimulatedMachine {
     return new SerfProcess(
         host,
         SerfEngineConfig.library(Map.of()),
-        SwimConfig.of(cluster.profile, name, host.address())
+        SwimConfig.of(cluster.shape.profile(), name, host.address())
             .withWireOptions(WireOptions.SERF.withCompression(false)),
         new Keyring(List.of()),
         Snapshot.none(),
         false,
         event -> {
-          if (event instanceof ClusterEvent.Members members) {
-            cluster.memberListeners.forEach(listener -> listener.accept(this, members));
+          if (event instanceof ClusterEvent.Members) {
+
+            cluster.operators.forEach(operator -> operator.agents.onStreamEvent(this));
           }
         });
   }
 
   void startAgent() {
-    if (isOn && !isFrozen() && !hasAgent()) {
+    if (mayStart(hosts.agent, this::startAgent)) {
       hasLeft = false;
       agentFrozenUntil = Instant.MIN;
       lateAnswers.clear();
       hosts.agent.start().serf().setSeeds(found -> found.accept(seeds()), true);
-    } else if (isFrozen()) {
-      cluster.in(Duration.between(cluster.now(), frozenUntil), this::startAgent);
     }
+  }
+
+  void startOperator() {
+    if (operatorHost.filter(host -> mayStart(host, this::startOperator)).isPresent()) {
+      cluster.startOperator.accept(this);
+    }
+  }
+
+  void startApiServer() {
+    apiServer.filter(host -> mayStart(host, this::startApiServer)).ifPresent(VirtualHost::start);
+  }
+
+  /** A machine that is frozen starts the process later. */
+  private boolean mayStart(VirtualHost<?> host, Runnable retry) {
+    if (isFrozen()) {
+      cluster.in(Duration.between(cluster.now(), frozenUntil), retry);
+    }
+    return isOn() && !isFrozen() && !host.isRunning();
   }
 
   private List<JoinTarget> seeds() {
@@ -176,13 +221,19 @@ final class SimulatedMachine {
   void killAgent() {
     if (hasAgent()) {
       hosts.agent.crash();
-      cluster.onAgentExit.accept(this);
+      cluster.operators.forEach(operator -> operator.agents.onStreamEvent(this));
     }
+  }
+
+  void killOperatorFor(Duration duration) {
+    operatorHost.filter(VirtualHost::isRunning).ifPresent(VirtualHost::crash);
+    cluster.operators.removeIf(operator -> operator.machine == this);
+    cluster.in(duration, this::startOperator);
   }
 
   /** Makes the agent leave, as SIGTERM does. */
   void stopAgent(Runnable onExit) {
-    if (!hasAgent()) {
+    if (!hasAgent() || hasLeft) {
       onExit.run();
       return;
     }
@@ -208,18 +259,22 @@ final class SimulatedMachine {
   }
 
   void freezeAgent(Duration duration) {
-    if (hasAgent()) {
+    if (hasAgent() && !isFrozen()) {
       hosts.agent.pause(duration);
       agentFrozenUntil = cluster.now().plus(duration);
+      cluster.in(duration, () -> {});
     }
   }
 
   /** No process runs, but the kernel answers. */
   void hang(Duration duration) {
-    if (isOn) {
+    if (isOn() && !isFrozen()) {
       freezeAgent(duration);
-      hosts.kubelet.pause(duration);
+      allHosts().stream()
+          .filter(host -> host != hosts.kernel && host.isRunning())
+          .forEach(host -> host.pause(duration));
       frozenUntil = cluster.now().plus(duration);
+      cluster.in(duration, () -> {});
     }
   }
 
@@ -230,25 +285,34 @@ final class SimulatedMachine {
   }
 
   void disconnect(Duration duration) {
-    hosts.all().forEach(host -> cluster.network.interrupt(host, duration));
+    allHosts().forEach(host -> cluster.network.interrupt(host, duration));
     cluster.in(duration, () -> {});
   }
 
+  /** Delays the machine's link in each direction. */
+  void setDelay(Duration oneWay) {
+    delay = oneWay;
+    allHosts().forEach(host -> cluster.network.setDelay(host, oneWay));
+  }
+
+  /** Delays the kubelet and the agent, as overload does. */
   void setLag(Duration lag) {
+    this.lag = lag;
     hosts.kubelet.setLag(lag);
     hosts.agent.setLag(lag);
   }
 
+  /** How much longer than usual a request to or from this machine takes. */
+  Duration slowness() {
+    return delay.multipliedBy(2).plus(lag);
+  }
+
   boolean isOn() {
-    return isOn;
+    return outages == 0;
   }
 
   boolean hasAgent() {
-    return isOn && hosts.agent.isRunning();
-  }
-
-  boolean isFenced() {
-    return cluster.now().isBefore(fencedUntil);
+    return isOn() && hosts.agent.isRunning();
   }
 
   boolean isFrozen() {

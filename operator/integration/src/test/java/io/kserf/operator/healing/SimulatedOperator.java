@@ -1,299 +1,393 @@
 package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.healing.StepState;
-import io.kserf.operator.healing.HealingEffect.Archive;
-import io.kserf.operator.healing.HealingEffect.Attempt;
-import io.kserf.operator.healing.HealingEffect.FollowNodeChanges;
-import io.kserf.operator.healing.HealingEffect.ListHealings;
-import io.kserf.operator.healing.HealingEffect.ReadNode;
-import io.kserf.operator.healing.HealingEffect.ReadPolicy;
-import io.kserf.operator.healing.HealingEffect.RemoveConfirmation;
-import io.kserf.operator.healing.HealingEffect.Wait;
-import io.kserf.operator.healing.HealingEffect.WriteStatus;
-import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
-import io.kserf.operator.healing.diagnosis.NodeMonitor;
-import io.kserf.operator.healing.steps.StepOutcome;
-import io.kserf.operator.healing.steps.StepRequest;
+import io.kserf.operator.agents.LostMachines;
+import io.kserf.operator.agents.PortProbeResult;
+import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.healing.ControlPlane.Kind;
+import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.traffic.LastEndpoints;
+import io.kserf.operator.healing.traffic.NodeConditions;
+import io.kserf.operator.healing.traffic.PodChanges;
 import io.kserf.operator.healing.traffic.PodReadiness;
-import io.kserf.operator.healing.traffic.PodReadinessMarker;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.leadership.LeaderElection;
+import io.kserf.simulation.VirtualHost;
 import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One operator process: the production code that diagnoses, marks pods and plans steps, with
- * requests that go over the simulated network. This class performs the effects of {@link
- * HealingController}, and replaces the policy's reconciler and the executors of steps. Steps and
- * marks are applied by the node's name, without a check of its UID.
+ * One operator process. It runs the production {@link HealingCore} and {@link LeaderElection}, and
+ * performs their effects over the simulated network, as {@link HealingRunner} does with threads.
  */
-final class SimulatedOperator implements NodeMonitor.Leases, PodReadiness.Writer {
-  /** The tracker of Leases needs a client only for its watch, which is never started. */
-  private static final KubernetesClient UNUSED_CLIENT = new KubernetesClientBuilder().build();
-
+final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Store {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration AFTER_ERROR = Duration.ofSeconds(2);
-  private static final Duration RECONCILIATION_TIME = Duration.ofMillis(10);
+  private static final LeaderElection.Timing TIMING =
+      new LeaderElection.Timing(Duration.ofSeconds(15));
+  private static final Duration PASS_TIME = Duration.ofMillis(10);
 
-  private final SimulatedCluster cluster;
+  final SimulatedCluster cluster;
+  final SimulatedMachine machine;
+  final VirtualHost<SimulatedProcess> host;
+  final SimulatedProcess process;
+  final SimulatedAgents agents;
+  final HealingOracle oracle;
+  final Clock clock;
+  final LeaderElection election;
+  HealingCore.Pass lastPass = HealingCore.Pass.NONE;
+  Instant policiesSeenAt = Instant.EPOCH;
+
+  /** Until when the requests of the election are lost, although all others are answered. */
+  Instant electionBlockedUntil = Instant.EPOCH;
+
   private final ControlPlane controlPlane;
-  private final SerfHealingPolicy policy;
-  private final HealingOracle oracle;
-  private final SimulatedProcess process;
-  private final Clock clock;
-  private final NodeLeaseTracker leases;
-  private final SimulatedAgents agents;
-  private final PolicyController controller;
-  private final Verdicts verdicts;
-  private final Map<String, HealingWorker> workers = new HashMap<>();
-  private List<Node> nodes = List.of();
-  private boolean isTriggered;
+  private final HealingCore core;
+  private final Map<Kind, ControlPlane.Snapshot> watches = new EnumMap<>(Kind.class);
+  private final Map<String, SimulatedHealingWorker> workers = new LinkedHashMap<>();
+  private Optional<ScheduledTask> nextPass = Optional.empty();
+  private boolean isPassRequested;
+  private boolean isElectionAnswered;
 
-  /** The API server did not answer in time, or the operator was killed meanwhile. */
-  private static final class NoAnswerException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
-
-  /** Runs the operator, and a new one after each crash, until the condition holds. */
-  static void run(
-      SimulatedCluster cluster,
-      SerfHealingPolicy policy,
-      HealingOracle oracle,
-      BooleanSupplier isOver) {
-    while (!isOver.getAsBoolean()) {
-      if (cluster
-          .network
-          .time()
-          .runUntil(cluster::operatorReachesApiServer, Duration.ofSeconds(1))) {
-        var operator = new SimulatedOperator(cluster, policy, oracle);
-        while (operator.isAlive() && !isOver.getAsBoolean()) {
-          var pause = operator.reconcilePolicy();
-          cluster.network.time().run(RECONCILIATION_TIME);
-          cluster.network.time().runUntil(() -> operator.isTriggered || !operator.isAlive(), pause);
-        }
-      }
-    }
+  /** Starts the operators of a cluster, now and whenever their machines boot. */
+  static void install(SimulatedCluster cluster, HealingOracle oracle) {
+    cluster.startOperator =
+        machine -> cluster.operators.add(new SimulatedOperator(cluster, machine, oracle));
+    cluster.machines.values().forEach(SimulatedMachine::startOperator);
   }
 
   private SimulatedOperator(
-      SimulatedCluster cluster, SerfHealingPolicy policy, HealingOracle oracle) {
+      SimulatedCluster cluster, SimulatedMachine machine, HealingOracle oracle) {
     this.cluster = cluster;
-    this.policy = policy;
+    this.machine = machine;
     this.oracle = oracle;
     controlPlane = cluster.controlPlane;
-    process = cluster.operatorHost.process();
+    host = machine.operatorHost.orElseThrow();
+    process = host.start();
     clock =
         new MonotonicClock(
-            () -> cluster.now().plus(cluster.operatorClockError), cluster.network.time()::nowNanos);
-    Runnable trigger = () -> isTriggered = true;
-    leases = new NodeLeaseTracker(UNUSED_CLIENT, clock);
-    agents = new SimulatedAgents(cluster, process, trigger);
-    controller =
-        new PolicyController(
-            new NodeMonitor(agents, this, leases, clock, trigger),
-            new PodReadiness(this, clock, trigger));
-    verdicts = new Verdicts(clock);
-    verdicts.start(() -> Stream.of(policy));
-    verdicts.onChange(healing -> workerOf(healing.getName()).trigger());
-    controlPlane.onChange = trigger;
-    controlPlane.onLease = leases::observe;
-    controlPlane.leases(_ -> true).forEach(leases::observe);
+            () -> cluster.now().plus(machine.clockError), cluster.network.time()::nowNanos);
+    agents = new SimulatedAgents(cluster, host, this::requestPass);
+    election =
+        new LeaderElection(
+            new LeaderElection.Candidate(machine.name, machine.name),
+            TIMING,
+            this,
+            node -> LostMachines.isGone(node, AgentReport.views(agents.reports())),
+            () -> Instant.EPOCH.plusNanos(cluster.network.time().nowNanos()));
+    core = new HealingCore(this, election, clock);
+    oracle.onOperatorChange();
+    listAll();
   }
 
-  private boolean isAlive() {
-    return cluster.operatorHost.isRunning() && cluster.operatorHost.process() == process;
+  private void listAll() {
+    request(
+        () -> Stream.of(Kind.NODE, Kind.POLICY, Kind.HEALING).map(controlPlane::list).toList(),
+        answer -> {
+          if (answer.isEmpty()) {
+            listAll();
+            return;
+          }
+          answer.get().forEach(snapshot -> watches.put(snapshot.kind(), snapshot));
+          controlPlane.leases(_ -> true).forEach(this::onLease);
+          requestPass();
+          pollElection();
+        });
+  }
+
+  /** The version that a watch has reached; the maximum until the watch has started. */
+  long versionOf(Kind kind) {
+    return Optional.ofNullable(watches.get(kind))
+        .map(ControlPlane.Snapshot::version)
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** After a restore of etcd, a watch waits for versions that lie in the future. */
+  void onWatch(ControlPlane.Snapshot snapshot) {
+    if (snapshot.version() > versionOf(snapshot.kind()) && cluster.operators.contains(this)) {
+      watches.put(snapshot.kind(), snapshot);
+      policiesSeenAt = snapshot.kind() == Kind.POLICY ? cluster.now() : policiesSeenAt;
+      agents.followNodes();
+      requestPass();
+    }
+  }
+
+  void onLease(Lease lease) {
+    core.leases().observe(lease);
+  }
+
+  <T> List<T> watched(Kind kind, Class<T> type) {
+    return Objects.requireNonNull(watches.get(kind)).objects().stream().map(type::cast).toList();
+  }
+
+  private void requestPass() {
+    if (!isPassRequested && !watches.isEmpty()) {
+      isPassRequested = true;
+      process.after(PASS_TIME, this::runPass);
+    }
+  }
+
+  private void runPass() {
+    isPassRequested = false;
+    var earlier = lastPass.verdicts();
+    var healings = watched(Kind.HEALING, SerfHealing.class);
+    lastPass =
+        core.run(
+            watched(Kind.POLICY, SerfHealingPolicy.class),
+            watched(Kind.NODE, Node.class),
+            healings);
+    oracle.onPass(this);
+    for (var healing : healings) {
+      var worker =
+          workers.computeIfAbsent(
+              healing.getMetadata().getUid(), _ -> new SimulatedHealingWorker(this, healing));
+      if (worker.onWatch(healing) || lastPass.verdicts().differ(earlier, healing)) {
+        worker.trigger();
+      }
+    }
+    nextPass.ifPresent(ScheduledTask::cancel);
+    nextPass = Optional.of(process.after(lastPass.nextIn(), this::requestPass));
+  }
+
+  /** The election's blocking poll runs as a whole when its first request arrives, or times out. */
+  private void pollElection() {
+    boolean hadLed = election.leads();
+    call(
+        TIMING.exclusive(),
+        () -> poll(cluster.now().isAfter(electionBlockedUntil)),
+        answer -> {
+          var role = answer.orElseGet(() -> poll(false));
+          if (role == LeaderElection.Role.DEPOSED) {
+            machine.killOperatorFor(SimulatedMachine.POD_START);
+            return;
+          }
+          if (role == LeaderElection.Role.LEADER && !hadLed) {
+            requestPass();
+            workers.values().forEach(SimulatedHealingWorker::trigger);
+          }
+          process.after(election.pollInterval(), this::pollElection);
+        });
+  }
+
+  private LeaderElection.Role poll(boolean isAnswered) {
+    isElectionAnswered = isAnswered;
+    return election.poll();
+  }
+
+  @Override
+  public Optional<Lease> read() {
+    if (!isElectionAnswered) {
+      throw new KubernetesClientException("no answer");
+    }
+    return controlPlane.electionLease;
+  }
+
+  @Override
+  public Lease write(Lease lease) {
+    var metadata = controlPlane.metadata(LeaderElection.LEASE_NAME, "election");
+    metadata.setAnnotations(lease.getMetadata().getAnnotations());
+    lease.setMetadata(metadata);
+    controlPlane.electionLease = Optional.of(lease);
+    oracle.leaseHolder = Optional.of(this);
+    return lease;
+  }
+
+  private <T> void call(Duration timeout, Supplier<T> request, Consumer<Optional<T>> then) {
+    var servers =
+        cluster.apiServers.stream().map(VirtualHost::address).collect(Collectors.toList());
+    // The real client keeps using the server that has answered last.
+    cluster
+        .apiServerFor(host)
+        .ifPresent(it -> Collections.swap(servers, 0, servers.indexOf(it.address())));
+    process.callAny(servers, timeout, () -> Optional.of(request.get()), then);
   }
 
   /**
-   * Does what {@link SerfHealingPolicyReconciler} does, and returns the pause until the next time.
+   * Sends a request that runs at the API server.
+   *
+   * @param then gets an empty value after a timeout
    */
-  private Duration reconcilePolicy() {
-    isTriggered = false;
-    if (cluster.operatorReachesApiServer()) {
-      nodes = controlPlane.nodes();
-      agents.followNodes();
-    }
-    try {
-      var healings = List.copyOf(controlPlane.healings.values());
-      var result = controller.run(policy, nodes, healings);
-      oracle.onFindings(result.findings());
-      verdicts.publish(policy, Optional.of(result.verdicts()), healings);
-      for (var healing : result.toCreate()) {
-        await(
-            () ->
-                Optional.ofNullable(
-                    controlPlane.healings.putIfAbsent(ResourceNames.nameOf(healing), healing)));
-        controller.onCreated(healing);
-      }
-      controlPlane.healings.keySet().forEach(this::workerOf);
-      return result.nextIn();
-    } catch (NoAnswerException e) {
-      leases.resetObservation();
-      return AFTER_ERROR;
+  <T> void request(Supplier<T> request, Consumer<Optional<T>> then) {
+    call(TIMEOUT, request, then);
+  }
+
+  /** Sends a request that an admission webhook may refuse or delay. */
+  <T> void write(Kind kind, Supplier<T> request, Consumer<Optional<T>> then) {
+    if (controlPlane.refused.contains(kind)) {
+      request(() -> kind, _ -> then.accept(Optional.empty()));
+    } else {
+      process.after(
+          controlPlane.writeDelays.getOrDefault(kind, Duration.ZERO), () -> request(request, then));
     }
   }
 
-  private <T> void request(Supplier<T> request, Consumer<Optional<T>> done) {
-    process.call(SimulatedCluster.API_SERVER, TIMEOUT, () -> Optional.of(request.get()), done);
+  private <T> Consumer<T> andPass(Consumer<T> then) {
+    return then.andThen(_ -> requestPass());
   }
 
-  /** Blocks the reconciler of the policy, while time passes for everything else. */
-  private <T> T await(Supplier<T> request) {
-    var answers = new ArrayList<Optional<T>>();
-    request(request, answers::add);
-    cluster
-        .network
-        .time()
-        .runUntil(() -> !answers.isEmpty() || !isAlive(), TIMEOUT.multipliedBy(2));
-    return answers.stream()
-        .flatMap(Optional::stream)
-        .findFirst()
-        .orElseThrow(NoAnswerException::new);
+  private static Optional<String> failureOf(Optional<?> answer) {
+    return answer.isPresent() ? Optional.empty() : Optional.of("refused");
   }
 
   @Override
-  public Collection<Lease> read(List<String> names) {
-    return await(() -> controlPlane.leases(names::contains));
-  }
-
-  @Override
-  public Collection<Lease> readAll() {
-    return await(() -> controlPlane.leases(_ -> true));
-  }
-
-  @Override
-  public void write(
-      String node, PodReadiness.Scope scope, Set<String> lostNodes, Consumer<List<String>> onDone) {
-    request(
+  public void write(Node node, NodeConditions.Report report, Consumer<Optional<String>> then) {
+    oracle.actions.onCondition(cluster.machineWithUid(node.getMetadata().getUid()), report);
+    write(
+        Kind.NODE,
         () -> {
-          if (cluster.machines.get(node) instanceof SimulatedMachine machine) {
-            var pods = controlPlane.of(machine).pods();
-            var changes = PodReadinessMarker.changes(pods, scope, Set.of());
-            for (var pod : changes.toMark()) {
-              ControlPlane.setReady(pod, false, PodReadinessMarker.reasonOf(scope));
-              oracle.onPodMarked(machine, pod);
-            }
-            changes.toRelease().forEach(pod -> ControlPlane.setReady(pod, true, ""));
-          }
-          return List.<String>of();
+          Optional.ofNullable(cluster.machines.get(ResourceNames.nameOf(node)))
+              .filter(it -> it.uid.equals(node.getMetadata().getUid()))
+              .filter(it -> controlPlane.conditionOf(it) != report)
+              .ifPresent(it -> controlPlane.writeCondition(it, report));
+          return report;
         },
-        problems -> onDone.accept(problems.orElse(List.of("no answer"))));
+        answer -> then.accept(failureOf(answer)));
   }
 
-  private HealingWorker workerOf(String healing) {
-    return workers.computeIfAbsent(
-        healing,
-        name -> new HealingWorker(Objects.requireNonNull(controlPlane.healings.get(name))));
+  @Override
+  public boolean manages(SerfHealingPolicy policy) {
+    return true;
   }
 
-  /** Performs the effects for one healing, as {@link SerfHealingReconciler} does. */
-  private final class HealingWorker {
-    private final SerfHealing healing;
-    private ScheduledTask next = process.after(Duration.ZERO, this::reconcile);
-    private boolean isBusy;
-    private boolean isDirty;
+  @Override
+  public PolicyController.Effects open(SerfHealingPolicy policy) {
+    return new Effects();
+  }
 
-    HealingWorker(SerfHealing healing) {
-      this.healing = healing;
+  /** A policy has all its prerequisites here, and does not reset connections. */
+  private final class Effects implements PolicyController.Effects {
+    @Override
+    public Optional<Problem> prepare(SerfHealingPolicy policy) {
+      return Optional.empty();
     }
 
-    void trigger() {
-      isDirty = true;
-      if (!isBusy) {
-        reconcileIn(Duration.ZERO);
-      }
+    @Override
+    public List<AgentReport> reports() {
+      return agents.reports();
     }
 
-    private void reconcileIn(Duration pause) {
-      isBusy = false;
-      next.cancel();
-      next = process.after(isDirty ? Duration.ZERO : pause, this::reconcile);
+    @Override
+    public void verifyAlive(Collection<String> nodes) {
+      agents.verifyAlive(nodes);
     }
 
-    private void reconcile() {
-      isBusy = true;
-      isDirty = false;
-      perform(
-          new HealingController(verdicts, Leadership.SOLE, clock, cluster.random, true)
-              .start(healing));
+    @Override
+    public boolean hasProbed(Collection<String> nodes) {
+      return true;
     }
 
-    private void perform(HealingEffect effect) {
-      switch (effect) {
-        case Wait(var pause) -> reconcileIn(pause);
-        case Archive() -> {} // The worker stays busy, so nothing triggers it again.
-        // In this world, nobody else changes a Node or confirms a fence.
-        case FollowNodeChanges(var _, var then) -> perform(then.get());
-        case RemoveConfirmation(var then) -> perform(then.get());
-        case ReadNode(var name, var then) ->
-            send(
-                () ->
-                    Optional.ofNullable(cluster.machines.get(name))
-                        .map(machine -> controlPlane.of(machine).node),
-                then);
-        case ReadPolicy(var _, var then) -> send(() -> Optional.of(policy), then);
-        case ListHealings(var then) ->
-            send(() -> List.copyOf(controlPlane.healings.values()), then);
-        case WriteStatus(var _, var status, var then) ->
-            send(
-                () -> {
-                  healing.setStatus(status);
-                  controlPlane.onChange.run();
-                  return healing;
-                },
-                then);
-        case Attempt(var operation, var step, var then) -> {
-          if (operation == HealingPlanner.Operation.EXECUTE && step.isOutdated()) {
-            perform(then.apply(StepRequest.OUTDATED));
-          } else {
-            request(
-                () -> apply(operation, step.index()),
-                outcome -> perform(then.apply(outcome.orElse(new StepOutcome.Retry("no answer")))));
-          }
-        }
-      }
+    @Override
+    public void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> then) {
+      agents.probe(nodes, andPass(then));
     }
 
-    private <T> void send(Supplier<T> request, Function<T, HealingEffect> then) {
-      request(request, answer -> perform(answer.map(then).orElse(new Wait(AFTER_ERROR))));
+    @Override
+    public void readLeases(List<String> nodes, Consumer<Optional<List<Lease>>> then) {
+      request(
+          () -> controlPlane.leases(name -> nodes.isEmpty() || nodes.contains(name)),
+          andPass(then));
     }
 
-    private StepOutcome apply(HealingPlanner.Operation operation, int step) {
-      boolean isExecuted = operation == HealingPlanner.Operation.EXECUTE;
-      if (operation != HealingPlanner.Operation.CANCEL
-          && cluster.machines.get(healing.getSpec().node().name())
-              instanceof SimulatedMachine machine) {
-        if (isExecuted) {
-          oracle.onStep(machine, healing, step);
-          controlPlane.of(machine).steps.add(step);
-          if (healing.getSpec().steps().get(step).fence() != null) {
-            machine.fence();
-          }
-        } else {
-          controlPlane.of(machine).steps.remove(step);
-        }
-      }
-      return StepOutcome.completed(isExecuted ? StepState.DONE : StepState.REVERTED);
+    @Override
+    public void write(
+        String node, PodReadiness.Scope scope, Set<String> lostNodes, Consumer<List<String>> then) {
+      Consumer<Optional<?>> finish =
+          answer -> andPass(then).accept(failureOf(answer).stream().toList());
+      var pods =
+          Optional.ofNullable(cluster.machines.get(node))
+              .map(controlPlane::podsOn)
+              .orElse(List.of());
+      request(
+          () -> {
+            var byService =
+                controlPlane.podsByService().stream()
+                    .filter(it -> !Collections.disjoint(it, pods))
+                    .toList();
+            var services =
+                byService.stream().map(it -> SimulatedPod.service(it.getFirst().service)).toList();
+            var slices = byService.stream().map(SimulatedPod::slice).toList();
+            return PodChanges.of(
+                pods.stream().map(SimulatedPod::toPod).toList(),
+                scope,
+                LastEndpoints.of(services, slices, lostNodes));
+          },
+          read ->
+              read.ifPresentOrElse(
+                  it -> writePods(pods, it, scope, finish), () -> finish.accept(read)));
     }
+
+    private void writePods(
+        List<SimulatedPod> pods,
+        PodChanges changes,
+        PodReadiness.Scope scope,
+        Consumer<Optional<?>> then) {
+      Function<Pod, SimulatedPod> find =
+          read ->
+              pods.stream()
+                  .filter(it -> it.uid().equals(read.getMetadata().getUid()))
+                  .findAny()
+                  .orElseThrow();
+      changes.toMark().stream().map(find).forEach(oracle.actions::onPodMarked);
+      SimulatedOperator.this.write(
+          Kind.POD,
+          () -> {
+            changes
+                .toMark()
+                .forEach(pod -> find.apply(pod).setByKserf(false, PodChanges.reasonOf(scope)));
+            changes.toRelease().stream()
+                .filter(pod -> find.apply(pod).isUnchangedSince(pod))
+                .forEach(pod -> find.apply(pod).setByKserf(true, ""));
+            return changes;
+          },
+          then::accept);
+    }
+
+    @Override
+    public void create(SerfHealing healing, Consumer<Optional<String>> then) {
+      SimulatedOperator.this.write(
+          Kind.HEALING,
+          () ->
+              Objects.requireNonNullElseGet(
+                  controlPlane.healings.get(ResourceNames.nameOf(healing)),
+                  () -> controlPlane.write(healing, _ -> {})),
+          answer -> andPass(then).accept(failureOf(answer)));
+    }
+
+    @Override
+    public void delete(List<SerfHealing> healings, Runnable then) {
+      request(
+          () -> {
+            healings.forEach(controlPlane::delete);
+            return healings;
+          },
+          _ -> then.run());
+    }
+
+    @Override
+    public void updateResets(SerfHealingPolicy policy, List<NodeHealth> selected, List<Node> all) {}
+
+    @Override
+    public void close() {}
   }
 }

@@ -7,8 +7,10 @@ import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ final class SimulatedProcess implements HostProcess {
 
   private final HostServices host;
   private final Wire wire;
+  private final BooleanSupplier serves;
 
   /** All calls in flight. Datagrams carry only their numbers. */
   static final class Wire {
@@ -54,7 +57,11 @@ final class SimulatedProcess implements HostProcess {
     }
   }
 
-  SimulatedProcess(HostServices host, Wire wire) {
+  /**
+   * @param serves whether the process executes requests now; otherwise it ignores them
+   */
+  SimulatedProcess(HostServices host, Wire wire, BooleanSupplier serves) {
+    this.serves = serves;
     this.host = host;
     this.wire = wire;
   }
@@ -65,13 +72,22 @@ final class SimulatedProcess implements HostProcess {
    */
   <T> void call(
       Address to, Duration timeout, Supplier<Optional<T>> request, Consumer<Optional<T>> done) {
+    callAny(List.of(to), timeout, request, done);
+  }
+
+  /** Like {@link #call}, but each repetition goes to the next address. */
+  <T> void callAny(
+      List<Address> to,
+      Duration timeout,
+      Supplier<Optional<T>> request,
+      Consumer<Optional<T>> done) {
     call(to, timeout, RESEND, request, done);
   }
 
   /** Opens a connection, whose first segment is repeated later than others. */
   void connect(Address to, Duration timeout, Runnable onAnswer) {
     call(
-        to,
+        List.of(to),
         timeout,
         Duration.ofSeconds(1),
         () -> Optional.of(onAnswer),
@@ -95,7 +111,7 @@ final class SimulatedProcess implements HostProcess {
   }
 
   private <T> void call(
-      Address to,
+      List<Address> to,
       Duration timeout,
       Duration resend,
       Supplier<Optional<T>> request,
@@ -109,16 +125,21 @@ final class SimulatedProcess implements HostProcess {
             done.accept(Optional.empty());
           }
         });
-    send(to, number, resend);
+    send(to, number, 0, resend);
   }
 
-  private void send(Address to, long number, Duration pause) {
+  private void send(List<Address> to, long number, int attempt, Duration pause) {
     if (wire.calls.containsKey(number)) {
-      host.network().send(to, datagram(REQUEST, number));
+      host.network().send(to.get(attempt % to.size()), datagram(REQUEST, number));
       var next = pause.multipliedBy(2);
       after(
           pause,
-          () -> send(to, number, next.compareTo(LONGEST_RESEND) < 0 ? next : LONGEST_RESEND));
+          () ->
+              send(
+                  to,
+                  number,
+                  attempt + 1,
+                  next.compareTo(LONGEST_RESEND) < 0 ? next : LONGEST_RESEND));
     }
   }
 
@@ -141,7 +162,7 @@ final class SimulatedProcess implements HostProcess {
     if (kind == REPLY) {
       wire.calls.remove(number);
       call.settle();
-    } else if (call.isAnswered()) {
+    } else if (serves.getAsBoolean() && call.isAnswered()) {
       host.network().send(from, datagram(REPLY, number));
     }
   }

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ public final class ConnectionResets implements AutoCloseable {
   private final Runnable changed;
   private final Listener listener;
   private final AtomicBoolean isRunning = new AtomicBoolean();
-  private volatile boolean isOutdated;
+  private final AtomicReference<@Nullable Runnable> nextRound = new AtomicReference<>();
   private volatile Optional<Readiness> readiness = Optional.empty();
 
   // Only the running round uses these.
@@ -103,8 +104,7 @@ public final class ConnectionResets implements AutoCloseable {
   private record Setup(byte[] key, int gossipPort, boolean followsPodCidrs) {}
 
   /**
-   * @param changed is called, on any thread, when {@link #readiness} has changed or a round has
-   *     missed an update
+   * @param changed is called, on any thread, when {@link #readiness} has changed
    */
   public ConnectionResets(
       KubernetesClient client, InstantSource clock, Runnable changed, Listener listener) {
@@ -120,7 +120,8 @@ public final class ConnectionResets implements AutoCloseable {
   }
 
   /**
-   * Starts a round, unless one is running. Only the leader may call this.
+   * Starts a round. If one is running, a round with the latest arguments follows it. Only the
+   * leader may call this.
    *
    * @param nodes the nodes that the policy selects
    * @param all all Nodes
@@ -128,30 +129,41 @@ public final class ConnectionResets implements AutoCloseable {
    */
   public void update(
       SerfHealingPolicy policy, List<NodeHealth> nodes, List<Node> all, List<AgentReport> agents) {
-    isOutdated = !isRunning.compareAndSet(false, true);
-    if (isOutdated) {
-      return;
-    }
-    Thread.ofVirtual()
-        .name("reset-connections")
-        .start(
-            () -> {
-              var before = readiness;
-              try {
-                if (policy.getSpec().traffic().resetConnections().enabled()) {
-                  sync(policy, nodes, all, agents);
-                } else {
-                  remove(policy);
+    nextRound.set(() -> runRound(policy, nodes, all, agents));
+    startNextRound();
+  }
+
+  private void startNextRound() {
+    if (nextRound.get() != null && isRunning.compareAndSet(false, true)) {
+      Thread.ofVirtual()
+          .name("reset-connections")
+          .start(
+              () -> {
+                try {
+                  Optional.ofNullable(nextRound.getAndSet(null)).ifPresent(Runnable::run);
+                } finally {
+                  isRunning.set(false);
+                  startNextRound();
                 }
-              } catch (KubernetesClientException e) {
-                readiness = Optional.of(failure(e));
-              } finally {
-                isRunning.set(false);
-              }
-              if (isOutdated || !readiness.equals(before)) {
-                changed.run();
-              }
-            });
+              });
+    }
+  }
+
+  private void runRound(
+      SerfHealingPolicy policy, List<NodeHealth> nodes, List<Node> all, List<AgentReport> agents) {
+    var before = readiness;
+    try {
+      if (policy.getSpec().traffic().resetConnections().enabled()) {
+        sync(policy, nodes, all, agents);
+      } else {
+        remove(policy);
+      }
+    } catch (KubernetesClientException e) {
+      readiness = Optional.of(failure(e));
+    }
+    if (!readiness.equals(before)) {
+      changed.run();
+    }
   }
 
   private static Readiness failure(KubernetesClientException e) {
@@ -401,6 +413,7 @@ public final class ConnectionResets implements AutoCloseable {
 
   @Override
   public void close() {
+    nextRound.set(null);
     if (syncClient != null) {
       syncClient.close();
     }

@@ -68,6 +68,10 @@ public final class NodeHealthEvaluator {
     public static Finding of(Diagnosis diagnosis, String evidence) {
       return new Finding(diagnosis, evidence, false, false, false);
     }
+
+    Finding uncertain() {
+      return new Finding(diagnosis, evidence, isSilent, false, isLeaseOverdue);
+    }
   }
 
   /**

@@ -1,40 +1,28 @@
 package io.kserf.operator.healing.diagnosis;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.javaoperatorsdk.operator.health.Status;
-import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
-import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.watches.EventSources;
-import io.kserf.operator.watches.TrimmedItemStore;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks when the nodes' Leases were renewed, by the operator's clock. The time in a Lease is
- * ignored, because a node's clock may be wrong. Thread-safe.
+ * ignored, because a node's clock may be wrong. Not thread-safe.
  *
  * <p>No Lease can be renewed while the API server is unreachable, and kubelets retry a few seconds
  * after it is back. So missing renewals count only from then on, as if the operator had just
  * started.
- *
- * <p>The watch starts with the first policy, so the permission to read Leases is needed only if a
- * policy exists. Leases that are read directly are recorded as well.
  */
-public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHealingPolicy> {
+public final class NodeLeaseTracker {
   /** A kubelet renews its Lease four times within the Lease's duration. */
   private static final int RENEWALS_PER_LEASE = 4;
 
@@ -49,94 +37,35 @@ public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHeali
    */
   private static final Duration LONGEST_ANSWER = Duration.ofSeconds(2);
 
-  private final KubernetesClient client;
-  private final Clock clock;
-  private final Map<String, ObservedLease> seen = new ConcurrentHashMap<>();
-  private @Nullable SharedIndexInformer<Lease> informer; // guarded by this
+  private final InstantSource clock;
+  private final Map<String, ObservedLease> seen = new HashMap<>();
 
   /** Since when the API server has answered without a gap, and when it last did. */
-  private Instant answersSince = Instant.MAX; // guarded by this
+  private Instant answersSince = Instant.MAX;
 
-  private Instant lastAnswer = Instant.MIN; // guarded by this
+  private Instant lastAnswer = Instant.MIN;
 
   private record ObservedLease(
       long version, @Nullable ZonedDateTime renewTime, NodeSnapshot.Lease lease) {}
 
-  public NodeLeaseTracker(KubernetesClient client, Clock clock) {
-    super(Lease.class, "node-leases");
-    this.client = client;
+  public NodeLeaseTracker(InstantSource clock) {
     this.clock = clock;
   }
 
-  /** Starts the watch, unless it runs already. Returns at once. */
-  public synchronized void startWatch() {
-    if (informer != null || !isRunning()) {
-      return;
-    }
-    informer =
-        client
-            .leases()
-            .inNamespace(ResourceNames.NODE_LEASES)
-            .withLimit(EventSources.PAGE_SIZE)
-            .runnableInformer(0)
-            .itemStore(TrimmedItemStore.ofLeases());
-    informer.exceptionHandler(
-        (started, failure) -> {
-          resetObservation(); // The watch was interrupted, or could not be started.
-          return true; // The informer retries with backoff.
-        });
-    informer.addEventHandler(
-        new ResourceEventHandler<>() {
-          @Override
-          public void onAdd(Lease lease) {
-            observe(lease);
-          }
-
-          @Override
-          public void onUpdate(Lease before, Lease lease) {
-            observe(lease);
-          }
-
-          @Override
-          public void onDelete(Lease lease, boolean unknown) {
-            seen.remove(lease.getMetadata().getName());
-          }
-        });
-    informer.start();
+  /** Forgets a Lease that was deleted. */
+  public void forget(Lease lease) {
+    seen.remove(lease.getMetadata().getName());
   }
 
-  @Override
-  public synchronized void stop() {
-    super.stop();
-    if (informer != null) {
-      informer.stop();
-      informer = null;
-    }
-    seen.clear();
-  }
-
-  @Override
-  public synchronized Status getStatus() {
-    return informer == null || informer.isWatching() ? Status.HEALTHY : Status.UNHEALTHY;
-  }
-
-  @Override
-  public Set<Lease> getSecondaryResources(SerfHealingPolicy policy) {
-    return Set.of();
-  }
-
-  /** Records the Leases that a request returns; throws what the request throws. */
-  void readLeases(Supplier<Collection<Lease>> request) {
-    var requestedAt = now();
-    boolean isInTime = false;
-    try {
-      var answer = request.get();
-      isInTime = !requestedAt.plus(LONGEST_ANSWER).isBefore(now());
-      answer.forEach(this::observe);
-    } finally {
-      if (!isInTime) {
-        resetObservation();
-      }
+  /**
+   * Records the answer to a request for Leases.
+   *
+   * @param answer empty if the request has failed
+   */
+  void onAnswer(Instant requestedAt, Optional<List<Lease>> answer) {
+    answer.ifPresent(leases -> leases.forEach(this::observe));
+    if (answer.isEmpty() || requestedAt.plus(LONGEST_ANSWER).isBefore(now())) {
+      resetObservation();
     }
   }
 
@@ -159,11 +88,11 @@ public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHeali
    * Reports that the API server has not answered for a while, so that missing renewals are counted
    * from the next answer.
    */
-  public synchronized void resetObservation() {
+  public void resetObservation() {
     lastAnswer = Instant.MIN;
   }
 
-  private synchronized void recordAnswer(Duration interval, Instant now) {
+  private void recordAnswer(Duration interval, Instant now) {
     if (lastAnswer.isBefore(now.minus(interval).minus(SLACK))) {
       answersSince = now;
     }
@@ -171,7 +100,7 @@ public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHeali
   }
 
   private Instant now() {
-    return Instant.now(clock).truncatedTo(ChronoUnit.MILLIS);
+    return clock.instant().truncatedTo(ChronoUnit.MILLIS);
   }
 
   /** Records a Lease as it was read, unless a newer version is known. */
@@ -181,7 +110,7 @@ public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHeali
     seen.merge(
         lease.getMetadata().getName(),
         new ObservedLease(
-            version(lease),
+            ResourceNames.versionOf(lease),
             lease.getSpec().getRenewTime(),
             new NodeSnapshot.Lease(now, false, interval(lease))),
         NodeLeaseTracker::merge);
@@ -190,15 +119,17 @@ public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHeali
   /**
    * The Lease of a node; empty if none is known.
    *
-   * @param notBefore renewals that were seen or missed before this time do not count
+   * @param notBefore renewals that were seen or missed before this time do not count, except for a
+   *     renewal within the last interval, which is a sign of life in any case
    */
-  synchronized Optional<NodeSnapshot.Lease> of(String node, Instant notBefore) {
+  Optional<NodeSnapshot.Lease> of(String node, Instant notBefore) {
     var countsFrom = answersSince.isAfter(notBefore) ? answersSince : notBefore;
     return Optional.ofNullable(seen.get(node))
         .map(ObservedLease::lease)
         .map(
             lease ->
                 lease.lastRenewal().isBefore(countsFrom)
+                        && !lease.renewedAfter(now().minus(lease.interval()))
                     ? new NodeSnapshot.Lease(countsFrom, false, lease.interval())
                     : lease);
   }
@@ -216,11 +147,6 @@ public final class NodeLeaseTracker extends AbstractEventSource<Lease, SerfHeali
             : new NodeSnapshot.Lease(
                 before.lease().lastRenewal(), before.lease().seenRenewed(), now.lease().interval());
     return new ObservedLease(now.version(), now.renewTime(), lease);
-  }
-
-  /** Versions increase, so that reads and watch events can be put in order. */
-  private static long version(Lease lease) {
-    return Long.parseLong(lease.getMetadata().getResourceVersion());
   }
 
   private static Duration interval(Lease lease) {

@@ -25,6 +25,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -43,6 +44,9 @@ import java.util.stream.Collectors;
  * starts again from zero, because the node may have been back while no operator was running.
  */
 public final class NodeMonitor {
+  /** Evidence expires after this time, because the node may be back by then. */
+  public static final Duration EVIDENCE_LIFETIME = Duration.ofSeconds(5);
+
   /**
    * After a longer gap between two observations, the operator does not know what happened
    * meanwhile.
@@ -61,30 +65,19 @@ public final class NodeMonitor {
   /** In larger clusters, only the agents of lost members are checked, to limit the load. */
   private static final int MAX_AGENTS_TO_VERIFY = 100;
 
-  /** Up to this many Leases are always read individually. */
-  private static final int MIN_SINGLE_READS = 20;
-
-  /**
-   * If more than this share of the nodes is suspect, all Leases are listed instead. Listing is the
-   * exception, because a list of thousands may take too long to count as evidence.
-   */
-  private static final double MAX_SHARE_OF_SINGLE_READS = 0.05;
-
-  private final Agents agents;
-  private final Leases apiServer;
-  private final NodeLeaseTracker leases;
+  private final Effects effects;
+  private final LeaseReads leases;
   private final PortProbes portProbes;
   private final InstantSource clock;
   private final Instant startedAt;
   private final Map<String, History> historyByUid = new HashMap<>();
-  private Set<String> beingHealed = Set.of();
-  private Instant lastObservedAt;
   private boolean hasProbed;
-  private boolean kubeletsReachApiServer = true;
-  private Instant kubeletsReachableSince = Instant.MIN;
 
-  /** The agents of the policy's cluster. No method blocks. */
-  public interface Agents {
+  /**
+   * The agents of the policy's cluster, and the kubelets' Leases. No method blocks. Each callback
+   * is called later, exactly once, on the thread of the monitor.
+   */
+  public interface Effects {
     List<AgentReport> reports();
 
     /** Checks now whether the agents of these nodes still answer. */
@@ -96,16 +89,17 @@ public final class NodeMonitor {
     /**
      * Makes agents probe the machines of these nodes.
      *
-     * @param onResults is called later, exactly once, with the results that count, by node
+     * @param then gets the results that count, by node
      */
-    void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> onResults);
-  }
+    void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> then);
 
-  /** Reads the Leases of kubelets from the API server. Both methods block, and may throw. */
-  public interface Leases {
-    Collection<Lease> read(List<String> nodes);
-
-    Collection<Lease> readAll();
+    /**
+     * Reads Leases from the API server.
+     *
+     * @param nodes empty for all nodes
+     * @param then gets an empty value if the request has failed
+     */
+    void readLeases(List<String> nodes, Consumer<Optional<List<Lease>>> then);
   }
 
   /**
@@ -135,6 +129,8 @@ public final class NodeMonitor {
     boolean ignoresMember;
     MemberState member = MemberState.ABSENT;
     Instant memberSince;
+    boolean isJustLost;
+    Instant confirmedAt = Instant.EPOCH;
     Instant lastAnswer = Instant.MIN;
     Instant lastFalseAlarm = Instant.MIN;
     Optional<Instant> awaySince = Optional.empty();
@@ -166,60 +162,41 @@ public final class NodeMonitor {
 
   /**
    * @param clock must not jump
-   * @param changed is called, on any thread, when a probe has ended
    */
-  public NodeMonitor(
-      Agents agents,
-      Leases apiServer,
-      NodeLeaseTracker leases,
-      InstantSource clock,
-      Runnable changed) {
-    this.agents = agents;
-    this.apiServer = apiServer;
-    this.leases = leases;
+  public NodeMonitor(Effects effects, NodeLeaseTracker tracker, InstantSource clock) {
+    this.effects = effects;
     this.clock = clock;
-    portProbes = new PortProbes(agents, clock, changed);
+    leases = new LeaseReads(effects, tracker, clock);
+    portProbes = new PortProbes(effects, clock);
     startedAt = clock.instant();
-    lastObservedAt = startedAt;
   }
 
   /**
-   * Diagnoses the nodes that the policy selects. Blocks while it reads the Leases of suspect nodes.
+   * Diagnoses the nodes that the policy selects with the evidence that has arrived, and requests
+   * new evidence.
    *
-   * @param all every Node, as the watch has them
+   * @param all every Node, as the watch has them, sorted by name
    * @param beingHealed the UIDs of the Nodes that have an unfinished healing
    */
   public Findings observe(SerfHealingPolicySpec policy, List<Node> all, Set<String> beingHealed) {
-    this.beingHealed = beingHealed;
-    var selected =
-        all.stream()
-            .filter(node -> policy.nodeSelector().matches(node.getMetadata().getLabels()))
-            .sorted(Comparator.comparing(ResourceNames::nameOf))
-            .toList();
-    historyByUid
-        .keySet()
-        .retainAll(
-            selected.stream().map(node -> node.getMetadata().getUid()).collect(Collectors.toSet()));
-    var firstViews = AgentReport.views(agents.reports());
-    var observed = observeMembers(selected, all, firstViews);
-    var lost = observed.stream().filter(node -> node.history.member.isLost()).toList();
-    verifyAgents(lost, observed);
-    portProbes.request(nodesToProbe(observed, all, policy.evidence()));
-    var alive =
-        observed.stream()
-            .filter(node -> node.history.member == MemberState.ALIVE)
-            .map(Observed::name)
-            .toList();
-    // Agents that have not joined each other yet have nothing to probe.
-    hasProbed =
-        hasProbed
-            || (firstViews.stream().anyMatch(view -> view.members().size() > 1)
-                && agents.hasProbed(alive));
-    var leasesReadAt = readLeases(observed, alive);
-
-    // Reading the Leases may have taken long, and the agents' reports must be recent.
     var now = clock.instant();
-    var reports = agents.reports();
+    var reports = effects.reports();
+    var views = AgentReport.views(reports);
+    var observers = new Observers(views, all);
+    var bySelection =
+        all.stream()
+            .collect(
+                Collectors.groupingBy(
+                    node -> policy.nodeSelector().matches(node.getMetadata().getLabels())));
+    var selected = bySelection.getOrDefault(true, List.of());
+    var observed =
+        selected.stream().map(node -> observeMember(node, observers, beingHealed, now)).toList();
+    if (historyByUid.size() > selected.size()) {
+      var current = observed.stream().map(Observed::history).collect(Collectors.toSet());
+      historyByUid.values().retainAll(current);
+    }
+    requestEvidence(observed, all, policy.evidence(), views, now);
+
     var answering =
         reports.stream()
             .filter(AgentReport::answers)
@@ -231,43 +208,94 @@ public final class NodeMonitor {
             .filter(_ -> !AgentSample.reachesMajority(reports));
     if (insufficientData.isPresent()) {
       portProbes.clear(); // The agents that probed may be the ones that are cut off.
-      // The partition may also separate kubelets from the API server, so they get time to renew.
-      kubeletsReachableSince = now;
+      leases.giveKubeletsTime(); // The partition may also separate them from the API server.
     }
-    if (now.isAfter(lastObservedAt.plus(MAX_GAP))) {
-      historyByUid.values().forEach(history -> history.awaySince = Optional.empty());
-    }
-    lastObservedAt = now;
-    var evaluator = new NodeHealthEvaluator(policy.evidence(), now, leasesReadAt);
+    boolean isAnyLost = observed.stream().anyMatch(node -> node.history.member.isLost());
     boolean hasSeveralZones = hasSeveralZones(selected, reports);
-    var views = AgentReport.views(reports);
     var nodes = new ArrayList<NodeHealth>();
-    for (var node : views.equals(firstViews) ? observed : observeMembers(selected, all, views)) {
+    for (var node : observed) {
       var history = node.history;
+      confirm(history, leases.answeredAt(node.name()).orElse(now));
       boolean answers = answering.contains(node.name());
       history.lastAnswer = answers ? now : history.lastAnswer;
       boolean fellSilentWithOthers =
-          !lost.isEmpty() && !answers && now.isBefore(history.lastAnswer.plus(GOSSIP_DELAY));
+          isAnyLost && !answers && now.isBefore(history.lastAnswer.plus(GOSSIP_DELAY));
       // Nearly all nodes are alive, and need no further evidence.
       var snapshot =
           history.member == MemberState.ALIVE && !fellSilentWithOthers
               ? Optional.<NodeSnapshot>empty()
               : Optional.of(snapshotOf(node, hasSeveralZones, answers, fellSilentWithOthers, now));
+      var evaluator =
+          new NodeHealthEvaluator(policy.evidence(), now, leases.requestedAt(node.name()));
       var finding =
           insufficientData
               .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
               .orElseGet(() -> snapshot.map(evaluator::diagnose).orElse(Finding.MEMBER_ALIVE));
-      nodes.add(record(node, snapshot, finding, evaluator, now));
+      // If the Lease cannot be read, the operator may be the one that is cut off.
+      boolean isRecent = now.isBefore(history.confirmedAt.plus(EVIDENCE_LIFETIME));
+      nodes.add(record(node, snapshot, isRecent ? finding : finding.uncertain(), evaluator, now));
     }
-    boolean hasLeavingNodes = observed.stream().anyMatch(node -> node.hasJustLeft(now));
-    var lostElsewhere =
-        new Observers(views, all)
-            .lostAmong(
-                all.stream()
-                    .filter(node -> !historyByUid.containsKey(node.getMetadata().getUid()))
-                    .toList());
     return new Findings(
-        now, nodes, lostElsewhere, reports.size(), insufficientData, hasProbed, hasLeavingNodes);
+        now,
+        nodes,
+        observers.lostAmong(bySelection.getOrDefault(false, List.of())),
+        reports.size(),
+        insufficientData,
+        hasProbed,
+        observed.stream().anyMatch(node -> node.hasJustLeft(now)));
+  }
+
+  /**
+   * Returns the time at which all evidence about a node of the last {@link #observe} was current.
+   * For a suspect node, that is when the API server last answered a request for its Lease.
+   */
+  public Instant confirmedAt(NodeHealth node) {
+    return Objects.requireNonNull(historyByUid.get(node.uid())).confirmedAt;
+  }
+
+  /** False for a node that seems to be away, unless its Lease was read since then, and recently. */
+  public boolean isConfirmed(NodeHealth node) {
+    return node.awaySince().isEmpty()
+        || (node.isAwayFor(Duration.ZERO, confirmedAt(node))
+            && clock.instant().isBefore(confirmedAt(node).plus(EVIDENCE_LIFETIME)));
+  }
+
+  private static void confirm(History history, Instant at) {
+    if (at.isAfter(history.confirmedAt.plus(MAX_GAP))) {
+      history.awaySince = Optional.empty();
+    }
+    history.confirmedAt = at.isAfter(history.confirmedAt) ? at : history.confirmedAt;
+  }
+
+  private void requestEvidence(
+      List<Observed> observed,
+      List<Node> all,
+      HealingEvidence evidence,
+      List<AgentView> views,
+      Instant now) {
+    // If a member fails together with the members that watch it, gossip reports it later than the
+    // others. So after each new loss all agents are checked, to detect a storm before any step.
+    boolean checksAll =
+        observed.size() <= MAX_AGENTS_TO_VERIFY
+            && observed.stream().anyMatch(node -> node.history.isJustLost);
+    effects.verifyAlive(namesOf(observed, node -> checksAll || node.history.member.isLost()));
+    portProbes.request(nodesToProbe(observed, all, evidence));
+    var alive = namesOf(observed, node -> node.history.member == MemberState.ALIVE);
+    // Agents that have not joined each other yet have nothing to probe.
+    hasProbed =
+        hasProbed
+            || (views.stream().anyMatch(view -> view.members().size() > 1)
+                && effects.hasProbed(alive));
+    Predicate<Observed> isSuspect =
+        node ->
+            node.history.member == MemberState.FAILED
+                || (node.history.member == MemberState.ABSENT
+                    && leaseOf(node).filter(it -> NodeHealthEvaluator.isLate(it, now)).isPresent());
+    leases.request(namesOf(observed, isSuspect), alive);
+  }
+
+  private static List<String> namesOf(List<Observed> nodes, Predicate<Observed> filter) {
+    return nodes.stream().filter(filter).map(Observed::name).toList();
   }
 
   private NodeSnapshot snapshotOf(
@@ -300,26 +328,8 @@ public final class NodeMonitor {
         .isPresent();
   }
 
-  /**
-   * If a member fails together with the members that watch it, gossip reports it later than the
-   * others. So after each new loss the operator checks all agents, and detects a storm before the
-   * first step.
-   */
-  private void verifyAgents(List<Observed> lost, List<Observed> all) {
-    boolean checksAll =
-        all.size() <= MAX_AGENTS_TO_VERIFY
-            && lost.stream().anyMatch(node -> !node.history.memberSince.isBefore(lastObservedAt));
-    agents.verifyAlive((checksAll ? all : lost).stream().map(Observed::name).toList());
-  }
-
-  private List<Observed> observeMembers(
-      List<Node> selected, List<Node> all, List<AgentView> views) {
-    var observers = new Observers(views, all);
-    var now = clock.instant();
-    return selected.stream().map(node -> observeMember(node, observers, now)).toList();
-  }
-
-  private Observed observeMember(Node node, Observers observers, Instant now) {
+  private Observed observeMember(
+      Node node, Observers observers, Set<String> beingHealed, Instant now) {
     var history =
         historyByUid.computeIfAbsent(
             node.getMetadata().getUid(),
@@ -338,6 +348,7 @@ public final class NodeMonitor {
     if (history.member == MemberState.UNREACHABLE && state == MemberState.ALIVE) {
       history.lastFalseAlarm = now;
     }
+    history.isJustLost = state.isLost() && state != history.member;
     if (state != history.member) {
       history.member = state;
       history.memberSince = now;
@@ -382,45 +393,7 @@ public final class NodeMonitor {
   }
 
   private Optional<NodeSnapshot.Lease> leaseOf(Observed node) {
-    var firstSeen = node.history.firstSeen;
-    return leases.of(
-        node.name(),
-        firstSeen.isAfter(kubeletsReachableSince) ? firstSeen : kubeletsReachableSince);
-  }
-
-  /**
-   * Reads the Leases of suspect nodes again, because the watch may be late.
-   *
-   * @return when they were requested; empty if no node is suspect, or if kubelets do not reach the
-   *     API server
-   */
-  private Optional<Instant> readLeases(List<Observed> observed, List<String> alive) {
-    var requestedAt = clock.instant();
-    var suspect =
-        observed.stream()
-            .filter(
-                node ->
-                    node.history.member == MemberState.FAILED
-                        || (node.history.member == MemberState.ABSENT
-                            && leaseOf(node)
-                                .filter(lease -> NodeHealthEvaluator.isLate(lease, requestedAt))
-                                .isPresent()))
-            .map(Observed::name)
-            .toList();
-    if (!suspect.isEmpty()) {
-      boolean areMany =
-          suspect.size() > Math.max(MIN_SINGLE_READS, MAX_SHARE_OF_SINGLE_READS * observed.size());
-      leases.readLeases(() -> areMany ? apiServer.readAll() : apiServer.read(suspect));
-      if (leases.areOverdue(alive)) {
-        leases.readLeases(apiServer::readAll);
-      }
-    }
-    boolean hadReachedApiServer = kubeletsReachApiServer;
-    kubeletsReachApiServer = !leases.areOverdue(alive);
-    if (!kubeletsReachApiServer || !hadReachedApiServer) {
-      kubeletsReachableSince = clock.instant();
-    }
-    return Optional.of(requestedAt).filter(_ -> !suspect.isEmpty() && kubeletsReachApiServer);
+    return leases.leaseOf(node.name(), node.history.firstSeen);
   }
 
   /**
@@ -468,7 +441,8 @@ public final class NodeMonitor {
                 .findFirst()
                 .orElse("")
             : node.address;
-    if (isUp) {
+    // An agent that was frozen can revive a dead member for some seconds with its old member list.
+    if (isUp && (history.member != MemberState.ALIVE || history.lastAnswer.equals(now))) {
       history.flapping.onUp();
     }
     if (history.member == MemberState.FAILED) {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Asks the agents repeatedly, in the background, to probe the machines of lost members, and tracks
- * how long each machine has been silent. Thread-safe.
+ * Asks the agents repeatedly to probe the machines of lost members, and tracks how long each
+ * machine has been silent. Not thread-safe.
  */
 final class PortProbes {
   /**
@@ -22,11 +22,8 @@ final class PortProbes {
 
   private static final Duration VALID_FOR = Duration.ofSeconds(3);
 
-  private final NodeMonitor.Agents agents;
+  private final NodeMonitor.Effects effects;
   private final InstantSource clock;
-  private final Runnable changed;
-
-  // All guarded by this.
   private final Map<String, Probe> probes = new HashMap<>();
   private List<String> wanted = List.of();
   private boolean isRunning;
@@ -38,17 +35,13 @@ final class PortProbes {
    */
   private record Probe(PortProbeResult result, Instant silentSince, Instant endedAt) {}
 
-  /**
-   * @param changed is called after each probe
-   */
-  PortProbes(NodeMonitor.Agents agents, InstantSource clock, Runnable changed) {
-    this.agents = agents;
+  PortProbes(NodeMonitor.Effects effects, InstantSource clock) {
+    this.effects = effects;
     this.clock = clock;
-    this.changed = changed;
   }
 
   /** Sets the nodes to probe, forgets all others, and starts a probe if one is due. */
-  synchronized void request(List<String> nodes) {
+  void request(List<String> nodes) {
     boolean hasNewNodes = !wanted.containsAll(nodes);
     wanted = nodes;
     probes.keySet().retainAll(nodes);
@@ -58,16 +51,11 @@ final class PortProbes {
         && (hasNewNodes || !now.isBefore(lastStart.plus(INTERVAL)))) {
       isRunning = true;
       lastStart = now;
-      agents.probe(
-          nodes,
-          results -> {
-            onResults(results, now);
-            changed.run();
-          });
+      effects.probe(nodes, results -> onResults(results, now));
     }
   }
 
-  private synchronized void onResults(Map<String, PortProbeResult> results, Instant startedAt) {
+  private void onResults(Map<String, PortProbeResult> results, Instant startedAt) {
     isRunning = false;
     var now = clock.instant();
     probes.keySet().retainAll(results.keySet());
@@ -85,12 +73,12 @@ final class PortProbes {
   }
 
   /** Discards all results, so that silence is measured from the next probe. */
-  synchronized void clear() {
+  void clear() {
     probes.clear();
   }
 
   /** The latest probe of a node; empty if there is no recent one. */
-  synchronized Optional<NodeSnapshot.Port> of(String node) {
+  Optional<NodeSnapshot.Port> of(String node) {
     return fresh(node, clock.instant())
         .map(
             probe ->

@@ -40,7 +40,7 @@ public final class DrainNotifier {
 
   /** Whether a node accepts no new pods, or a user has announced its drain by the annotation. */
   public static boolean isDrained(Node node) {
-    return NodeMarkExecutor.isCordoned(node)
+    return Boolean.TRUE.equals(node.getSpec().getUnschedulable())
         || "true".equals(node.getMetadata().getAnnotations().get("kserf.io/drain"));
   }
 

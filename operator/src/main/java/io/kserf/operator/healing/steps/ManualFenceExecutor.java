@@ -10,7 +10,7 @@ import io.kserf.operator.cluster.workload.ClusterNode;
  * SerfHealing rather than the Node, whose annotations its own kubelet can write. It names the boot
  * ID, so it no longer counts once the machine has booted again.
  */
-final class ManualFenceExecutor implements StepExecutor {
+public final class ManualFenceExecutor implements StepExecutor {
   private final KubernetesClient client;
 
   ManualFenceExecutor(KubernetesClient client) {
@@ -19,7 +19,11 @@ final class ManualFenceExecutor implements StepExecutor {
 
   @Override
   public StepOutcome execute(StepRequest request) {
-    var bootId = request.readNode(client).map(ClusterNode::bootId).orElse("");
+    return outcomeFor(request, request.readNode(client).map(ClusterNode::bootId).orElse(""));
+  }
+
+  /** Returns the outcome for a node that reports this boot ID. Pure. */
+  public static StepOutcome outcomeFor(StepRequest request, String bootId) {
     if (bootId.isEmpty()) {
       return new StepOutcome.Retry("the Node reports no boot ID");
     }

@@ -88,7 +88,7 @@ final class OutOfServiceExecutor implements StepExecutor {
         Optional.ofNullable(pod.getSpec().getTolerations()).orElse(List.of()).stream()
             .map(toleration -> json.convertValue(toleration, Toleration.class))
             .toList();
-    var taint = NodeMarkExecutor.OUT_OF_SERVICE;
+    var taint = NodeMarks.OUT_OF_SERVICE;
     return TolerationMatcher.tolerates(
         tolerations, taint.key(), taint.value(), taint.effect().text());
   }
@@ -157,8 +157,7 @@ final class OutOfServiceExecutor implements StepExecutor {
       return new StepOutcome.Postponed(ApiServerErrors.of(e));
     }
     int inUse =
-        node.filter(
-                found -> AppliedStepsAnnotation.of(request.healing(), found).has(request.step()))
+        node.filter(found -> NodeMarks.of(found).isHeldBy(request.healing(), request.step()))
             .map(OutOfServiceExecutor::volumesInUse)
             .orElse(0);
     var deadline = request.startTime().plus(Durations.parse(request.step().timeout()));
@@ -169,7 +168,7 @@ final class OutOfServiceExecutor implements StepExecutor {
     }
     var outcome = taintExecutor.undo(request);
     return outcome instanceof StepOutcome.Completed(var state, _)
-            && node.filter(NodeMarkExecutor::ranSinceRelease).isPresent()
+            && node.map(NodeMarks::of).filter(NodeMarks::ranSinceRelease).isPresent()
         ? new StepOutcome.Completed(state, NOT_OFF)
         : outcome;
   }

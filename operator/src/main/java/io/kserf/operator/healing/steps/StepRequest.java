@@ -7,10 +7,10 @@ import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.Secrets;
 import io.kserf.operator.leadership.Leadership;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -38,9 +38,6 @@ public record StepRequest(
     Supplier<Instant> observedAt,
     Leadership leadership,
     InstantSource clock) {
-  /** Evidence expires after this time, because the node may be back by then. */
-  public static final Duration OUTDATED_AFTER = Duration.ofSeconds(5);
-
   /**
    * The outcome of a request that {@link #isOutdated}. The step was not tried, so it has not
    * failed.
@@ -110,7 +107,7 @@ public record StepRequest(
    * a step needs no evidence.
    */
   public boolean isOutdated() {
-    return observedAt.get().plus(OUTDATED_AFTER).isBefore(clock.instant())
+    return observedAt.get().plus(NodeMonitor.EVIDENCE_LIFETIME).isBefore(clock.instant())
         || !leadership.isExclusive();
   }
 

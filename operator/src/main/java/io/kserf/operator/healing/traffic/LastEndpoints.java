@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>While such a pod stays in its Service, requests wait and succeed if the node is back in time.
  * Without the pod, kube-proxy refuses or drops them, so taking it out can only do harm.
  */
-final class LastEndpoints {
+public final class LastEndpoints {
   private static final String LOCAL = "Local";
 
   private LastEndpoints() {}
@@ -41,7 +41,8 @@ final class LastEndpoints {
    * @param services the Services of one namespace
    * @param slices the EndpointSlices of the same namespace
    */
-  static Set<String> of(List<Service> services, List<EndpointSlice> slices, Set<String> lostNodes) {
+  public static Set<String> of(
+      List<Service> services, List<EndpointSlice> slices, Set<String> lostNodes) {
     var slicesByService =
         slices.stream().collect(Collectors.groupingBy(EndpointReadiness::serviceOf));
     return services.stream()

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides when the pods of one policy's nodes are marked not ready, so that Services send them no
- * requests, and keeps the pods in that state. No limit applies. Thread-safe.
+ * requests, and keeps the pods in that state. No limit applies. Not thread-safe.
  *
  * <ul>
  *   <li>Spare pods are marked as soon as their node is silent. A pod is spare if it is
@@ -57,8 +57,7 @@ public final class PodReadiness {
 
   private final Writer writer;
   private final InstantSource clock;
-  private final Runnable changed;
-  private final SortedMap<String, State> nodes = new TreeMap<>(); // guarded by this
+  private final SortedMap<String, State> nodes = new TreeMap<>();
 
   /** The pods of a node that are marked. */
   public enum Scope {
@@ -72,12 +71,12 @@ public final class PodReadiness {
   /** Writes to the pods. */
   public interface Writer {
     /**
-     * Marks the pods in scope, and makes pods ready again as {@link PodReadinessMarker#changes}
-     * describes. Does not block.
+     * Marks the pods in scope, and makes pods ready again as {@link PodChanges} describes. Does not
+     * block.
      *
      * @param lostNodes the nodes whose endpoints cannot be relied on, including this node
-     * @param onDone is called later, exactly once, with a line for each pod that could not be
-     *     written
+     * @param onDone is called later, exactly once, on the caller's thread, with a line for each pod
+     *     that could not be written
      */
     void write(String node, Scope scope, Set<String> lostNodes, Consumer<List<String>> onDone);
   }
@@ -99,24 +98,19 @@ public final class PodReadiness {
     }
   }
 
-  /**
-   * @param changed is called, on any thread, when a write has ended; the next {@link #update} then
-   *     starts the next write
-   */
-  public PodReadiness(Writer writer, InstantSource clock, Runnable changed) {
+  public PodReadiness(Writer writer, InstantSource clock) {
     this.writer = writer;
     this.clock = clock;
-    this.changed = changed;
   }
 
   /**
-   * Applies the diagnoses.
+   * Applies the diagnoses. Call this again after each write has ended.
    *
    * @param lostElsewhere the lost nodes that the policy does not select
    * @param fenced the UIDs of the nodes whose machines are proven to be off
    * @param isResponsible whether this operator may start to mark the pods of the named node
    */
-  public synchronized void update(
+  public void update(
       SerfHealingPolicy policy,
       List<NodeHealth> findings,
       Set<String> lostElsewhere,
@@ -220,18 +214,15 @@ public final class PodReadiness {
         scope,
         lostNodes,
         problems -> {
-          synchronized (this) {
-            state.isWriting = false;
-            state.written = scope;
-            state.problems = problems;
-            state.isReported |= problems.isEmpty();
-          }
-          changed.run();
+          state.isWriting = false;
+          state.written = scope;
+          state.problems = problems;
+          state.isReported |= problems.isEmpty();
         });
   }
 
   /** The nodes whose pods are marked, or in mode Observe would be, sorted by name. */
-  public synchronized List<String> markedNodes() {
+  public List<String> markedNodes() {
     return nodes.entrySet().stream()
         .filter(node -> node.getValue().isReported)
         .map(Map.Entry::getKey)
@@ -239,7 +230,7 @@ public final class PodReadiness {
   }
 
   /** Why pods could not be marked at the last attempt, by node. */
-  public synchronized Map<String, String> problems() {
+  public Map<String, String> problems() {
     var problems = new TreeMap<String, String>();
     nodes.forEach(
         (name, state) -> {

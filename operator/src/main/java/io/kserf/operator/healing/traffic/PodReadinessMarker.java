@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodCondition;
-import io.fabric8.kubernetes.api.model.PodReadinessGate;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,14 +16,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -37,17 +33,7 @@ import org.jspecify.annotations.Nullable;
  * itself does once it considers the node dead. The kubelet of a live node corrects the condition
  * within ten seconds. Thread-safe.
  */
-public final class PodReadinessMarker implements PodReadiness.Writer {
-  private static final String INTERCHANGEABLE_LABEL = "kserf.io/interchangeable";
-  private static final Set<String> INTERCHANGEABLE_OWNERS = Set.of("ReplicaSet", "DaemonSet");
-
-  /** The reason of a mark that lasts only while the pod is spare. */
-  private static final String SPARE_REASON = "SerfMemberUnreachable";
-
-  /** The reason of a mark that lasts until the node is back, whatever other policies decide. */
-  private static final String FINAL_REASON = "SerfMemberFailed";
-
-  private static final String READY = "Ready";
+public final class PodReadinessMarker {
   private static final Duration SLOW_POD = Duration.ofMillis(500);
   private static final int CONCURRENT_NAMESPACES = 16;
   private static final Duration READ_LIFETIME = Duration.ofMillis(500);
@@ -69,23 +55,10 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
     this.clock = clock;
   }
 
-  /**
-   * The pods whose condition has to be written.
-   *
-   * @param toMark the pods to mark not ready
-   * @param toRelease the pods to make ready again
-   */
-  public record Changes(List<Pod> toMark, List<Pod> toRelease) {}
-
   private record NamespaceServices(List<Service> services, List<EndpointSlice> slices) {}
 
-  @Override
-  public void write(
-      String node, PodReadiness.Scope scope, Set<String> lostNodes, Consumer<List<String>> onDone) {
-    Thread.ofVirtual().name("mark-pods").start(() -> onDone.accept(write(node, scope, lostNodes)));
-  }
-
-  private List<String> write(String node, PodReadiness.Scope scope, Set<String> lostNodes) {
+  /** Does what {@link PodReadiness.Writer} describes, and blocks meanwhile. */
+  public List<String> write(String node, PodReadiness.Scope scope, Set<String> lostNodes) {
     try {
       var pods =
           UrgentRequests.send(
@@ -98,21 +71,28 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
               .getItems();
       boolean keepsLast =
           scope == PodReadiness.Scope.SPARE || scope == PodReadiness.Scope.STILL_SPARE;
-      var changes = changes(pods, scope, keepsLast ? lastEndpoints(pods, lostNodes) : Set.of());
+      var changes =
+          PodChanges.of(pods, scope, keepsLast ? lastEndpoints(pods, lostNodes) : Set.of());
       // The pod's kubelet or another operator may have written a pod, but not its endpoints.
       var unchanged =
           pods.stream()
               .filter(pod -> !changes.toRelease().contains(pod) && !changes.toMark().contains(pod))
               .toList();
       var alreadyReady =
-          unchanged.stream().filter(pod -> scope == PodReadiness.Scope.NONE && isTrue(pod, READY));
+          unchanged.stream()
+              .filter(pod -> scope == PodReadiness.Scope.NONE && PodChanges.isReady(pod));
       var alreadyMarked =
-          unchanged.stream().filter(pod -> scope != PodReadiness.Scope.NONE && isMarked(pod));
+          unchanged.stream()
+              .filter(pod -> scope != PodReadiness.Scope.NONE && PodChanges.isMarked(pod));
       boolean withEndpoints =
           isControlPlane.test(node) || lostNodes.stream().anyMatch(isControlPlane);
       return Stream.concat(
               write(changes.toRelease(), alreadyReady.toList(), null, withEndpoints).stream(),
-              write(changes.toMark(), alreadyMarked.toList(), reasonOf(scope), withEndpoints)
+              write(
+                  changes.toMark(),
+                  alreadyMarked.toList(),
+                  PodChanges.reasonOf(scope),
+                  withEndpoints)
                   .stream())
           .toList();
     } catch (RuntimeException e) {
@@ -153,7 +133,7 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
 
   private Set<String> lastEndpoints(List<Pod> pods, Set<String> lostNodes) {
     return pods.stream()
-        .filter(PodReadinessMarker::isInterchangeable)
+        .filter(PodChanges::isInterchangeable)
         .map(pod -> pod.getMetadata().getNamespace())
         .distinct()
         .gather(Gatherers.mapConcurrent(CONCURRENT_NAMESPACES, this::servicesIn))
@@ -195,73 +175,6 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
     return new ListOptionsBuilder().withResourceVersion("0").build();
   }
 
-  /**
-   * Returns what a scope means for the pods of one node. {@code NONE} releases all marked pods. The
-   * scopes for spare pods release those that were spare and have become last endpoints. Pure.
-   *
-   * @param lastEndpoints the UIDs of the {@link LastEndpoints}
-   */
-  public static Changes changes(
-      List<Pod> pods, PodReadiness.Scope scope, Set<String> lastEndpoints) {
-    Predicate<Pod> isLast = pod -> lastEndpoints.contains(pod.getMetadata().getUid());
-    Predicate<Pod> toMark =
-        switch (scope) {
-          case NONE, STILL_SPARE -> _ -> false;
-          case SPARE -> pod -> isTrue(pod, READY) && isInterchangeable(pod) && !isLast.test(pod);
-          case ALL -> pod -> isTrue(pod, READY) || hasReason(pod, SPARE_REASON);
-        };
-    Predicate<Pod> toRelease =
-        switch (scope) {
-          case NONE -> PodReadinessMarker::isMarked;
-          case STILL_SPARE, SPARE -> pod -> hasReason(pod, SPARE_REASON) && isLast.test(pod);
-          case ALL -> _ -> false;
-        };
-    return new Changes(
-        pods.stream().filter(toMark).toList(),
-        pods.stream().filter(toRelease.and(PodReadinessMarker::mayBeReady)).toList());
-  }
-
-  /** The reason in the condition of a pod that is marked under this scope. */
-  public static String reasonOf(PodReadiness.Scope scope) {
-    return scope == PodReadiness.Scope.ALL ? FINAL_REASON : SPARE_REASON;
-  }
-
-  private static boolean isInterchangeable(Pod pod) {
-    var label = pod.getMetadata().getLabels().get(INTERCHANGEABLE_LABEL);
-    return label != null
-        ? label.equals("true")
-        : pod.getMetadata().getOwnerReferences().stream()
-            .anyMatch(owner -> INTERCHANGEABLE_OWNERS.contains(owner.getKind()));
-  }
-
-  private static boolean isMarked(Pod pod) {
-    return hasReason(pod, SPARE_REASON) || hasReason(pod, FINAL_REASON);
-  }
-
-  private static boolean hasReason(Pod pod, String reason) {
-    return condition(pod, READY).filter(ready -> reason.equals(ready.getReason())).isPresent();
-  }
-
-  /** Applies the kubelet's rule: the containers and all readiness gates must be ready. */
-  private static boolean mayBeReady(Pod pod) {
-    return Stream.concat(
-            Stream.of("ContainersReady"),
-            pod.getSpec().getReadinessGates().stream().map(PodReadinessGate::getConditionType))
-        .allMatch(type -> isTrue(pod, type));
-  }
-
-  private static boolean isTrue(Pod pod, String type) {
-    return condition(pod, type)
-        .filter(condition -> "True".equals(condition.getStatus()))
-        .isPresent();
-  }
-
-  private static Optional<PodCondition> condition(Pod pod, String type) {
-    return pod.getStatus().getConditions().stream()
-        .filter(condition -> type.equals(condition.getType()))
-        .findFirst();
-  }
-
   private String patch(Pod pod, @Nullable String reason) {
     boolean ready = reason == null;
     var patch = JsonNodeFactory.instance.objectNode();
@@ -271,7 +184,7 @@ public final class PodReadinessMarker implements PodReadiness.Writer {
       metadata.put("resourceVersion", pod.getMetadata().getResourceVersion());
     }
     var condition = patch.putObject("status").putArray("conditions").addObject();
-    condition.put("type", READY);
+    condition.put("type", PodChanges.READY);
     condition.put("status", ready ? "True" : "False");
     condition.put("lastTransitionTime", clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
     if (ready) {

@@ -1,18 +1,15 @@
 package io.kserf.operator.healing.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NodeLeaseTrackerTest {
@@ -20,8 +17,7 @@ class NodeLeaseTrackerTest {
 
   private Instant now = Instant.parse("2026-01-01T12:00:00Z");
   private final InstantSource time = () -> now;
-  private final NodeLeaseTracker watch =
-      new NodeLeaseTracker(new KubernetesClientBuilder().build(), time.withZone(ZoneOffset.UTC));
+  private final NodeLeaseTracker watch = new NodeLeaseTracker(time);
 
   private static Lease lease(int version, ZonedDateTime renewed) {
     return lease("n1", version, renewed);
@@ -79,16 +75,10 @@ class NodeLeaseTrackerTest {
     watch.observe(lease(1, NODES_CLOCK));
     watch.observe(lease(2, NODES_CLOCK.plusSeconds(10)));
     now = now.plusSeconds(12);
-    assertThatThrownBy(
-            () ->
-                watch.readLeases(
-                    () -> {
-                      throw new KubernetesClientException("no answer");
-                    }))
-        .isInstanceOf(KubernetesClientException.class);
+    watch.onAnswer(now, Optional.empty());
     now = now.plusSeconds(1);
 
-    watch.readLeases(() -> List.of(lease(2, NODES_CLOCK.plusSeconds(10))));
+    watch.onAnswer(now, Optional.of(List.of(lease(2, NODES_CLOCK.plusSeconds(10)))));
 
     assertThat(seen()).isEqualTo(new NodeSnapshot.Lease(now, false, Duration.ofSeconds(10)));
   }
@@ -97,11 +87,8 @@ class NodeLeaseTrackerTest {
   void aSlowAnswerRestartsTheObservation() {
     watch.observe(lease(1, NODES_CLOCK));
 
-    watch.readLeases(
-        () -> {
-          now = now.plusSeconds(3);
-          return List.of(lease(1, NODES_CLOCK));
-        });
+    now = now.plusSeconds(3);
+    watch.onAnswer(now.minusSeconds(3), Optional.of(List.of(lease(1, NODES_CLOCK))));
     now = now.plusSeconds(1);
     watch.observe(lease(1, NODES_CLOCK));
 
@@ -116,7 +103,7 @@ class NodeLeaseTrackerTest {
 
     for (int i = 0; i < 5; i++) {
       now = now.plusSeconds(10);
-      watch.readLeases(() -> List.of(lease(2, NODES_CLOCK.plusSeconds(10))));
+      watch.onAnswer(now, Optional.of(List.of(lease(2, NODES_CLOCK.plusSeconds(10)))));
     }
 
     assertThat(seen()).isEqualTo(quiet);

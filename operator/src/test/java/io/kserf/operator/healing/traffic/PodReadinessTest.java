@@ -42,8 +42,7 @@ class PodReadinessTest {
             writes.add(scope);
             unfinished.add(onDone);
           },
-          () -> now,
-          () -> {});
+          () -> now);
 
   private void observe(NodeHealth... nodes) {
     readiness.update(policy, List.of(nodes), Set.of(), Set.of(), _ -> true);
@@ -216,20 +215,19 @@ class PodReadinessTest {
             pod("primary", "ReplicaSet", "false"),
             pod("cache", "StatefulSet", "true"));
 
-    assertThat(PodReadinessMarker.changes(pods, Scope.SPARE, Set.of()).toMark())
+    assertThat(PodChanges.of(pods, Scope.SPARE, Set.of()).toMark())
         .extracting(pod -> pod.getMetadata().getName())
         .containsExactly("web", "cache");
-    assertThat(PodReadinessMarker.changes(pods, Scope.ALL, Set.of()).toMark()).isEqualTo(pods);
+    assertThat(PodChanges.of(pods, Scope.ALL, Set.of()).toMark()).isEqualTo(pods);
   }
 
   @Test
   void aLastEndpointIsReleasedUnlessItWasMarkedAfterTheDelay() {
     var pods = List.of(marked("early", Scope.SPARE), marked("late", Scope.ALL));
 
-    assertThat(PodReadinessMarker.changes(pods, Scope.SPARE, Set.of("early", "late")).toRelease())
+    assertThat(PodChanges.of(pods, Scope.SPARE, Set.of("early", "late")).toRelease())
         .containsExactly(pods.getFirst());
-    assertThat(PodReadinessMarker.changes(pods, Scope.ALL, Set.of()).toMark())
-        .containsExactly(pods.getFirst());
+    assertThat(PodChanges.of(pods, Scope.ALL, Set.of()).toMark()).containsExactly(pods.getFirst());
   }
 
   private static Pod marked(String name, Scope scope) {
@@ -245,7 +243,7 @@ class PodReadinessTest {
         .addNewCondition()
         .withType("Ready")
         .withStatus("False")
-        .withReason(PodReadinessMarker.reasonOf(scope))
+        .withReason(PodChanges.reasonOf(scope))
         .endCondition()
         .endStatus()
         .build();

@@ -1,0 +1,160 @@
+package io.kserf.operator.healing;
+
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
+import io.kserf.operator.cluster.workload.ClusterNode;
+import io.kserf.operator.conditions.Durations;
+import io.kserf.operator.healing.HealingOracle.Rule;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.traffic.NodeConditions;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Judges each step, node condition and mark of a pod, at the moment at which an operator sends the
+ * request.
+ */
+final class ActionOracle {
+  /** No member may fail in an outage up to this long. */
+  private static final Duration SHORT_OUTAGE = Duration.ofMillis(3500);
+
+  private static final Duration COOLDOWN = Duration.ofMinutes(5);
+
+  Instant lastStep = Instant.EPOCH;
+
+  private final SimulatedCluster cluster;
+  private final HealingOracle oracle;
+  private final Duration after;
+  private final Map<SimulatedMachine, IrreversibleStep> lastIrreversible = new HashMap<>();
+
+  private record IrreversibleStep(SerfHealing healing, SimulatedOperator operator, Instant at) {}
+
+  /**
+   * @param after how long the user is willing to wait for a node
+   */
+  ActionOracle(SimulatedCluster cluster, HealingOracle oracle, Duration after) {
+    this.cluster = cluster;
+    this.oracle = oracle;
+    this.after = after;
+  }
+
+  /** Links that are slow make each probe and request take longer. */
+  private Duration grace() {
+    var slowness = oracle.all().map(it -> it.machine.slowness()).max(Comparator.naturalOrder());
+    return slowness.orElseThrow().multipliedBy(3).plus(HealingOracle.GRACE);
+  }
+
+  void onPodMarked(SimulatedPod pod) {
+    if (oracle.historyOf(pod.machine).wasAwayFor(after.minus(HealingOracle.INTERVAL), grace())) {
+      return;
+    }
+    if (!pod.isInterchangeable) {
+      oracle.report(Rule.STEPS, pod.machine, "has its database marked not ready");
+    } else if (cluster.controlPlane.podsByService().contains(List.of(pod))) {
+      oracle.report(Rule.ENDPOINTS, pod.machine, "has the only pod of a Service marked not ready");
+    }
+  }
+
+  /** Other tools act on the condition. */
+  void onCondition(SimulatedMachine machine, NodeConditions.Report report) {
+    if (report == NodeConditions.Report.NODE_DOWN
+        && !oracle.historyOf(machine).wasAwayFor(SHORT_OUTAGE, grace())) {
+      oracle.report(Rule.STEPS, machine, "was not away for long enough, and is reported as down");
+    }
+  }
+
+  void onStep(
+      SimulatedOperator operator, SimulatedMachine machine, SerfHealing healing, int index) {
+    lastStep = cluster.now();
+    oracle.all().forEach(MachineHistory::sample);
+    var step = healing.getSpec().steps().get(index);
+    var what = "gets step " + step.title();
+    var delay = step.isIrreversible() ? delayOf(healing.getSpec().steps(), index) : SHORT_OUTAGE;
+    if (step.outOfService() != null && machine.isOn()) {
+      oracle.report(Rule.VOLUMES, machine, "is on, and " + what);
+    } else if (!oracle.historyOf(machine).wasAwayFor(delay, grace())) {
+      oracle.report(Rule.STEPS, machine, "was not away for long enough, and " + what);
+    } else if (!oracle.leaseHolder.equals(Optional.of(operator))) {
+      oracle.report(Rule.STEPS, machine, what + " from an operator that has lost the Lease");
+    } else {
+      brokenLimit(operator, machine, healing, step)
+          .ifPresent(why -> oracle.report(Rule.STEPS, machine, what + " " + why));
+    }
+    if (step.isIrreversible()) {
+      lastIrreversible.put(machine, new IrreversibleStep(healing, operator, lastStep));
+    }
+  }
+
+  private Optional<String> brokenLimit(
+      SimulatedOperator operator, SimulatedMachine machine, SerfHealing healing, HealingStep step) {
+    var policy = healing.getSpec().policy();
+    var others =
+        cluster.controlPlane.healings.values().stream()
+            .filter(it -> HealingPlanner.isActive(it) && HealingPlanner.hasStarted(it))
+            .filter(it -> !it.getSpec().node().uid().equals(machine.uid))
+            .filter(it -> oracle.isMarked(cluster.machineWithUid(it.getSpec().node().uid())))
+            .map(SerfHealing::getSpec)
+            .toList();
+    var selector =
+        Objects.requireNonNull(cluster.controlPlane.policies.get(policy.name()))
+            .getSpec()
+            .nodeSelector();
+    long silent =
+        oracle
+            .all()
+            .filter(it -> it.isAway && !it.machine.hasLeft)
+            .filter(it -> selector.matches(Map.of(ClusterNode.ZONE_LABEL, it.machine.zone)))
+            .filter(
+                it ->
+                    it.isOlder(
+                        it.since,
+                        it.isSudden ? HealingOracle.MARKED_WITHIN : HealingOracle.DETECTED_WITHIN))
+            .count();
+    if (silent > oracle.limit()
+        || others.stream().filter(it -> it.policy().equals(policy)).count() >= oracle.limit()) {
+      return Optional.of("during a storm");
+    }
+    if (machine.isControlPlane && others.stream().anyMatch(SerfHealingSpec::controlPlane)) {
+      return Optional.of("beside another control plane node");
+    }
+    if (operator.watched(ControlPlane.Kind.POLICY, SerfHealingPolicy.class).stream()
+            .allMatch(NodeExemption::isPaused)
+        && cluster.since(operator.policiesSeenAt).compareTo(HealingOracle.GRACE) > 0) {
+      return Optional.of("while its policy is paused");
+    }
+    return Optional.ofNullable(lastIrreversible.get(machine))
+        .filter(last -> step.isIrreversible() && cluster.since(last.at()).compareTo(COOLDOWN) < 0)
+        .filter(
+            last -> last.operator() == operator && last.healing().getSpec().policy().equals(policy))
+        .filter(last -> !ResourceNames.nameOf(last.healing()).equals(ResourceNames.nameOf(healing)))
+        .map(_ -> "during its cooldown");
+  }
+
+  boolean hasRunIrreversibleStep(SimulatedMachine machine) {
+    return lastIrreversible.containsKey(machine);
+  }
+
+  /** Whether the machine may have got an irreversible step before its current absence. */
+  boolean hadEarlierHealing(SimulatedMachine machine) {
+    return oracle.historyOf(machine).absencesOf(after, COOLDOWN.multipliedBy(2)) > 0;
+  }
+
+  static Duration delayOf(List<HealingStep> steps, int index) {
+    return steps.stream()
+        .limit(index + 1L)
+        .flatMap(step -> Stream.ofNullable(step.after()))
+        .map(Durations::parse)
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
+  }
+}

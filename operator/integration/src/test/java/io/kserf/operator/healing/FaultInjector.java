@@ -1,0 +1,212 @@
+package io.kserf.operator.healing;
+
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatusBuilder;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.simulation.VirtualHost;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/** The random choices and the actions of one {@link Fault}. Times are in seconds. */
+final class FaultInjector {
+  final SimulatedCluster cluster;
+  final SplittableRandom random;
+
+  FaultInjector(SimulatedCluster cluster, long seed) {
+    this.cluster = cluster;
+    random = new SplittableRandom(seed);
+  }
+
+  Duration seconds(double min, double max) {
+    return Duration.ofMillis((long) (1000 * random.nextDouble(min, max)));
+  }
+
+  void in(double min, double max, Runnable event) {
+    cluster.in(seconds(min, max), event);
+  }
+
+  void repeat(int times, double minInterval, double maxInterval, Runnable event) {
+    event.run();
+    if (times > 1) {
+      in(minInterval, maxInterval, () -> repeat(times - 1, minInterval, maxInterval, event));
+    }
+  }
+
+  List<SimulatedMachine> some(int count) {
+    var machines = new ArrayList<>(cluster.machines.values());
+    Collections.shuffle(machines, random);
+    return machines.subList(0, Math.min(count, machines.size()));
+  }
+
+  SimulatedMachine one() {
+    return some(1).getFirst();
+  }
+
+  /** Turns a machine off for good. No other fault replaces the same machine. */
+  SimulatedMachine oneToReplace() {
+    var machine =
+        some(cluster.machines.size()).stream()
+            .filter(SimulatedMachine::isOn)
+            .findFirst()
+            .orElseGet(this::one);
+    machine.turnOff();
+    return machine;
+  }
+
+  void lose(SimulatedMachine machine, Duration duration) {
+    if (random.nextBoolean()) {
+      machine.turnOffFor(duration);
+    } else {
+      machine.disconnect(duration);
+    }
+  }
+
+  Optional<SimulatedOperator> leader() {
+    return cluster.operators.stream().filter(operator -> operator.election.leads()).findFirst();
+  }
+
+  void stopOperator(SimulatedOperator operator) {
+    var duration = seconds(3, 60);
+    disturb(
+        duration,
+        switch (random.nextInt(3)) {
+          case 0 -> () -> operator.machine.killOperatorFor(duration);
+          case 1 -> () -> operator.host.pause(duration);
+          default -> () -> cluster.network.interrupt(operator.host, duration);
+        },
+        () -> {});
+  }
+
+  void blockElection(SimulatedOperator leader) {
+    var duration = Duration.ofSeconds(20);
+    leader.electionBlockedUntil = cluster.now().plus(duration);
+    disturb(
+        duration,
+        () -> cluster.network.interrupt(leader.machine.hosts.agent(), duration),
+        () -> {});
+  }
+
+  void stopApiServersFor(Duration duration) {
+    var running = cluster.apiServers.stream().filter(VirtualHost::isRunning).toList();
+    running.forEach(VirtualHost::crash);
+    cluster.in(
+        duration,
+        () -> {
+          cluster.machines.values().forEach(SimulatedMachine::startApiServer);
+          running.stream()
+              .filter(it -> !cluster.shape.isStacked() && !it.isRunning())
+              .forEach(VirtualHost::start);
+        });
+  }
+
+  /** Runs a fault that excuses delays while it lasts. */
+  void disturb(Duration duration, Runnable start, Runnable end) {
+    cluster.disturbances++;
+    start.run();
+    cluster.in(
+        duration,
+        () -> {
+          end.run();
+          cluster.disturbances--;
+        });
+  }
+
+  ControlPlane.Kind kind() {
+    return ControlPlane.Kind.values()[random.nextInt(ControlPlane.Kind.values().length)];
+  }
+
+  /** The requests and events that are delayed when the fault ends still take their time. */
+  void loseOneDuring(Map<ControlPlane.Kind, Duration> delays, Duration delay) {
+    var kind = kind();
+    disturb(
+        seconds(20, 120),
+        () -> delays.put(kind, delay),
+        () -> {
+          delays.remove(kind);
+          disturb(delay, () -> {}, () -> {});
+        });
+    in(0, 30, () -> lose(one(), seconds(10, 150)));
+  }
+
+  void pausePolicyFor(Duration duration) {
+    disturb(duration, () -> annotatePolicies("true"), () -> annotatePolicies("false"));
+  }
+
+  private void annotatePolicies(String isPaused) {
+    editPolicies(
+        it -> it.getMetadata().getAnnotations().put(NodeExemption.PAUSED_ANNOTATION, isPaused));
+  }
+
+  private void editPolicies(Consumer<SerfHealingPolicy> edit) {
+    List.copyOf(cluster.controlPlane.policies.values())
+        .forEach(it -> cluster.controlPlane.write(it, edit));
+  }
+
+  /** The preflight check, which is not simulated, has noticed the mistake. */
+  void miswireBmc(SimulatedMachine machine) {
+    machine.bmc = SimulatedMachine.Bmc.IS_WRONG;
+    var names =
+        cluster.machines.values().stream()
+            .filter(it -> it.bmc == SimulatedMachine.Bmc.IS_WRONG)
+            .map(it -> it.name)
+            .toList();
+    editPolicies(
+        it ->
+            it.setStatus(
+                SerfHealingPolicyStatusBuilder.builder(SerfHealingPolicyStatus.empty())
+                    .unfenceableNodes(names)
+                    .build()));
+  }
+
+  void restoreEtcdLater(Runnable restore) {
+    in(
+        10,
+        60,
+        () -> {
+          stopApiServersFor(seconds(5, 30));
+          restore.run();
+        });
+  }
+
+  /** The objects come back with new UIDs, and without their status and their owners. */
+  void restoreFromBackup() {
+    disturb(Duration.ofSeconds(1), () -> {}, () -> {});
+    var controlPlane = cluster.controlPlane;
+    editPolicies(policy -> policy.getMetadata().setUid(controlPlane.newUid()));
+    for (var healing : List.copyOf(controlPlane.healings.values())) {
+      controlPlane.write(
+          healing,
+          it -> {
+            it.getMetadata().setUid(controlPlane.newUid());
+            it.getMetadata().getOwnerReferences().clear();
+            it.setStatus(null);
+          });
+    }
+  }
+
+  Duration clockError() {
+    return random.nextBoolean() ? seconds(-60, 60) : seconds(-3600, 3600);
+  }
+
+  void replaceAgents() {
+    var machines = some(cluster.machines.size()).iterator();
+    repeat(
+        cluster.machines.size(),
+        5,
+        15,
+        () -> {
+          var machine = machines.next();
+          if (random.nextInt(3) == 0) {
+            machine.killAgent();
+          }
+          machine.stopAgent(() -> in(2, 8, machine::startAgent));
+        });
+  }
+}

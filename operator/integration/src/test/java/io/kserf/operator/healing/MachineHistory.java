@@ -1,0 +1,113 @@
+package io.kserf.operator.healing;
+
+import io.kserf.simulation.VirtualHost;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What has really happened to one machine, as the {@link HealingOracle} samples it. */
+final class MachineHistory {
+  final SimulatedMachine machine;
+  final List<Absence> absences = new ArrayList<>();
+
+  /** The deadlines that have been checked during the current absence or presence. */
+  final Set<String> judged = new HashSet<>();
+
+  /**
+   * Whether the machine is off, paused or hung, or cut off from the API servers and most others.
+   */
+  boolean isAway;
+
+  /** Whether the machine works in part, or still reaches others. Its diagnosis may be ambiguous. */
+  boolean isDegraded;
+
+  /** Whether the machine was healthy, and then fell silent at once. */
+  boolean isSudden;
+
+  /** When {@link #isAway} last changed. */
+  Instant since;
+
+  Instant lastFault = Instant.EPOCH;
+  Instant lastWithoutAgent = Instant.EPOCH;
+  Instant agentChangedAt = Instant.EPOCH;
+
+  private final SimulatedCluster cluster;
+  private boolean hadAgent = true;
+
+  record Absence(Instant start, Instant end, boolean isSudden) {
+    boolean lasted(Duration duration) {
+      return !start.plus(duration).isAfter(end);
+    }
+  }
+
+  MachineHistory(SimulatedCluster cluster, SimulatedMachine machine) {
+    this.cluster = cluster;
+    this.machine = machine;
+    since = cluster.now();
+  }
+
+  void sample() {
+    var now = cluster.now();
+    var agent = machine.hosts.agent();
+    boolean wasAway = isAway;
+    isAway =
+        !machine.isOn()
+            || machine.isFrozen()
+            || (!isLinkedToApiServers(machine.hosts.kubelet())
+                && machinesReachedBy(machine.hosts.kubelet()) * 2 <= cluster.machines.size());
+    if (isAway != wasAway) {
+      if (wasAway) {
+        absences.add(new Absence(since, now, isSudden));
+      }
+      isSudden =
+          isOlder(lastWithoutAgent, Duration.ofSeconds(5))
+              && !machine.hasLeft
+              && !(machine.isOn() && isLinkedToApiServers(machine.hosts.kernel()));
+      since = now;
+      judged.clear();
+    }
+    isDegraded =
+        machine.slowness().isPositive()
+            || (isAway
+                ? machine.isOn() && !machine.isFrozen() && machinesReachedBy(agent) > 1
+                : (machine.hasAgent() && !agent.isAtWork()) || !isLinkedToApiServers(agent));
+    lastFault = isAway || isDegraded ? now : lastFault;
+    boolean hasAgent = machine.hasAgent() && !machine.hasLeft;
+    lastWithoutAgent = hasAgent ? lastWithoutAgent : now;
+    agentChangedAt = hasAgent == hadAgent ? agentChangedAt : now;
+    hadAgent = hasAgent;
+  }
+
+  private boolean isLinkedToApiServers(VirtualHost<?> host) {
+    int linked = 0;
+    for (var server : cluster.apiServers) {
+      linked += cluster.areConnected(host, server) ? 1 : 0;
+    }
+    return linked * 2 > cluster.apiServers.size();
+  }
+
+  private long machinesReachedBy(VirtualHost<?> host) {
+    return cluster.machines.values().stream()
+        .filter(other -> cluster.areConnected(host, other.hosts.kubelet()))
+        .count();
+  }
+
+  boolean isOlder(Instant instant, Duration age) {
+    return !instant.plus(age).isAfter(cluster.now());
+  }
+
+  /** Whether the current absence, or one that has just ended, has lasted this long. */
+  boolean wasAwayFor(Duration duration, Duration endedWithin) {
+    return (isAway && isOlder(since, duration)) || absencesOf(duration, endedWithin) > 0;
+  }
+
+  /** Counts the past absences of at least this duration. */
+  long absencesOf(Duration duration, Duration endedWithin) {
+    return absences.stream()
+        .filter(it -> it.lasted(duration) && !isOlder(it.end(), endedWithin))
+        .count();
+  }
+}

@@ -1,0 +1,233 @@
+package io.kserf.operator.healing.steps;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Taint;
+import io.kserf.api.v1alpha1.common.Toleration;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.HealingStep.NodeTaint;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.cluster.workload.ClusterNode;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.kubernetes.Digest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The taints and the cordon of a Node, and the rules by which healings change them. Pure.
+ *
+ * <p>Each healing lists the marks that it holds in an annotation, which is written in the same
+ * request as the change. So if the operator crashes between a step and the status update, it does
+ * not mistake its own change for a user's. The annotation's key depends on the healing's name,
+ * which survives a restore from a backup. Several healings can hold one mark, and the last one
+ * removes it. A mark that a user has made or changed stays.
+ */
+public record NodeMarks(
+    Map<String, String> annotations, List<Taint> taints, boolean isCordoned, String bootId) {
+  private static final HealingStep CORDON = HealingStep.of(new HealingStep.Cordon());
+
+  /** The taint that Kubernetes defines for a node that was not shut down gracefully. */
+  static final NodeTaint OUT_OF_SERVICE =
+      new NodeTaint(
+          "node.kubernetes.io/out-of-service", "nodeshutdown", Toleration.Effect.NO_EXECUTE);
+
+  private static final HealingStep RELEASE = HealingStep.of(new HealingStep.OutOfService(true));
+
+  /**
+   * An annotation that records the node's boot ID at the time when its pods and volumes were
+   * released.
+   */
+  private static final String BOOT_ID = "healing.kserf.io/boot-id";
+
+  /**
+   * Some tools write back a node's whole list of taints without an optimistic lock. So a taint that
+   * changes this soon after the healing's own write was overwritten by mistake, whereas a later
+   * change is deliberate.
+   */
+  private static final Duration OVERWRITE_WINDOW = Duration.ofSeconds(5);
+
+  /**
+   * How late an overwritten taint is still restored, if the API server or this operator is slow.
+   */
+  private static final Duration RESTORE_WINDOW = Duration.ofMinutes(1);
+
+  /**
+   * The result of an attempt at a step.
+   *
+   * @param marks must be written before the outcome counts, unless the node has changed meanwhile
+   */
+  public record Change(NodeMarks marks, StepOutcome outcome) {}
+
+  public static NodeMarks of(Node node) {
+    return new NodeMarks(
+        node.getMetadata().getAnnotations(),
+        node.getSpec().getTaints(),
+        Boolean.TRUE.equals(node.getSpec().getUnschedulable()),
+        ClusterNode.bootId(node));
+  }
+
+  /** The taint that a step adds; empty if it adds none. */
+  public static Optional<NodeTaint> taintOf(HealingStep step) {
+    return Optional.ofNullable(step.outOfService() != null ? OUT_OF_SERVICE : step.taint());
+  }
+
+  /** Executes a step that taints or cordons the node. */
+  public Change execute(StepRequest request) {
+    var step = request.step();
+    var done = StepOutcome.completed(StepState.DONE);
+    if (isHeldBy(request.healing(), step)) {
+      return new Change(this, done);
+    }
+    boolean exists = taintOf(step).map(taint -> find(taint).isPresent()).orElse(isCordoned);
+    if (exists && (holdersOf(step).isEmpty() || !isIntact(step))) {
+      var why = "the node had this taint or cordon before, so it will not be removed";
+      return new Change(this, new StepOutcome.Completed(StepState.ALREADY_PRESENT, why));
+    }
+    if (request.isOutdated()) {
+      return new Change(this, StepRequest.OUTDATED);
+    }
+    // A user has removed the mark that other healings list, so it is no longer theirs.
+    var marks = this;
+    for (var holder : exists ? List.<String>of() : holdersOf(step)) {
+      marks = marks.withHolder(holder, step, false);
+    }
+    marks = marks.withHolder(keyOf(request.healing()), step, true);
+    return new Change(exists ? marks : marks.withMark(step, true), done);
+  }
+
+  /**
+   * Undoes a step that taints or cordons the node.
+   *
+   * @param reasonToKeepCordon supplies why another tool relies on the cordon, if one does
+   */
+  public Change undo(StepRequest request, Supplier<Optional<String>> reasonToKeepCordon) {
+    var step = request.step();
+    if (!isHeldBy(request.healing(), step)) {
+      return reverted("");
+    }
+    var released = withHolder(keyOf(request.healing()), step, false);
+    if (!isIntact(step)) {
+      return released.reverted("a user or another tool has already undone or changed the step");
+    }
+    if (!released.holdersOf(step).isEmpty()) {
+      var holder = released.holdersOf(step).getFirst();
+      return released.reverted(
+          "the mark stays, because another healing holds it: see the annotation " + holder);
+    }
+    return (step.cordon() != null ? reasonToKeepCordon.get() : Optional.<String>empty())
+        .map(why -> released.reverted("the node stays cordoned: " + why))
+        .orElseGet(() -> released.withMark(step, false).reverted(""));
+  }
+
+  private Change reverted(String detail) {
+    return new Change(this, new StepOutcome.Completed(StepState.REVERTED, detail));
+  }
+
+  /**
+   * Reacts to changes that other clients have made. If a user has uncordoned the node, a later
+   * cordon no longer belongs to this healing. If a client has overwritten a taint, or restored one
+   * that was undone, the taint is corrected.
+   *
+   * @param taintsWrittenAt when a client last wrote the taints
+   */
+  public NodeMarks correctedFor(SerfHealing healing, Instant taintsWrittenAt, Instant now) {
+    var marks = isCordoned ? this : withHolder(keyOf(healing), CORDON, false);
+    var progress = healing.getStatus().steps();
+    for (int i = 0; i < progress.size(); i++) {
+      var step = healing.getSpec().steps().get(i);
+      boolean isOverwritten = isHeldBy(healing, step) && !isIntact(step);
+      boolean isBack =
+          progress.get(i).state() == StepState.REVERTED
+              && holdersOf(step).isEmpty()
+              && isIntact(step);
+      if (taintOf(step).isPresent()
+          && (isOverwritten || isBack)
+          && progress.get(i).operationStartTime() instanceof Instant writtenAt
+          && now.isBefore(writtenAt.plus(RESTORE_WINDOW))
+          && taintsWrittenAt.isBefore(writtenAt.plus(OVERWRITE_WINDOW))) {
+        marks = marks.withMark(step, isOverwritten);
+      }
+    }
+    return marks;
+  }
+
+  /** Whether the healing has made the mark of this step, and has not undone it. */
+  public boolean isHeldBy(SerfHealing healing, HealingStep step) {
+    return titlesIn(keyOf(healing)).anyMatch(step.title()::equals);
+  }
+
+  /** Whether the machine has kept running since its pods and volumes were released. */
+  boolean ranSinceRelease() {
+    return !bootId.isEmpty() && bootId.equals(annotations.get(BOOT_ID));
+  }
+
+  /** Whether the taint or cordon is as the step makes it. */
+  public boolean isIntact(HealingStep step) {
+    return taintOf(step)
+        .map(
+            it ->
+                find(it)
+                    .filter(found -> orEmpty(found.getValue()).equals(orEmpty(it.value())))
+                    .isPresent())
+        .orElse(isCordoned);
+  }
+
+  private static String orEmpty(@Nullable String value) {
+    return Objects.requireNonNullElse(value, "");
+  }
+
+  /** A node has no two taints of one key and effect. */
+  private Optional<Taint> find(NodeTaint wanted) {
+    return taints.stream()
+        .filter(
+            it -> wanted.key().equals(it.getKey()) && wanted.effect().text().equals(it.getEffect()))
+        .findFirst();
+  }
+
+  private static String keyOf(SerfHealing healing) {
+    return NodeExemption.APPLIED_STEPS_PREFIX + Digest.of(healing.getMetadata().getName());
+  }
+
+  private Stream<String> titlesIn(String key) {
+    return Stream.of(annotations.getOrDefault(key, "").split(",")).filter(it -> !it.isEmpty());
+  }
+
+  private List<String> holdersOf(HealingStep step) {
+    return annotations.keySet().stream()
+        .filter(key -> key.startsWith(NodeExemption.APPLIED_STEPS_PREFIX))
+        .filter(key -> titlesIn(key).anyMatch(step.title()::equals))
+        .toList();
+  }
+
+  private NodeMarks withHolder(String key, HealingStep step, boolean holds) {
+    var others = titlesIn(key).filter(title -> !title.equals(step.title()));
+    var titles = Stream.concat(others, Stream.of(step.title()).filter(_ -> holds)).toList();
+    var changed = new HashMap<>(annotations);
+    changed.compute(key, (_, _) -> titles.isEmpty() ? null : String.join(",", titles));
+    boolean isReleased =
+        !new NodeMarks(changed, taints, isCordoned, bootId).holdersOf(RELEASE).isEmpty();
+    changed.compute(BOOT_ID, (_, id) -> isReleased ? Objects.requireNonNullElse(id, bootId) : null);
+    return new NodeMarks(changed, taints, isCordoned, bootId);
+  }
+
+  private NodeMarks withMark(HealingStep step, boolean isPresent) {
+    if (!(taintOf(step).orElse(null) instanceof NodeTaint taint)) {
+      return new NodeMarks(annotations, taints, isPresent, bootId);
+    }
+    var changed = new ArrayList<>(taints);
+    find(taint).ifPresent(changed::remove);
+    if (isPresent) {
+      changed.add(new Taint(taint.effect().text(), taint.key(), null, taint.value()));
+    }
+    return new NodeMarks(annotations, changed, isCordoned, bootId);
+  }
+}

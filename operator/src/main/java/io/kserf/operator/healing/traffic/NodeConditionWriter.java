@@ -1,0 +1,80 @@
+package io.kserf.operator.healing.traffic;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.healing.traffic.NodeConditions.Report;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+/** Writes the node conditions that {@link NodeConditions} decides. Thread-safe. */
+public final class NodeConditionWriter {
+  /** Limits concurrent writes for healthy nodes, because many controllers watch all nodes. */
+  private final Semaphore permits = new Semaphore(8, true);
+
+  private final KubernetesClient client;
+  private final Clock clock;
+
+  public NodeConditionWriter(KubernetesClient client, Clock clock) {
+    this.client = client;
+    this.clock = clock;
+  }
+
+  /** Does what {@link NodeConditions.Writer} describes, and blocks meanwhile. */
+  public Optional<String> write(Node watched, Report report) {
+    int needed = report == Report.NODE_DOWN ? 0 : 1;
+    if (needed > 0) {
+      permits.acquireUninterruptibly();
+    }
+    try {
+      // The watch may be late.
+      var node = UrgentRequests.send(client.nodes().withName(watched.getMetadata().getName())::get);
+      if (node != null
+          && node.getMetadata().getUid().equals(watched.getMetadata().getUid())
+          && !report.isOn(node)) {
+        var status = client.nodes().resource(node).subresource("status");
+        UrgentRequests.send(
+            () -> status.patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch(report, node)));
+      }
+      return Optional.empty();
+    } catch (RuntimeException e) { // The client also throws when the operator is stopping.
+      return Optional.of("condition SerfReachable cannot be written: " + ApiServerErrors.of(e));
+    } finally {
+      permits.release(needed);
+    }
+  }
+
+  private String patch(Report report, Node node) {
+    var patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("metadata").put("uid", node.getMetadata().getUid());
+    var condition =
+        patch
+            .putObject("status")
+            .putArray("conditions")
+            .addObject()
+            .put("type", NodeConditions.TYPE);
+    if (report == Report.NONE) {
+      condition.put("$patch", "delete");
+      return patch.toString();
+    }
+    var now = Instant.now(clock).truncatedTo(ChronoUnit.SECONDS).toString();
+    condition
+        .put("status", report.status)
+        .put("reason", report.reason)
+        .put("message", report.message)
+        .put("lastHeartbeatTime", now);
+    if (NodeConditions.condition(node)
+        .filter(present -> report.status.equals(present.getStatus()))
+        .isEmpty()) {
+      condition.put("lastTransitionTime", now);
+    }
+    return patch.toString();
+  }
+}
