@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpecBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.HealingBudget.Blocker;
@@ -217,7 +218,8 @@ final class PolicyController {
         .removeIf(healing -> healing.getSpec().startTime().plus(WATCH_DELAY).isBefore(now));
     var all = Stream.concat(watched.stream(), created.values().stream()).toList();
     var active = activeByNode(policy, all);
-    var findings = monitor.observe(spec, nodes, active.keySet());
+    var findings =
+        monitor.observe(spec, nodes, active.keySet(), uid -> mayGetStep(spec, active.get(uid)));
     trackCooldowns(
         spec, all.stream().filter(it -> HealingPlanner.belongsTo(it, policy)).toList(), now);
     previouslyActive = activeByNode(policy, watched).values();
@@ -270,6 +272,14 @@ final class PolicyController {
         podReadiness.markedNodes(),
         podReadiness.problems(),
         nextPoll(findings, active));
+  }
+
+  private static boolean mayGetStep(SerfHealingPolicySpec spec, @Nullable SerfHealing healing) {
+    var progress =
+        healing == null ? List.<StepStatus>of() : HealingPlanner.statusOf(healing).steps();
+    return progress.isEmpty()
+        ? !spec.steps().isEmpty()
+        : progress.stream().anyMatch(HealingPlanner::isToBeDone);
   }
 
   private void markPods(

@@ -111,8 +111,10 @@ class HealingInterruptedIT {
     healing.stopOperator();
     var backup = healing.healing("heal").orElseThrow();
     var stored = healing.fixture.client.resource(backup);
-    stored.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
+    // The stopped operator may have a request in flight, which cannot add a finalizer after this.
     stored.delete();
+    stored.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
+    await().atMost(SOON).until(() -> stored.get() == null);
     var metadata = backup.getMetadata();
     backup.setMetadata(
         new ObjectMetaBuilder()

@@ -87,6 +87,12 @@ class HealingMatrixIT {
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
+  void aNodeThatReturnsAfterKubernetesHasGivenUpOnItGetsNoStep() {
+    assertThat(HealingScenario.random(151).run().violations()).isEmpty();
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
   void briefOutagesOfAMachineWhoseAgentHasCrashedAreNotFlapping() {
     var world = new World();
     world.cluster.in(WARM_UP, world.machine::killAgent);

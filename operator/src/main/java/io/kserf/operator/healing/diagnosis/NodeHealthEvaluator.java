@@ -120,7 +120,8 @@ public final class NodeHealthEvaluator {
     boolean isGivenUp = isOverdue && !node.isReady() && required.addressTags().isEmpty();
     var answering =
         node.port().map(NodeSnapshot.Port::result).filter(probe -> probe.answered() > 0);
-    if (answering.isPresent() && !isGivenUp) {
+    // A hung machine answers all the time. One that has just started to answer is coming back.
+    if (answering.isPresent() && (!isGivenUp || node.wasSilentRecently())) {
       var probe = answering.get();
       return Finding.of(
           probe.isSilentForSome() ? Diagnosis.PARTITIONED : Diagnosis.AGENT_DOWN,

@@ -56,6 +56,9 @@ public final class NodeMonitor {
   /** For this long after a false alarm, the node's link is assumed to be slow or unreliable. */
   private static final Duration FALSE_ALARM_MEMORY = Duration.ofMinutes(2);
 
+  /** When a link is back, the kubelet and the agent reconnect within this time. */
+  private static final Duration RECONNECT_TIME = Duration.ofSeconds(30);
+
   /** Gossip reports a silent machine within this time. */
   private static final Duration GOSSIP_DELAY = Duration.ofSeconds(10);
 
@@ -132,6 +135,7 @@ public final class NodeMonitor {
     boolean isJustLost;
     Instant confirmedAt = Instant.EPOCH;
     Instant lastAnswer = Instant.MIN;
+    Instant lastSilence = Instant.MIN;
     Instant lastFalseAlarm = Instant.MIN;
     Optional<Instant> awaySince = Optional.empty();
     Optional<Instant> upSince = Optional.empty();
@@ -177,8 +181,13 @@ public final class NodeMonitor {
    *
    * @param all every Node, as the watch has them, sorted by name
    * @param beingHealed the UIDs of the Nodes that have an unfinished healing
+   * @param mayGetStep whether a step may still run on the Node with this UID
    */
-  public Findings observe(SerfHealingPolicySpec policy, List<Node> all, Set<String> beingHealed) {
+  public Findings observe(
+      SerfHealingPolicySpec policy,
+      List<Node> all,
+      Set<String> beingHealed,
+      Predicate<String> mayGetStep) {
     var now = clock.instant();
     var reports = effects.reports();
     var views = AgentReport.views(reports);
@@ -195,7 +204,8 @@ public final class NodeMonitor {
       var current = observed.stream().map(Observed::history).collect(Collectors.toSet());
       historyByUid.values().retainAll(current);
     }
-    requestEvidence(observed, all, policy.evidence(), views, now);
+    portProbes.request(nodesToProbe(observed, all, policy.evidence(), mayGetStep));
+    requestEvidence(observed, views, now);
 
     var answering =
         reports.stream()
@@ -267,19 +277,13 @@ public final class NodeMonitor {
     history.confirmedAt = at.isAfter(history.confirmedAt) ? at : history.confirmedAt;
   }
 
-  private void requestEvidence(
-      List<Observed> observed,
-      List<Node> all,
-      HealingEvidence evidence,
-      List<AgentView> views,
-      Instant now) {
+  private void requestEvidence(List<Observed> observed, List<AgentView> views, Instant now) {
     // If a member fails together with the members that watch it, gossip reports it later than the
     // others. So after each new loss all agents are checked, to detect a storm before any step.
     boolean checksAll =
         observed.size() <= MAX_AGENTS_TO_VERIFY
             && observed.stream().anyMatch(node -> node.history.isJustLost);
     effects.verifyAlive(namesOf(observed, node -> checksAll || node.history.member.isLost()));
-    portProbes.request(nodesToProbe(observed, all, evidence));
     var alive = namesOf(observed, node -> node.history.member == MemberState.ALIVE);
     // Agents that have not joined each other yet have nothing to probe.
     hasProbed =
@@ -301,6 +305,10 @@ public final class NodeMonitor {
   private NodeSnapshot snapshotOf(
       Observed node, boolean hasOtherZones, boolean answers, boolean fellSilent, Instant now) {
     var history = node.history;
+    var port = portProbes.of(node.name());
+    if (port.filter(probe -> probe.result().answered() == 0).isPresent()) {
+      history.lastSilence = now;
+    }
     return new NodeSnapshot(
         NodeHealth.zoneOf(node.node),
         history.member,
@@ -310,7 +318,8 @@ public final class NodeMonitor {
         answers,
         leaseOf(node),
         ClusterNode.isReady(node.node),
-        portProbes.of(node.name()),
+        port,
+        now.isBefore(history.lastSilence.plus(RECONNECT_TIME)),
         Duration.between(history.awaySince.orElse(now), now),
         now.isBefore(history.lastFalseAlarm.plus(FALSE_ALARM_MEMORY)),
         fellSilent);
@@ -357,10 +366,14 @@ public final class NodeMonitor {
   }
 
   /**
-   * Once Kubernetes has given up on a node, only its additional addresses still need to be probed.
+   * Once Kubernetes has given up on a node, it is probed only until its last step has run, or if it
+   * has additional addresses.
    */
   private List<String> nodesToProbe(
-      List<Observed> observed, List<Node> all, HealingEvidence evidence) {
+      List<Observed> observed,
+      List<Node> all,
+      HealingEvidence evidence,
+      Predicate<String> mayGetStep) {
     var now = clock.instant();
     Predicate<Observed> isGivenUp =
         node ->
@@ -375,7 +388,9 @@ public final class NodeMonitor {
         .filter(node -> evidence.probePort() != 0 && !node.address.isEmpty())
         .filter(
             evidence.addressTags().isEmpty()
-                ? isSuspect.and(isGivenUp.negate())
+                ? isSuspect.and(
+                    node ->
+                        mayGetStep.test(node.node.getMetadata().getUid()) || !isGivenUp.test(node))
                 : isSuspect.or(isGivenUp))
         // Agents probe a limited number of nodes at once, so the most recently lost nodes come
         // first. The others are judged by their Leases.

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param lease the Lease that the kubelet renews; empty if there is none
  * @param isReady false if the node's Ready condition is False or Unknown
  * @param port the latest probe of the machine; empty if there is no valid probe
+ * @param wasSilentRecently whether a recent probe got no answer
  * @param awayFor how long the node had shown no sign of life at the previous diagnosis
  * @param hadFalseAlarm whether the machine has recently answered although its member was lost
  * @param fellSilentWithOthers whether the agent has just stopped answering the operator while other
@@ -35,6 +36,7 @@ public record NodeSnapshot(
     Optional<Lease> lease,
     boolean isReady,
     Optional<Port> port,
+    boolean wasSilentRecently,
     Duration awayFor,
     boolean hadFalseAlarm,
     boolean fellSilentWithOthers) {
