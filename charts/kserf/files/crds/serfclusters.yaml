@@ -51,10 +51,6 @@ spec:
       name: "Seeds"
       priority: 1
       type: "string"
-    - jsonPath: ".status.rtt.p99"
-      name: "RTT P99"
-      priority: 1
-      type: "string"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
@@ -1025,21 +1021,6 @@ spec:
                   \ why the cluster is not Ready or not Converged. Omitted if nothing\
                   \ is wrong."
                 type: "string"
-              rtt:
-                description: "Estimated round-trip times between members."
-                properties:
-                  p50:
-                    description: "Median round-trip time between two members, such\
-                      \ as 0.42ms. Changes of less than 25% or 0.1 ms are not written."
-                    type: "string"
-                  p99:
-                    description: "99th percentile of the round-trip times between\
-                      \ two members."
-                    type: "string"
-                required:
-                - "p50"
-                - "p99"
-                type: "object"
               seeds:
                 description: "Addresses that agents join when they start."
                 items:

@@ -65,11 +65,6 @@ spec:
                   description: "The member's name. An agent on a node has the node's\
                     \ name."
                   type: "string"
-                rtt:
-                  description: "Median round-trip time to the other members, such\
-                    \ as 0.42ms, estimated from network coordinates. Changes of less\
-                    \ than 25% or 0.1 ms are not written."
-                  type: "string"
                 status:
                   description: "Alive, Leaving, Left or Failed."
                   enum:

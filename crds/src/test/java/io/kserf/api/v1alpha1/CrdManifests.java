@@ -145,7 +145,7 @@ final class CrdManifests {
         // Only SerfMemberSlices have these fields of a member.
         var listed =
             properties.get("status").getProperties().get("memberList").getItems().getSchema();
-        listed.getProperties().keySet().removeAll(Set.of("zone", "rtt"));
+        listed.getProperties().remove("zone");
         // Every field has a default, so an omitted spec is complete.
         properties.get("spec").setDefault(JsonNodeFactory.instance.objectNode());
       } else if (REQUIRED_SPEC.contains(kind)) {

@@ -12,7 +12,6 @@ import io.kserf.operator.agents.connection.TlsFiles;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.DisagreementTracker;
 import io.kserf.operator.membership.Partitions;
-import io.kserf.operator.membership.RttEstimates;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcKeys;
@@ -21,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,15 +70,21 @@ public final class AgentConnections implements AutoCloseable {
   private final PollListener pollListener;
   private final AgentCommandExecutor agentCommandExecutor;
   private final KeyringClient keyringClient;
-  private final CoordinateCollector coordinateCollector;
+
   private final NodePortProber nodePortProber;
   private final ConnectionPolicy connectionPolicy = new ConnectionPolicy();
   private final DisagreementTracker disagreementTracker = new DisagreementTracker();
   private final Instant openedAt = Instant.now();
   private final SortedMap<String, AgentConnection> connections = new TreeMap<>(); // guarded by this
+
+  /** The connections whose agents report a failed script or a blocked path. Guarded by this. */
+  private final SortedMap<String, AgentConnection> withProblems = new TreeMap<>();
+
   private final TlsFiles files = new TlsFiles();
   private final CertificateTrustProbe certificateTrustProbe;
   private volatile List<String> controlPlaneNodes = List.of();
+  private volatile AgentReports reports = AgentReports.NONE; // written while holding this
+  private List<AgentEndpoint> endpoints = List.of(); // guarded by this
   private String token = ""; // guarded by this
   private Map<String, String> zones = Map.of(); // guarded by this
   private List<AgentConnection> chosenObservers = List.of(); // guarded by this
@@ -102,11 +106,11 @@ public final class AgentConnections implements AutoCloseable {
     this.changed = changed;
     this.agentCommandExecutor = new AgentCommandExecutor(this::execute, changed, System::nanoTime);
     this.keyringClient = new KeyringClient(this::askEachPartition, changed, Clock.systemUTC());
-    this.coordinateCollector = new CoordinateCollector(this::observers, changed);
+
     this.nodePortProber = new NodePortProber(this::observers);
     this.certificateTrustProbe = new CertificateTrustProbe(this::all, changed);
     keyringClient.start();
-    coordinateCollector.start();
+
     nodePortProber.start();
   }
 
@@ -119,37 +123,47 @@ public final class AgentConnections implements AutoCloseable {
    * Sets the current agents and their credentials. Has no effect after {@link #close}, because the
    * SerfCluster may be deleted during a reconciliation.
    *
-   * @param zones the zone of each agent that has one
+   * @param agents must not be changed afterwards
+   * @param zones the zone of each agent that has one; must not be changed afterwards
    */
   public synchronized void update(
-      Collection<AgentEndpoint> agents, Map<String, String> zones, RpcCredentials credentials) {
+      List<AgentEndpoint> agents, Map<String, String> zones, RpcCredentials credentials) {
     if (closed) {
       return;
     }
-    this.zones = new HashMap<>(zones);
-    var wanted = new HashSet<>(agents);
-    boolean newToken = !credentials.token().equals(token);
-    token = credentials.token();
     files.clientFor(credentials); // Existing connections use the new files when they reconnect.
+    boolean newToken = !credentials.token().equals(token);
+    if (!newToken && agents.equals(endpoints) && zones.equals(this.zones)) {
+      return;
+    }
+    token = credentials.token();
+    endpoints = agents;
+    this.zones = zones;
+    var wanted = new HashSet<>(agents);
     var obsolete =
         connections.values().stream()
             .filter(it -> newToken || !wanted.contains(it.agent()))
             .toList();
-    obsolete.forEach(AgentConnection::close);
-    obsolete.forEach(connection -> connections.remove(connection.agent().name()));
+    obsolete.forEach(this::disconnect);
     connectionPolicy.setAgentCount(agents.size());
     var added =
         agents.stream()
             .filter(agent -> !connections.containsKey(agent.name()))
             .sorted(AgentSample.RANDOM_ORDER)
             .toList();
-    added.forEach(agent -> connections.put(agent.name(), connect(agent, credentials)));
-    if (!obsolete.isEmpty() || !added.isEmpty()) {
-      chooseObservers();
-    }
+    added.forEach(agent -> connect(agent, credentials));
+    chooseObservers();
   }
 
-  private AgentConnection connect(AgentEndpoint agent, RpcCredentials credentials) {
+  private void disconnect(AgentConnection connection) {
+    var name = connection.agent().name();
+    connection.close();
+    connections.remove(name);
+    withProblems.remove(name);
+    reports = reports.with(name, null);
+  }
+
+  private void connect(AgentEndpoint agent, RpcCredentials credentials) {
     var connection =
         new AgentConnection(
             agent,
@@ -159,8 +173,9 @@ public final class AgentConnections implements AutoCloseable {
             connectionPolicy,
             () -> onChange(agent.name()),
             (calls, stats) -> pollListener.onPoll(agent.name(), calls, stats));
+    connections.put(agent.name(), connection);
+    reports = reports.with(agent.name(), connection.report());
     connection.start();
-    return connection;
   }
 
   /**
@@ -179,12 +194,7 @@ public final class AgentConnections implements AutoCloseable {
 
   /** The control plane nodes that at least one observer cannot reach. */
   List<String> suspectedControlPlaneNodes() {
-    return LostMachines.suspected(controlPlaneNodes, views());
-  }
-
-  /** The views of the observers. The cost does not depend on the number of agents. */
-  synchronized List<AgentView> views() {
-    return AgentReport.views(chosenObservers.stream().map(AgentConnection::report).toList());
+    return LostMachines.suspected(controlPlaneNodes, reports.views());
   }
 
   /** Stops probing new credentials. */
@@ -207,14 +217,9 @@ public final class AgentConnections implements AutoCloseable {
         .forEach(AgentConnection::verifyAlive);
   }
 
-  /** The status of each agent, sorted by name. */
-  public synchronized List<AgentReport> reports() {
-    return connections.values().stream().map(AgentConnection::report).toList();
-  }
-
-  /** The status of one agent; empty if there is no such agent. */
-  public synchronized Optional<AgentReport> report(String agent) {
-    return Optional.ofNullable(connections.get(agent)).map(AgentConnection::report);
+  /** The status of each agent. */
+  public AgentReports reports() {
+    return reports;
   }
 
   /** Polls an agent as soon as possible, if there is such an agent. */
@@ -225,20 +230,13 @@ public final class AgentConnections implements AutoCloseable {
   /** The statistics of the agents that answer and whose scripts have a problem, by agent. */
   public synchronized SortedMap<String, HandlerStats> scriptProblems() {
     var problems = new TreeMap<String, HandlerStats>();
-    connections.forEach(
+    withProblems.forEach(
         (name, connection) -> {
-          var stats = connection.handlerStats();
-          if (connection.report().answers()
-              && (stats.lacksShell() || !stats.failures().isEmpty())) {
-            problems.put(name, stats);
+          if (connection.report().answers() && connection.handlerStats().hasProblems()) {
+            problems.put(name, connection.handlerStats());
           }
         });
     return problems;
-  }
-
-  /** The round-trip times between members that have been estimated so far. */
-  public RttEstimates rttEstimates() {
-    return coordinateCollector.rttEstimates();
   }
 
   /** Members about which the agents disagree. */
@@ -248,7 +246,7 @@ public final class AgentConnections implements AutoCloseable {
 
   /** Network paths between members that do not work, as reported by observers. */
   public synchronized List<BlockedPath> blockedPaths() {
-    return connections.values().stream()
+    return withProblems.values().stream()
         .flatMap(connection -> connection.blockedPaths().stream())
         .toList();
   }
@@ -320,6 +318,10 @@ public final class AgentConnections implements AutoCloseable {
    * that responded with an error.
    */
   private List<RpcKeys> askEachPartition(Function<RpcClient, RpcKeys> work) {
+    var first = observers().stream().findFirst().filter(this::seesAllThatAnswer);
+    if (first.isPresent()) {
+      return List.of(askKeys(first.get(), work));
+    }
     var agents = answering();
     if (agents.isEmpty()) {
       throw new NoReachableAgentException("no agent answers");
@@ -340,6 +342,11 @@ public final class AgentConnections implements AutoCloseable {
         .toList();
   }
 
+  private boolean seesAllThatAnswer(AgentConnection observer) {
+    return observer.report().view() instanceof AgentView view
+        && reports.stream().allMatch(it -> !it.answers() || view.isAlive(it.agent().name()));
+  }
+
   private RpcKeys askKeys(AgentConnection agent, Function<RpcClient, RpcKeys> work) {
     try (var client = agent.newPatientClient()) {
       return work.apply(client);
@@ -353,13 +360,15 @@ public final class AgentConnections implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     keyringClient.close();
-    coordinateCollector.close();
+
     nodePortProber.close();
     connections.values().forEach(AgentConnection::close);
     if (!connections.isEmpty()) {
       agentsWhenClosed = List.copyOf(connections.keySet());
     }
     connections.clear();
+    withProblems.clear();
+    reports = AgentReports.NONE;
     chosenObservers = List.of();
     certificateTrustProbe.close();
     files.close();
@@ -402,16 +411,27 @@ public final class AgentConnections implements AutoCloseable {
       if (connection == null) {
         return;
       }
+      var report = connection.report();
+      var previous = reports.of(agent).orElseThrow();
+      reports = reports.with(agent, report);
+      boolean hasProblems =
+          connection.handlerStats().hasProblems() || !connection.blockedPaths().isEmpty();
+      withProblems.compute(agent, (_, _) -> hasProblems ? connection : null);
+
       var observers = observers();
-      // With thousands of agents, choosing again after each poll would cost too much.
-      if (connection.isObserver()
-          || observers.size() < MAX_OBSERVERS
-          || isFirstOfItsZone(connection, observers)) {
+      // With thousands of agents, choosing again after each report would cost too much.
+      if (!candidate(report).equals(candidate(previous))
+          && (connection.isObserver()
+              || observers.size() < MAX_OBSERVERS
+              || isFirstOfItsZone(connection, observers))) {
         chooseObservers();
       }
       // An observer's view has changed, so agents that were unreachable may be back.
-      if (connection.report().view() instanceof AgentView view) {
-        connections.values().forEach(AgentConnection::reconnectNow);
+      if (report.view() instanceof AgentView view) {
+        reports.notAnswering().keySet().stream()
+            .map(connections::get)
+            .flatMap(Stream::ofNullable)
+            .forEach(AgentConnection::reconnectNow);
         nodePortProber.onViewChange(view);
       }
       if (connectionPolicy.isPolling()
@@ -453,15 +473,14 @@ public final class AgentConnections implements AutoCloseable {
   }
 
   private void chooseObservers() {
-    var chosen =
-        ObserverSelection.choose(connections.values().stream().map(this::candidate).toList());
+    var chosen = ObserverSelection.choose(reports.stream().map(this::candidate).toList());
     connections.forEach((name, connection) -> connection.setObserver(chosen.contains(name)));
     chosenObservers = connections.values().stream().filter(AgentConnection::isObserver).toList();
   }
 
-  private ObserverSelection.Candidate candidate(AgentConnection connection) {
-    var report = connection.report();
+  private ObserverSelection.Candidate candidate(AgentReport report) {
+    var name = report.agent().name();
     return new ObserverSelection.Candidate(
-        report.agent().name(), zoneOf(connection), report.answers(), report.view() != null);
+        name, zones.getOrDefault(name, ""), report.answers(), report.view() != null);
   }
 }

@@ -88,7 +88,8 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
 
   /** Whether the agents of any cluster confirm that the machine of a node is gone. */
   public boolean isMachineGone(String node) {
-    return all().stream().anyMatch(connections -> LostMachines.isGone(node, connections.views()));
+    return all().stream()
+        .anyMatch(connections -> LostMachines.isGone(node, connections.reports().views()));
   }
 
   /** The connections to a cluster's agents, if they are open. */
@@ -104,9 +105,9 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
   /** Counts the agents of all clusters that answer, or those that do not. */
   public long agents(boolean answering) {
     return all().stream()
-        .flatMap(connections -> connections.reports().stream())
-        .filter(report -> report.answers() == answering)
-        .count();
+        .map(AgentConnections::reports)
+        .mapToLong(reports -> answering ? reports.answering() : reports.notAnswering().size())
+        .sum();
   }
 
   @Override

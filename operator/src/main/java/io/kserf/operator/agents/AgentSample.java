@@ -3,7 +3,6 @@ package io.kserf.operator.agents;
 import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.agents.connection.AgentReport;
 import java.util.Comparator;
-import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -30,15 +29,11 @@ public final class AgentSample {
 
   private AgentSample() {}
 
-  /**
-   * @param reports one for each agent of the cluster
-   */
-  public static boolean reachesMajority(List<AgentReport> reports) {
-    if (reports.stream().filter(AgentReport::answers).count() * 2 > reports.size()) {
+  public static boolean reachesMajority(AgentReports reports) {
+    if (reports.answering() * 2 > reports.size()) {
       return true;
     }
-    long silent = reports.stream().filter(report -> report.problem() != null).count();
-    return silent * 2 < reports.size()
+    return reports.silent().size() * 2 < reports.size()
         && reports.stream()
                 .sorted(Comparator.comparing(AgentReport::agent, RANDOM_ORDER))
                 .limit(SIZE)

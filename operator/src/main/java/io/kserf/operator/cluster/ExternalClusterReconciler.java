@@ -60,7 +60,10 @@ final class ExternalClusterReconciler {
   }
 
   UpdateControl<SerfCluster> reconcile(
-      SerfCluster cluster, ExternalCluster external, Context<SerfCluster> context) {
+      SerfCluster cluster,
+      ExternalCluster external,
+      MemberSliceStore slices,
+      Context<SerfCluster> context) {
     var keyringProblem = follow(cluster, external, context.getClient());
     if (EventSources.isDeleted(cluster, context)) {
       spectators.onResourceDeleted(cluster);
@@ -78,11 +81,11 @@ final class ExternalClusterReconciler {
       return UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(RECHECK_INTERVAL);
     }
     var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-    var memberList = MemberList.merge(MemberSliceStore.read(context), view, NO_NODES, now);
+    var memberList = slices.read(context).merge(view, NO_NODES, now);
     boolean isAnswering = !view.isUnknown() && outage.isEmpty();
     var comparison = spectator.flatMap(ClusterSpectator::comparison);
     var status = status(cluster, memberList, isAnswering, comparison, problem, now);
-    return statusWriter.write(cluster, memberList, status, RECHECK_INTERVAL, context);
+    return statusWriter.write(cluster, slices, memberList, status, RECHECK_INTERVAL, context);
   }
 
   /** Starts or updates the spectator, and returns the problem with its keys, if there is one. */
@@ -113,7 +116,7 @@ final class ExternalClusterReconciler {
     if (isAnswering) {
       conditions.setReady(
           "MembersAnswer",
-          "%d of %d members are alive".formatted(memberList.alive(), memberList.members().size()));
+          "%d of %d members are alive".formatted(memberList.alive(), memberList.size()));
     } else {
       conditions.setNotReady(problem.orElseThrow());
     }

@@ -1,5 +1,6 @@
 package io.kserf.operator.cluster;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -14,14 +15,13 @@ import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatusBuilder;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.certificates.CertificateRotation;
 import io.kserf.operator.certificates.CertificateRotation.CertificateState;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.members.MemberSliceStore;
 import io.kserf.operator.cluster.members.MembershipEventRecorder;
-import io.kserf.operator.cluster.members.NodeMetadata;
+import io.kserf.operator.cluster.plan.AgentNodes;
 import io.kserf.operator.cluster.plan.AgentPlan;
 import io.kserf.operator.cluster.plan.EncryptionAcknowledgements;
 import io.kserf.operator.cluster.plan.KeyringPlanExecutor;
@@ -31,8 +31,6 @@ import io.kserf.operator.cluster.status.ClusterStatusFactory;
 import io.kserf.operator.cluster.status.ScriptFailures;
 import io.kserf.operator.cluster.status.StatusWriter;
 import io.kserf.operator.cluster.workload.AgentCredentials;
-import io.kserf.operator.cluster.workload.AgentPod;
-import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.cluster.workload.DesiredState;
 import io.kserf.operator.cluster.workload.HostPortLookup;
 import io.kserf.operator.cluster.workload.OwnedResources;
@@ -40,7 +38,6 @@ import io.kserf.operator.cluster.workload.PodTemplateRevision;
 import io.kserf.operator.cluster.workload.PortConflict;
 import io.kserf.operator.cluster.workload.RejectedWrites;
 import io.kserf.operator.cluster.workload.RpcTokenProvider;
-import io.kserf.operator.cluster.workload.SeedList;
 import io.kserf.operator.config.OperatorSettings;
 import io.kserf.operator.encryption.KeySecretPoller;
 import io.kserf.operator.encryption.KeyringResolver;
@@ -50,10 +47,10 @@ import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.SecretCache;
 import io.kserf.operator.kubernetes.StatusPatcher;
 import io.kserf.operator.leadership.Leadership;
-import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.DisagreementTracker;
 import io.kserf.operator.watches.EventSources;
 import io.kserf.operator.watches.NodeWatch;
+import io.kserf.operator.watches.OwnedObjectWatches;
 import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -97,6 +94,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final OwnedResources owned;
   private final RejectedWrites rejectedWrites = new RejectedWrites(System::nanoTime);
   private final HostPortLookup hostPorts = new HostPortLookup();
+  private final ClusterSnapshots.Source snapshotSource = new ClusterSnapshots.Source();
   private final StatusWriter statusWriter;
   private final KeyringPlanExecutor keyringPlanExecutor;
 
@@ -129,10 +127,14 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
 
   @Override
   public UpdateControl<SerfCluster> reconcile(SerfCluster cluster, Context<SerfCluster> context) {
+    var snapshots = snapshotSource.of(cluster);
+    if (EventSources.isDeleted(cluster, context)) {
+      snapshotSource.onResourceDeleted(cluster);
+    }
     var external = cluster.getSpec().external();
     if (external != null) {
       return leadership.leads()
-          ? externalClusterReconciler.reconcile(cluster, external, context)
+          ? externalClusterReconciler.reconcile(cluster, external, snapshots.slices, context)
           : Leadership.postponed();
     }
     var connections = agents.of(cluster);
@@ -141,7 +143,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
       return UpdateControl.noUpdate();
     }
     if (!leadership.leads()) {
-      return standBy(cluster, connections, context);
+      return standBy(cluster, snapshots, connections, context);
     }
     if (hasStoodBy.getAndSet(false)) {
       secrets.clear(); // The previous leader may have changed the cached Secrets.
@@ -149,17 +151,15 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     if (!cluster.getSpec().suspend()) {
       certificateRotation.request(cluster, context.getClient());
     }
-    var resources = read(cluster, connections, context);
+    var resources = read(cluster, snapshots, connections, context);
     connect(resources, connections);
     var certificates =
         cluster.getSpec().suspend()
             ? resources.certificates()
             : certificateRotation.advance(cluster, resources.certificates(), connections);
-    var observed = observe(resources, certificates, connections, context);
+    var observed = observe(resources, snapshots, certificates, connections, context);
     var plan = AgentPlan.from(observed);
-    var memberList =
-        MemberList.merge(
-            observed.knownMembers(), observed.view(), observed.nodeMetadata(), observed.now());
+    var memberList = observed.mergeMembers();
     var keyPlans =
         KeyringPlanExecutor.plans(observed, memberList, !plan.rollout().isComplete(), settings);
     var status = ClusterStatusFactory.of(observed, plan, keyPlans, memberList);
@@ -178,14 +178,22 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     }
     scriptFailures.record(cluster, observed.scriptProblems(), context.getClient());
     return statusWriter.write(
-        cluster, memberList, status, nextReconcileIn(observed, plan, keyPlans), context);
+        cluster,
+        snapshots.slices,
+        memberList,
+        status,
+        nextReconcileIn(observed, plan, keyPlans),
+        context);
   }
 
   /** Keeps the connections to the agents, so that healing can observe. Writes nothing. */
   private UpdateControl<SerfCluster> standBy(
-      SerfCluster cluster, AgentConnections connections, Context<SerfCluster> context) {
+      SerfCluster cluster,
+      ClusterSnapshots snapshots,
+      AgentConnections connections,
+      Context<SerfCluster> context) {
     try {
-      connect(read(cluster, connections, context), connections);
+      connect(read(cluster, snapshots, connections, context), connections);
     } finally {
       hasStoodBy.set(true);
     }
@@ -234,16 +242,17 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private record Resources(
       SerfCluster cluster,
       Instant now,
-      List<ClusterNode> allNodes,
-      List<ClusterNode> nodes,
-      List<AgentPod> pods,
+      AgentNodes nodes,
       Optional<DaemonSet> daemonSet,
       KeyringState keys,
       AgentCredentials credentials,
       CertificateState certificates) {}
 
   private Resources read(
-      SerfCluster cluster, AgentConnections connections, Context<SerfCluster> context) {
+      SerfCluster cluster,
+      ClusterSnapshots snapshots,
+      AgentConnections connections,
+      Context<SerfCluster> context) {
     var now = Instant.now(clock).truncatedTo(ChronoUnit.SECONDS);
     var daemonSet =
         context
@@ -256,13 +265,12 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
             daemonSet.isPresent(),
             context.getClient(),
             now);
-    var allNodes = EventSources.nodes(nodes);
+    var pods =
+        OwnedObjectWatches.snapshot(Pod.class, cluster.getMetadata().getNamespace(), context);
     return new Resources(
         cluster,
         now,
-        allNodes,
-        ClusterNode.select(cluster.getSpec().nodes(), allNodes),
-        AgentPod.onePerNode(EventSources.pods(cluster, context)),
+        snapshots.nodes(cluster, nodes.snapshot(), pods),
         daemonSet,
         keys,
         rpcTokenProvider.credentials(cluster, keys, context.getClient()),
@@ -271,40 +279,32 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
 
   /** Connects to the current agents with the current credentials. */
   private static void connect(Resources resources, AgentConnections connections) {
-    connections.setControlPlaneNodes(
-        resources.nodes().stream()
-            .filter(node -> ClusterNode.isControlPlane(node.labels()))
-            .map(ClusterNode::name)
-            .toList());
+    connections.setControlPlaneNodes(resources.nodes().controlPlane());
     var certificates = resources.certificates().certificates();
     var serverName = CertificateRotation.serverName(resources.cluster());
     connections.update(
-        resources.pods().stream().flatMap(pod -> pod.endpoint().stream()).toList(),
-        NodeMetadata.zonesOf(resources.nodes()),
+        resources.nodes().endpoints(),
+        resources.nodes().metadata().zones(),
         certificates.credentials(resources.credentials().token(), serverName));
   }
 
   /** Writes nothing. */
   private ObservedState observe(
       Resources resources,
+      ClusterSnapshots snapshots,
       CertificateState certificates,
       AgentConnections connections,
       Context<SerfCluster> context) {
     var cluster = resources.cluster();
-    var knownMembers = MemberSliceStore.read(context);
-    var reports = connections.reports();
-    var view = ClusterView.merge(AgentReport.views(reports));
+    var knownMembers = snapshots.slices.read(context);
+    var inventory = snapshots.inventory(resources.nodes(), connections.reports());
     return ObservedStateBuilder.builder()
         .cluster(cluster)
         .now(resources.now())
         .watchedSince(connections.openedAt())
-        .nodes(resources.nodes())
-        .pods(resources.pods())
+        .agents(inventory)
         .template(PodTemplateRevision.of(resources.daemonSet()))
-        .reports(reports)
-        .view(view)
-        .disputed(connections.disagreements().lasting(view.disputed(), clock.instant()))
-        .rttEstimates(connections.rttEstimates())
+        .disputed(connections.disagreements().lasting(inventory.view().disputed(), clock.instant()))
         .commandFailures(connections.commands().failures())
         .scriptProblems(ScriptFailures.of(connections.scriptProblems()))
         .blockedPaths(connections.blockedPaths())
@@ -312,19 +312,19 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         .keys(resources.keys())
         .encryptionAcknowledgements(
             EncryptionAcknowledgements.of(
-                resources.keys(), resources.pods(), connections.commands()))
+                resources.keys(), resources.nodes().pods().values(), connections.commands()))
         .keyringObservation(connections.keyringClient().observation())
         .certificates(certificates)
         .conflictingObjects(owned.conflictingObjects(cluster, context))
         .rejectedWrite(rejectedWrites.lastProblem(cluster))
         .portConflict(
-            PortConflict.of(cluster, context.getPrimaryCache().list(), resources.allNodes()))
+            PortConflict.of(cluster, context.getPrimaryCache().list(), snapshots.allNodes()))
         .hostPortConflicts(
             hostPorts.conflicts(
-                HostPortLookup.suspects(resources.pods(), resources.nodes(), reports, view),
+                inventory.brokenPods(),
                 node -> HostPortLookup.podsOn(node, context.getClient()),
                 resources.now()))
-        .seeds(SeedList.of(cluster, resources.nodes(), resources.pods(), knownMembers))
+        .seeds(resources.nodes().seeds().choose(cluster, knownMembers))
         .knownMembers(knownMembers)
         .build();
   }
@@ -377,6 +377,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     sources.add(EventSources.nodeSource(nodes, context));
     sources.add(KeySecretPoller.source(context));
     sources.add(externalClusterReconciler.eventSource());
+    sources.add(snapshotSource);
     sources.add(agents);
     return sources;
   }

@@ -78,4 +78,9 @@ public record EncryptionStage(Step step, boolean settled, Instant since) {
   public boolean isEncrypted() {
     return step == Step.ENCRYPTED && settled;
   }
+
+  /** Whether all agents have completed this step. */
+  public boolean hasReached(Step goal) {
+    return settled && step == goal;
+  }
 }

@@ -76,7 +76,7 @@ public record MigrationPlan(
   /** Empty if all agents have reached the goal. */
   public static Optional<MigrationPlan> of(Situation situation) {
     var stage = situation.content().stage();
-    return stage.settled() && stage.step() == situation.goal()
+    return stage.hasReached(situation.goal())
         ? Optional.empty()
         : Optional.of(stage.settled() ? beginning(situation) : underWay(situation));
   }

@@ -156,7 +156,7 @@ public final class HandlerRegistry {
     return new ClusterHandlers.Agents() {
       @Override
       public Optional<AgentReport> report(String node) {
-        return connections.get().flatMap(found -> found.report(node));
+        return connections.get().flatMap(found -> found.reports().of(node));
       }
 
       @Override

@@ -57,13 +57,19 @@ final class HealingBudget {
   }
 
   /**
+   * @param selected the number of nodes that the policy selects
+   * @param nodes includes all nodes that are unhealthy or are being healed
    * @param healings the healings of all policies, including finished ones
    */
   HealingBudget(
-      SerfHealingPolicy policy, List<NodeHealth> nodes, List<SerfHealing> healings, Instant now) {
+      SerfHealingPolicy policy,
+      int selected,
+      List<NodeHealth> nodes,
+      List<SerfHealing> healings,
+      Instant now) {
     this.policy = policy;
     this.limits = policy.getSpec().limits();
-    this.selected = nodes.size();
+    this.selected = selected;
     this.now = now;
     this.healings = new ArrayList<>(healings);
     var beingHealed =

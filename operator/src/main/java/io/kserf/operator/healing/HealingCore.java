@@ -4,10 +4,11 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.PolicyController.Report;
+import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
-import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -88,9 +89,9 @@ final class HealingCore {
   /**
    * Makes one pass over the objects that the watches have.
    *
-   * @param nodes sorted by name
+   * @param nodes by name
    */
-  Pass run(List<SerfHealingPolicy> policies, List<Node> nodes, List<SerfHealing> healings) {
+  Pass run(List<SerfHealingPolicy> policies, DiffableMap<Node> nodes, List<SerfHealing> healings) {
     var keys = policies.stream().map(Key::of).toList();
     for (var key : List.copyOf(controllers.keySet())) {
       if (!keys.contains(key)) {
@@ -99,7 +100,7 @@ final class HealingCore {
     }
     var reports = new LinkedHashMap<String, Report>();
     var covering = new ArrayList<SerfHealingPolicy>();
-    var findings = new ArrayList<NodeHealth>();
+    var findings = new LinkedHashMap<String, Findings>();
     for (var policy : policies) {
       if (!effects.manages(policy)) {
         covering.add(policy);
@@ -113,7 +114,7 @@ final class HealingCore {
       if (report.problem().isEmpty()
           && NodeConditions.reports(policy)
           && !NodeExemption.isPaused(policy)) {
-        findings.addAll(report.result().orElseThrow().confirmed());
+        findings.put(policy.getMetadata().getUid(), report.result().orElseThrow().findings());
       }
     }
     boolean isWriting = leadership.leads() && conditions.update(covering, findings, nodes);
@@ -126,7 +127,8 @@ final class HealingCore {
   }
 
   /** A malformed object stops only its own policy, whose status reports the error. */
-  private Report run(SerfHealingPolicy policy, List<Node> nodes, List<SerfHealing> healings) {
+  private Report run(
+      SerfHealingPolicy policy, DiffableMap<Node> nodes, List<SerfHealing> healings) {
     try {
       return controllers
           .computeIfAbsent(

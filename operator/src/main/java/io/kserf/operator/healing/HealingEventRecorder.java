@@ -9,6 +9,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus.PendingNode;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
@@ -20,6 +21,7 @@ import io.kserf.operator.kubernetes.Json;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Records the progress of healing as metrics and as Kubernetes Events. Each Event is also recorded
@@ -103,7 +105,13 @@ final class HealingEventRecorder {
     }
     var wasMarked = Set.copyOf(before.notReadyNodes());
     var isMarked = Set.copyOf(after.notReadyNodes());
-    for (var health : result.findings().nodes()) {
+    var names =
+        Stream.of(
+                wasMarked.stream(),
+                isMarked.stream(),
+                after.pendingNodes().stream().map(PendingNode::node))
+            .flatMap(some -> some);
+    for (var health : result.findings().of(names)) {
       var node = SerfHealingSpec.ObjectRef.to(health.node());
       if (isMarked.contains(node.name()) && !wasMarked.contains(node.name())) {
         var verb =

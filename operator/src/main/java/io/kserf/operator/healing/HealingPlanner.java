@@ -244,7 +244,7 @@ final class HealingPlanner {
     if (unproven.isPresent()) {
       return unproven.get();
     }
-    if (verdict.observedAt().plus(NodeMonitor.EVIDENCE_LIFETIME).isBefore(now)) {
+    if (!NodeMonitor.isRecent(verdict.observedAt(), now)) {
       return waitFor(
           "InsufficientData",
           "the evidence is outdated, and is being collected again",

@@ -289,7 +289,7 @@ public final class HealingRunner {
         List<SerfHealingPolicy> watchedPolicies, List<SerfHealing> watchedHealings) {
       boolean leads = leadership.leads();
       var earlier = verdicts();
-      lastPass = core.run(watchedPolicies, nodeWatch.list(), watchedHealings);
+      lastPass = core.run(watchedPolicies, nodeWatch.snapshot(), watchedHealings);
       ledInLastPass = leads;
       watchedHealings.stream()
           .filter(healing -> verdicts().differ(earlier, healing))

@@ -11,13 +11,16 @@ import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
+import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.HealingBudget.Blocker;
+import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import io.kserf.operator.healing.steps.DrainNotifier;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -74,8 +77,10 @@ final class PolicyController {
   private static final Duration IDLE_POLL = Duration.ofSeconds(10);
   private static final Duration URGENT_FOR = Duration.ofMinutes(1);
 
-  /** After a refusal, no healing is created or deleted for this long. */
+  /** After a refusal, no healing is created for this long. */
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+  private static final Duration DELETION_INTERVAL = Duration.ofMinutes(1);
 
   private final Effects effects;
   private final Leadership leadership;
@@ -93,6 +98,7 @@ final class PolicyController {
   private final Map<String, Instant> lastBlocked = new HashMap<>();
 
   private Collection<SerfHealing> previouslyActive = List.of();
+  private List<String> drained = List.of();
   private SerfHealingPolicySpec.@Nullable Mode lastMode;
   private Optional<String> refusal = Optional.empty();
   private Instant nextCreation = Instant.MIN;
@@ -113,7 +119,8 @@ final class PolicyController {
     void delete(List<SerfHealing> healings, Runnable then);
 
     /** Passes the diagnoses to the nodes that reset connections. */
-    void updateResets(SerfHealingPolicy policy, List<NodeHealth> selected, List<Node> all);
+    void updateResets(
+        SerfHealingPolicy policy, Collection<NodeHealth> selected, Collection<Node> all);
 
     /** Releases the resources of a policy that was deleted. */
     void close();
@@ -139,7 +146,7 @@ final class PolicyController {
   /**
    * The diagnoses of one pass, and what follows from them.
    *
-   * @param confirmed the nodes whose diagnosis {@link NodeMonitor#isConfirmed is confirmed}
+   * @param drained the nodes that are cordoned or about to be, sorted by name
    * @param verdicts the verdict for each healing, by the UID of its node
    * @param waiting the nodes that may be down but get no healing now, each with the rule that
    *     blocks it, if any
@@ -149,8 +156,8 @@ final class PolicyController {
    * @param podProblems see {@link PodReadiness#problems}
    */
   record Result(
-      NodeMonitor.Findings findings,
-      List<NodeHealth> confirmed,
+      Findings findings,
+      List<String> drained,
       HealingBudget budget,
       Map<String, HealingPlanner.Diagnosed> verdicts,
       SequencedMap<NodeHealth, Optional<Blocker>> waiting,
@@ -174,26 +181,27 @@ final class PolicyController {
   }
 
   /**
-   * @param nodes all Nodes, sorted by name
+   * @param nodes all Nodes, by name
    * @param watched the healings of all policies
    */
-  Report run(SerfHealingPolicy policy, List<Node> nodes, List<SerfHealing> watched) {
+  Report run(SerfHealingPolicy policy, DiffableMap<Node> nodes, List<SerfHealing> watched) {
     var problem = effects.prepare(policy);
     var report = new Report(policy, problem, Optional.empty());
     if (problem.isPresent() && !problem.get().isPermanent()) {
       return report;
     }
-    // A policy that needs a correction only observes its healings, to release nodes that are back.
-    var result =
-        problem.isEmpty()
-            ? Optional.of(apply(policy, nodes, watched))
-            : report.coversNodes() && !activeByNode(policy, watched).isEmpty()
-                ? Optional.of(apply(observing(policy), nodes, watched))
-                : Optional.<Result>empty();
+    Optional<Result> result = Optional.empty();
+    Collection<NodeHealth> selected = List.of();
+    if (problem.isEmpty()) {
+      result = Optional.of(apply(policy, nodes, watched));
+      selected = result.get().findings().byName().values();
+    } else if (report.coversNodes() && !activeByNode(policy, watched).isEmpty()) {
+      // A policy that needs a correction only observes its healings, to release nodes that are
+      // back.
+      result = Optional.of(apply(observing(policy), nodes, watched));
+    }
     if (leadership.leads()) {
-      var selected =
-          problem.isEmpty() ? result.orElseThrow().findings().nodes() : List.<NodeHealth>of();
-      effects.updateResets(policy, selected, nodes);
+      effects.updateResets(policy, selected, nodes.values());
     }
     return new Report(policy, problem, result);
   }
@@ -209,7 +217,8 @@ final class PolicyController {
     return observing;
   }
 
-  private Result apply(SerfHealingPolicy policy, List<Node> nodes, List<SerfHealing> watched) {
+  private Result apply(
+      SerfHealingPolicy policy, DiffableMap<Node> nodes, List<SerfHealing> watched) {
     var spec = policy.getSpec();
     var now = clock.instant();
     watched.forEach(healing -> created.remove(ResourceNames.nameOf(healing)));
@@ -217,23 +226,34 @@ final class PolicyController {
         .values()
         .removeIf(healing -> healing.getSpec().startTime().plus(WATCH_DELAY).isBefore(now));
     var all = Stream.concat(watched.stream(), created.values().stream()).toList();
-    var active = activeByNode(policy, all);
+    var own = all.stream().filter(it -> HealingPlanner.belongsTo(it, policy)).toList();
+    var active = activeByNode(policy, own);
+    var withHealings = own.stream().map(it -> it.getSpec().node().name());
+    var tracked =
+        Stream.of(withHealings, podReadiness.trackedNodes().stream(), drained.stream())
+            .flatMap(names -> names)
+            .collect(Collectors.toSet());
     var findings =
-        monitor.observe(spec, nodes, active.keySet(), uid -> mayGetStep(spec, active.get(uid)));
-    trackCooldowns(
-        spec, all.stream().filter(it -> HealingPlanner.belongsTo(it, policy)).toList(), now);
+        monitor.observe(
+            spec, nodes, tracked, active.keySet(), uid -> mayGetStep(spec, active.get(uid)));
+    var examined = findings.examined();
+    drained =
+        examined.stream()
+            .filter(it -> DrainNotifier.isDrained(it.node()))
+            .map(NodeHealth::name)
+            .toList();
+    trackCooldowns(spec, own, now);
     previouslyActive = activeByNode(policy, watched).values();
     markPods(policy, findings, active);
     deleteExpired(policy, watched, now);
-
-    var budget = new HealingBudget(policy, findings.nodes(), all, now);
+    var budget = new HealingBudget(policy, findings.byName().size(), examined, all, now);
     var verdicts = new HashMap<String, HealingPlanner.Diagnosed>();
     var waiting = new LinkedHashMap<NodeHealth, Optional<Blocker>>();
-    var withHealings =
-        all.stream().map(healing -> healing.getSpec().node().uid()).collect(Collectors.toSet());
+    var healed =
+        own.stream().map(healing -> healing.getSpec().node().uid()).collect(Collectors.toSet());
     var relevant =
-        findings.nodes().stream()
-            .filter(node -> isSuspect(node) || withHealings.contains(node.uid()))
+        examined.stream()
+            .filter(node -> isSuspect(node) || healed.contains(node.uid()))
             .sorted(Comparator.comparing(node -> node.awaySince().orElse(now)))
             .toList();
     lastBlocked
@@ -244,14 +264,14 @@ final class PolicyController {
       var cooldownStart = Optional.ofNullable(cooldownStarts.get(node.uid()));
       var stepBlocker =
           budget.stepBlocker(node, cooldownStart, Optional.ofNullable(lastBlocked.get(node.uid())));
-      var confirmedAt = monitor.confirmedAt(node);
+      var confirmedAt = findings.confirmedAt(node);
       verdicts.put(node.uid(), new HealingPlanner.Diagnosed(spec, node, stepBlocker, confirmedAt));
       if (active.containsKey(node.uid()) || !isSuspect(node)) {
         continue;
       }
       boolean isDue = node.diagnosis() == Diagnosis.NODE_DOWN && !spec.steps().isEmpty();
       var blocker = isDue ? budget.startBlocker(node) : Optional.<Blocker>empty();
-      if (isDue && blocker.isEmpty() && mayCreate(node, now)) {
+      if (isDue && blocker.isEmpty() && findings.isConfirmed(node) && mayCreate(now)) {
         var healing = newHealing(policy, node, cooldownStart, watched, now);
         create(healing);
         budget.add(healing);
@@ -263,7 +283,7 @@ final class PolicyController {
     refusal = refusal.filter(_ -> !waiting.isEmpty() || !created.isEmpty());
     return new Result(
         findings,
-        findings.nodes().stream().filter(monitor::isConfirmed).toList(),
+        drained,
         budget,
         verdicts,
         waiting,
@@ -283,9 +303,9 @@ final class PolicyController {
   }
 
   private void markPods(
-      SerfHealingPolicy policy, NodeMonitor.Findings findings, Map<String, SerfHealing> active) {
+      SerfHealingPolicy policy, Findings findings, Map<String, SerfHealing> active) {
     var fenced =
-        findings.nodes().stream()
+        findings.examined().stream()
             .filter(
                 node ->
                     active.get(node.uid()) instanceof SerfHealing healing
@@ -294,15 +314,15 @@ final class PolicyController {
             .collect(Collectors.toSet());
     podReadiness.update(
         policy,
-        findings.nodes(),
+        findings.examined(),
         findings.lostElsewhere(),
         fenced,
         name -> leadership.leads() || leadership.nodeOfOtherLeader().equals(Optional.of(name)));
   }
 
   /** A leader that has been replaced would create a second healing for the node. */
-  private boolean mayCreate(NodeHealth node, Instant now) {
-    return leadership.isExclusive() && !now.isBefore(nextCreation) && monitor.isConfirmed(node);
+  private boolean mayCreate(Instant now) {
+    return leadership.isExclusive() && !now.isBefore(nextCreation);
   }
 
   private void create(SerfHealing healing) {
@@ -444,7 +464,7 @@ final class PolicyController {
             .toList();
     if (!expired.isEmpty() && leadership.leads() && !now.isBefore(nextDeletion)) {
       nextDeletion = Instant.MAX;
-      effects.delete(expired, () -> nextDeletion = clock.instant().plus(RETRY_INTERVAL));
+      effects.delete(expired, () -> nextDeletion = clock.instant().plus(DELETION_INTERVAL));
     }
   }
 
@@ -455,8 +475,8 @@ final class PolicyController {
         HealingPlanner.isActive(healing) ? now : healing.getSpec().startTime());
   }
 
-  private Duration nextPoll(NodeMonitor.Findings findings, Map<String, SerfHealing> active) {
-    var nodes = findings.nodes();
+  private Duration nextPoll(Findings findings, Map<String, SerfHealing> active) {
+    var nodes = findings.examined();
     var now = findings.observedAt();
     var marked = podReadiness.markedNodes();
     boolean isUrgent =

@@ -12,14 +12,15 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.PortProbeResult;
 import io.kserf.operator.agents.PortProbeTarget;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.RequestTimeout;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.connections.ConnectionResets;
+import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.steps.DrainNotifier;
@@ -42,6 +43,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,6 +114,9 @@ final class PolicyEffects implements PolicyController.Effects {
   public Optional<Problem> prepare(SerfHealingPolicy policy) {
     var problem =
         checks.problem(policy).or(() -> Optional.of(CONNECTING).filter(_ -> agents().isEmpty()));
+    if (problem.filter(it -> !it.isPermanent()).isEmpty()) {
+      shared.leases().startWatch();
+    }
     if (problem.isEmpty()) {
       var evidence = policy.getSpec().evidence();
       target = new PortProbeTarget(evidence.probePort(), evidence.addressTags());
@@ -122,9 +127,8 @@ final class PolicyEffects implements PolicyController.Effects {
   }
 
   @Override
-  public List<AgentReport> reports() {
-    shared.leases().startWatch(); // The nodes are being observed, so their Leases are needed.
-    return agents().map(AgentConnections::reports).orElse(List.of());
+  public AgentReports reports() {
+    return agents().map(AgentConnections::reports).orElse(AgentReports.NONE);
   }
 
   @Override
@@ -202,14 +206,14 @@ final class PolicyEffects implements PolicyController.Effects {
    * removes its condition from the status.
    */
   @Override
-  public void updateResets(SerfHealingPolicy policy, List<NodeHealth> selected, List<Node> all) {
+  public void updateResets(
+      SerfHealingPolicy policy, Collection<NodeHealth> selected, Collection<Node> all) {
     var status = PolicyStatusFactory.statusOf(policy);
     boolean isUsed =
         policy.getSpec().traffic().resetConnections().enabled()
             || status.condition(PolicyStatusFactory.CONNECTION_RESET_READY).isPresent();
     if (isUsed && (checks.problem(policy).isEmpty() || resets.readiness().isPresent())) {
-      resets.update(
-          policy, selected, all, agents().map(AgentConnections::reports).orElse(List.of()));
+      resets.update(policy, selected, all, reports().byName().values());
     }
   }
 
@@ -231,7 +235,7 @@ final class PolicyEffects implements PolicyController.Effects {
     shared.events().metrics().register(policy.getSpec().steps());
     var status =
         factory
-            .fencing(fences.check(policy, result.findings().nodes()))
+            .fencing(fences.check(policy, nodesToFence(policy, result.findings())))
             .connectionResets(resets.readiness())
             .of(
                 result,
@@ -244,6 +248,11 @@ final class PolicyEffects implements PolicyController.Effects {
     shared.events().recordChanges(policy, status, result, client);
   }
 
+  private static List<NodeHealth> nodesToFence(SerfHealingPolicy policy, Findings findings) {
+    boolean hasFence = policy.getSpec().steps().stream().anyMatch(step -> step.fence() != null);
+    return hasFence ? findings.of(findings.byName().keySet().stream()) : List.of();
+  }
+
   /**
    * Returns one line for each node whose pods or condition could not be written, and records an
    * Event for each new line.
@@ -251,7 +260,8 @@ final class PolicyEffects implements PolicyController.Effects {
   private List<String> writeProblems(
       SerfHealingPolicy policy, PolicyController.Result result, Map<String, String> conditions) {
     var lines = new ArrayList<String>();
-    for (var node : result.findings().nodes()) {
+    var names = Stream.concat(result.podProblems().keySet().stream(), conditions.keySet().stream());
+    for (var node : result.findings().of(names)) {
       BiConsumer<String, Map<String, String>> report =
           (reason, problems) -> {
             if (problems.get(node.name()) instanceof String why) {
@@ -276,9 +286,11 @@ final class PolicyEffects implements PolicyController.Effects {
    */
   private List<String> announceDrains(SerfHealingPolicy policy, PolicyController.Result result) {
     var known = PolicyStatusFactory.statusOf(policy).drainedNodes();
-    var nodes = result.findings().nodes().stream().map(NodeHealth::node).toList();
-    var drained =
-        nodes.stream().filter(DrainNotifier::isDrained).map(ResourceNames::nameOf).toList();
+    var drained = result.drained();
+    var nodes =
+        result.findings().of(Stream.concat(known.stream(), drained.stream())).stream()
+            .map(NodeHealth::node)
+            .toList();
     if (drained.equals(known)
         || policy.getSpec().mode() == SerfHealingPolicySpec.Mode.OBSERVE
         || NodeExemption.isPaused(policy)) {

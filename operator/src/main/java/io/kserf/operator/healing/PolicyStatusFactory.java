@@ -10,9 +10,9 @@ import io.kserf.operator.conditions.Listing;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.HealingBudget.Blocker;
 import io.kserf.operator.healing.connections.ConnectionResets;
+import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
-import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -137,7 +137,7 @@ final class PolicyStatusFactory {
       List<String> missingForEndpoints,
       List<String> drainedNodes) {
     var budget = result.budget();
-    var nodes = result.findings().nodes();
+    var nodes = result.findings().byName().values();
     var neverHeals = whyItNeverHeals(result.findings());
     neverHeals.ifPresentOrElse(
         conditions::setNotReady,
@@ -172,9 +172,7 @@ final class PolicyStatusFactory {
                 .formatted(String.join(", ", missingForEndpoints))
             : "all writes to pods and node conditions have succeeded",
         "WriteFailed");
-    int failed =
-        (int)
-            nodes.stream().filter(node -> node.member() == NodeSnapshot.MemberState.FAILED).count();
+    int failed = result.findings().count(NodeSnapshot.MemberState.FAILED);
     var pending =
         result.waiting().entrySet().stream()
             .limit(SerfHealingPolicyStatus.MAX_PENDING_NODES)
@@ -205,16 +203,13 @@ final class PolicyStatusFactory {
    * The agents that survive a failure must be a majority, and at least {@code
    * evidence.minObservers}.
    */
-  private Optional<Problem> whyItNeverHeals(NodeMonitor.Findings findings) {
-    if (findings.nodes().isEmpty()) {
+  private Optional<Problem> whyItNeverHeals(Findings findings) {
+    if (findings.byName().isEmpty()) {
       return Optional.of(Problem.temporary("NoNodesSelected", "no node matches spec.nodeSelector"));
     }
     int needed = Math.max(3, policy.getSpec().evidence().minObservers() + 1);
     // The pod of a dead node's agent may have been deleted, but its member is still listed.
-    long members =
-        findings.nodes().stream()
-            .filter(node -> node.member() != NodeSnapshot.MemberState.ABSENT)
-            .count();
+    int members = findings.byName().size() - findings.count(NodeSnapshot.MemberState.ABSENT);
     return Math.max(findings.agents(), members) >= needed
         ? Optional.empty()
         : Optional.of(

@@ -1,14 +1,15 @@
 package io.kserf.operator.membership;
 
+import io.kserf.operator.collections.DiffableMap;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -16,39 +17,40 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cluster as a majority of the observers sees it.
  *
- * @param voters the observers that answered
+ * @param views the views of the observers that answered, sorted by agent
  * @param members the members by name, each as a majority sees it
  * @param disputed the names of the members whose status the voters disagree on
  */
 public record ClusterView(
-    SortedSet<String> voters, Map<String, MemberObservation> members, SortedSet<String> disputed) {
-
-  public ClusterView {
-    voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
-    members = Collections.unmodifiableMap(new HashMap<>(members));
-    disputed = Collections.unmodifiableSortedSet(new TreeSet<>(disputed));
-  }
+    List<AgentView> views, DiffableMap<MemberObservation> members, SortedSet<String> disputed) {
 
   /** Merges by majority, member by member; see {@link MajorityVote}. The order does not matter. */
   public static ClusterView merge(Collection<AgentView> views) {
-    var voters = views.stream().sorted(Comparator.comparing(AgentView::agent)).toList();
-    var names = new HashSet<String>();
-    voters.forEach(view -> names.addAll(view.members().keySet()));
-    var members = HashMap.<String, MemberObservation>newHashMap(names.size());
-    var disputed = new TreeSet<String>();
-    for (var name : names) {
+    return unknown().update(views);
+  }
+
+  /** Returns the same as {@link #merge}, but votes only on members whose reports have changed. */
+  public ClusterView update(Collection<AgentView> newViews) {
+    var voters = newViews.stream().sorted(Comparator.comparing(AgentView::agent)).toList();
+    var names = AgentView.changedMembers(views, voters);
+    var stillDisputed = new TreeSet<>(disputed);
+    stillDisputed.removeIf(names::contains);
+    var decided = new HashMap<String, MemberObservation>();
+    for (var name : voters.isEmpty() ? Set.<String>of() : names) {
       if (commonObservation(name, voters) instanceof MemberObservation common) {
-        members.put(name, common);
+        decided.put(name, common);
         continue;
       }
       var votes = voters.stream().map(view -> view.of(name)).toList();
-      MajorityVote.decide(votes).ifPresent(seen -> members.put(name, seen));
+      MajorityVote.decide(votes).ifPresent(seen -> decided.put(name, seen));
       if (!MajorityVote.isUnanimous(votes)) {
-        disputed.add(name);
+        stillDisputed.add(name);
       }
     }
     return new ClusterView(
-        new TreeSet<>(voters.stream().map(AgentView::agent).toList()), members, disputed);
+        voters,
+        members.with(names, decided::get),
+        Collections.unmodifiableSortedSet(stillDisputed));
   }
 
   /** Null unless all agents report the same, as they do for nearly all members. */
@@ -63,12 +65,17 @@ public record ClusterView(
   }
 
   public static ClusterView unknown() {
-    return merge(List.of());
+    return new ClusterView(List.of(), DiffableMap.empty(), Collections.emptySortedSet());
   }
 
   /** Whether no agent has answered, so that nothing is known. */
   public boolean isUnknown() {
-    return voters.isEmpty();
+    return views.isEmpty();
+  }
+
+  /** The names of the observers that answered, sorted. */
+  public List<String> voters() {
+    return AgentView.agentsOf(views);
   }
 
   public Optional<MemberObservation> of(String member) {

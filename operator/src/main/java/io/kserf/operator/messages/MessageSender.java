@@ -15,11 +15,11 @@ import io.kserf.api.v1alpha1.messages.SerfEventStatus;
 import io.kserf.api.v1alpha1.messages.SerfQuerySpec;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.AgentSession;
 import io.kserf.operator.agents.NoReachableAgentException;
 import io.kserf.operator.agents.QueryProgress;
 import io.kserf.operator.agents.RunningQuery;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.conditions.Problem;
@@ -228,7 +228,7 @@ final class MessageSender<
     var connections =
         agents
             .find(ref.namespace(), ref.name())
-            .filter(found -> found.reports().stream().anyMatch(AgentReport::answers))
+            .filter(found -> found.reports().answering() > 0)
             .orElseThrow(
                 () ->
                     new NoReachableAgentException(
@@ -296,8 +296,8 @@ final class MessageSender<
     return payload;
   }
 
-  private static Predicate<String> nodesOf(TargetMatcher matcher, List<AgentReport> reports) {
-    var view = ClusterView.merge(AgentReport.views(reports));
+  private static Predicate<String> nodesOf(TargetMatcher matcher, AgentReports reports) {
+    var view = ClusterView.merge(reports.views());
     if (view.isUnknown()) {
       throw new NoReachableAgentException("no agent has reported the tags of the members yet");
     }
@@ -309,7 +309,7 @@ final class MessageSender<
    * and their answers to a query arrive as the responses of members.
    */
   private static List<String> scriptNodes(
-      HandlerSync.Message message, SerfCluster cluster, List<AgentReport> reports) {
+      HandlerSync.Message message, SerfCluster cluster, AgentReports reports) {
     boolean isHandled =
         message.namespace().isEmpty()
             && !message.isQuery()
@@ -318,12 +318,7 @@ final class MessageSender<
                 .map(script -> script.substring(0, Math.max(0, script.indexOf('='))))
                 .flatMap(filters -> HandlerFilter.parseList(filters).stream())
                 .anyMatch(filter -> filter.matchesUserEvent(message.name()));
-    return isHandled
-        ? reports.stream()
-            .filter(AgentReport::answers)
-            .map(report -> report.agent().name())
-            .toList()
-        : List.of();
+    return isHandled ? reports.answeringAgents() : List.of();
   }
 
   private Problem noHandler(P resource, Delivery.Plan plan) {

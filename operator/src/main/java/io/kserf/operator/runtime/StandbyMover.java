@@ -11,6 +11,7 @@ import jakarta.inject.Singleton;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -71,7 +72,7 @@ final class StandbyMover {
         return; // The standby may have become the leader.
       }
       placement
-          .podToDelete(operators, nodes.list(), clock.instant())
+          .podToDelete(operators, List.copyOf(nodes.snapshot().values()), clock.instant())
           .ifPresent(
               pod -> {
                 LOG.info(

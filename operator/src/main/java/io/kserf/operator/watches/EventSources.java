@@ -10,7 +10,6 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.cluster.workload.AgentPod;
-import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.List;
 import java.util.Optional;
@@ -45,24 +44,10 @@ public final class EventSources {
         Pod.class, TrimmedItemStore::ofAgentPods, EventSources::clusterOf, context);
   }
 
-  /** All nodes of the Kubernetes cluster. */
-  public static List<ClusterNode> nodes(NodeWatch nodes) {
-    return nodes.list().stream().map(TrimmedItemStore::clusterNode).toList();
-  }
-
-  /**
-   * The pods of a cluster's agents. The SDK would return a set, which means hashing thousands of
-   * pods.
-   */
-  public static List<AgentPod> pods(SerfCluster cluster, Context<SerfCluster> context) {
-    var itself = Set.of(ResourceID.fromResource(cluster));
-    return OwnedObjectWatches.list(
-            Pod.class,
-            cluster.getMetadata().getNamespace(),
-            pod -> clusterOf(pod).equals(itself),
-            context)
-        .flatMap(pod -> TrimmedItemStore.agentPod(pod).stream())
-        .toList();
+  /** The agent in a pod of {@link #podSources}; empty if the pod belongs to another cluster. */
+  public static Optional<AgentPod> agentOf(SerfCluster cluster, Pod pod) {
+    return TrimmedItemStore.agentPod(pod)
+        .filter(_ -> clusterOf(pod).contains(ResourceID.fromResource(cluster)));
   }
 
   /** The informer of a cluster-scoped type. */

@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.javaoperatorsdk.operator.health.Status;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.EventSourceStartPriority;
+import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.kubernetes.TriggeringEventSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
@@ -36,9 +36,9 @@ public final class NodeWatch {
     this.store = store;
   }
 
-  /** All Nodes, trimmed. The list is complete once an event source has started. */
-  public List<Node> list() {
-    return store.values().toList();
+  /** All Nodes by name, trimmed. The map is complete once an event source has started. */
+  public DiffableMap<Node> snapshot() {
+    return store.snapshot();
   }
 
   /** A Node, trimmed; empty if there is none with this name. */

@@ -7,6 +7,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.source.SecondaryToPrimaryMapper;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.List;
 import java.util.Optional;
@@ -71,14 +72,25 @@ public final class OwnedObjectWatches {
         .flatMap(source -> source.list(namespace, matches));
   }
 
+  /** The objects of the watch that covers a namespace; none if it is not watched. */
+  public static <R extends HasMetadata> DiffableMap<R> snapshot(
+      Class<R> type, String namespace, Context<? extends HasMetadata> context) {
+    return sourceOf(type, namespace, context)
+        .map(
+            source ->
+                (TrimmedItemStore<R>) source.configuration().getInformerConfig().getItemStore())
+        .map(TrimmedItemStore::snapshot)
+        .orElseGet(DiffableMap::empty);
+  }
+
   /**
    * Writes an object by server-side apply. The cache has the result immediately, and the write
    * triggers no reconciliation.
    */
-  public static <R extends HasMetadata, P extends HasMetadata> void apply(
+  public static <R extends HasMetadata, P extends HasMetadata> R apply(
       Class<R> type, R object, Context<P> context) {
     var source = sourceOf(type, object.getMetadata().getNamespace(), context).orElseThrow();
-    context.resourceOperations().serverSideApply(object, source);
+    return context.resourceOperations().serverSideApply(object, source);
   }
 
   private static <R extends HasMetadata, P extends HasMetadata>

@@ -11,13 +11,13 @@ import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.cluster.workload.ClusterNode;
+import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -42,8 +42,7 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
   /** The additional property that holds a record with the essentials of spec and status. */
   private static final String SUMMARY = "summary";
 
-  /** Sorted, so that readers who need the objects by name do not have to sort thousands. */
-  private final Map<String, R> byKey = new ConcurrentSkipListMap<>();
+  private volatile DiffableMap<R> byKey = DiffableMap.empty(); // written while holding this
 
   private final Consumer<R> trim;
 
@@ -55,7 +54,20 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
   public @Nullable R put(String key, R object) {
     object.getMetadata().setManagedFields(List.of());
     trim.accept(object);
-    return byKey.put(key, object);
+    return replace(key, object);
+  }
+
+  private synchronized @Nullable R replace(String key, @Nullable R object) {
+    var previous = byKey.get(key);
+    byKey = byKey.with(key, object);
+    return previous;
+  }
+
+  /**
+   * The objects at this moment, by {@code NAMESPACE/NAME}, or by name if they are cluster-scoped.
+   */
+  public DiffableMap<R> snapshot() {
+    return byKey;
   }
 
   @Override
@@ -70,7 +82,7 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
 
   @Override
   public @Nullable R remove(String key) {
-    return byKey.remove(key);
+    return replace(key, null);
   }
 
   @Override

@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -99,7 +98,7 @@ abstract class AgentConnectionsFixture {
   }
 
   /** Waits until so many agents report their view; returns their names. */
-  SortedSet<String> awaitVoters(int wanted) {
+  List<String> awaitVoters(int wanted) {
     var last = new AtomicReference<ClusterView>();
     awaitThat(
         () -> {
@@ -118,15 +117,11 @@ abstract class AgentConnectionsFixture {
   }
 
   AgentReport report(String agent) {
-    return cluster.reports().stream()
-        .filter(report -> report.agent().name().equals(agent))
-        .findFirst()
-        .orElseThrow();
+    return cluster.reports().of(agent).orElseThrow();
   }
 
   ClusterView view() {
-    return ClusterView.merge(
-        cluster.reports().stream().flatMap(report -> report.viewIfAsked().stream()).toList());
+    return ClusterView.merge(cluster.reports().views());
   }
 
   static void awaitThat(Callable<Boolean> condition) {

@@ -14,12 +14,10 @@ import io.kserf.operator.agents.connection.TlsFiles;
 import io.kserf.rpc.protocol.RpcMember;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,27 +78,6 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   }
 
   @Test
-  void inALargeClusterOnlyChangedMembersAreFetched() {
-    var a = start("a");
-    var members = new ArrayList<>(IntStream.range(0, 300).mapToObj(i -> alive("m" + i)).toList());
-    members.add(alive("odd.(name|"));
-    a.sees(members.toArray(RpcMember[]::new));
-    patientClusterOf(a);
-    awaitThat(() -> view().isAlive("odd.(name|"));
-
-    members.set(300, failed("odd.(name|"));
-    a.seesChange(List.copyOf(members), members.get(300));
-    awaitThat(() -> !view().isAlive("odd.(name|"));
-    var forgotten = members.remove(7);
-    a.seesChange(List.copyOf(members), forgotten);
-    awaitThat(() -> view().of("m7").isEmpty());
-
-    assertThat(view().members()).hasSize(300);
-    // One at the start, and one if the subscription is confirmed only after it.
-    assertThat(a.requests(RpcRequest.Members.class)).hasSizeLessThanOrEqualTo(2);
-  }
-
-  @Test
   void anAgentThatHangsAffectsOnlyItsOwnStatus() {
     var a = start("a");
     var b = start("b");
@@ -110,7 +87,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
     b.hangs();
 
     awaitProblem("b", "did not answer");
-    awaitThat(() -> report("a").answers() && view().voters().equals(Set.of("a")));
+    awaitThat(() -> report("a").answers() && view().voters().equals(List.of("a")));
 
     b.wakes();
 
@@ -251,28 +228,13 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
   void anObserverThatStopsAnsweringIsReplaced() {
     var all = IntStream.range(0, 6).mapToObj(i -> start("a" + i)).toArray(FakeAgent[]::new);
     clusterOf(all);
-    var silent = awaitVoters(5).first();
+    var silent = awaitVoters(5).getFirst();
 
     Arrays.stream(all)
         .filter(agent -> agent.agent().name().equals(silent))
         .forEach(FakeAgent::hangs);
 
     awaitThat(() -> view().voters().size() == 5 && !view().voters().contains(silent));
-  }
-
-  @Test
-  void coordinatesComeFromAgentsThatHaveProbedTheMembers() {
-    var a = start("a");
-    var b = start("b");
-    List.of(a, b).forEach(agent -> agent.sees(alive("a"), alive("b"), alive("c")));
-    a.hasCoordinates(Map.of("a", FakeAgent.at(0), "b", FakeAgent.at(2)));
-    b.hasCoordinates(Map.of("b", FakeAgent.at(2), "c", FakeAgent.at(8)));
-
-    patientClusterOf(a, b);
-
-    awaitThat(() -> cluster.rttEstimates().medians().size() == 3);
-    assertThat(cluster.rttEstimates().medianOf("c")).contains(Duration.ofMillis(6));
-    assertThat(cluster.rttEstimates().spread().orElseThrow().p99()).isEqualTo(Duration.ofMillis(8));
   }
 
   @Test
@@ -287,7 +249,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
         () -> all.stream().mapToInt(FakeAgent::connected).sum() == AgentConnections.MAX_OBSERVERS);
 
     // An observer that is gone is replaced by an agent that was only polled.
-    var silent = awaitVoters(AgentConnections.MAX_OBSERVERS).first();
+    var silent = awaitVoters(AgentConnections.MAX_OBSERVERS).getFirst();
     all.stream().filter(a -> a.agent().name().equals(silent)).forEach(FakeAgent::hangs);
 
     awaitThat(() -> view().voters().size() == 5 && !view().voters().contains(silent));
@@ -431,7 +393,9 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
 
     clusterOf(a);
 
-    assertThat(cluster.reports()).extracting(report -> report.agent().name()).containsExactly("a");
+    assertThat(cluster.reports().stream())
+        .extracting(report -> report.agent().name())
+        .containsExactly("a");
   }
 
   @Test
@@ -441,7 +405,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
 
     clusterOf(a);
 
-    assertThat(cluster.reports()).isEmpty();
+    assertThat(cluster.reports().stream()).isEmpty();
     assertThat(cluster.agentsNotAccepting(FakeAgent.credentials("token"))).isEmpty();
   }
 

@@ -55,21 +55,22 @@ class AgentSampleTest {
                 })
             .toList();
 
-    assertThat(AgentSample.reachesMajority(reports)).isFalse();
+    assertThat(AgentSample.reachesMajority(AgentReports.of(reports))).isFalse();
   }
 
   /** The first agents were polled. Those that are reachable have answered; no poll timed out. */
   private static boolean reachesMajority(int polled, IntPredicate isReachable) {
     return AgentSample.reachesMajority(
-        IntStream.range(0, POLL_ORDER.size())
-            .mapToObj(
-                rank -> {
-                  var unknown = AgentReport.unknown(agent(POLL_ORDER.get(rank)), NOW);
-                  return rank < polled && isReachable.test(POLL_ORDER.get(rank))
-                      ? unknown.answering(null, NOW)
-                      : unknown;
-                })
-            .toList());
+        AgentReports.of(
+            IntStream.range(0, POLL_ORDER.size())
+                .mapToObj(
+                    rank -> {
+                      var unknown = AgentReport.unknown(agent(POLL_ORDER.get(rank)), NOW);
+                      return rank < polled && isReachable.test(POLL_ORDER.get(rank))
+                          ? unknown.answering(null, NOW)
+                          : unknown;
+                    })
+                .toList()));
   }
 
   private static AgentEndpoint agent(int number) {

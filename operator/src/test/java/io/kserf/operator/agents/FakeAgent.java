@@ -4,7 +4,6 @@ import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.agents.connection.RpcCredentials;
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.rpc.protocol.RpcCall;
-import io.kserf.rpc.protocol.RpcCoordinate;
 import io.kserf.rpc.protocol.RpcEncoder;
 import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.rpc.protocol.RpcMember;
@@ -54,7 +53,7 @@ public final class FakeAgent implements AutoCloseable {
   private volatile boolean cutsAnswers;
   private final AtomicInteger received = new AtomicInteger();
   private volatile Duration pause = Duration.ZERO;
-  private volatile Map<String, RpcCoordinate> coordinates = Map.of();
+
   private volatile List<RpcQueryRecord> answers = List.of();
   private volatile Set<String> reachable = Set.of();
   private volatile Set<String> partlyReachable = Set.of();
@@ -173,9 +172,9 @@ public final class FakeAgent implements AutoCloseable {
     stream(new RpcEvent.Members("member-" + changed.status(), List.of(changed)));
   }
 
-  /** Sets the network coordinates of members that it has probed. */
-  public void hasCoordinates(Map<String, RpcCoordinate> places) {
-    coordinates = Map.copyOf(places);
+  /** Changes the members as if the event had been dropped. */
+  public void seesWithoutEvent(List<RpcMember> all) {
+    members = List.copyOf(all);
   }
 
   /** Sets the nodes that answer its port probes. */
@@ -207,11 +206,6 @@ public final class FakeAgent implements AutoCloseable {
         nodes.stream()
             .filter(node -> answeredProbes.contains(node) && !answering.contains(node))
             .toList());
-  }
-
-  /** A coordinate at this distance from the origin, in milliseconds. */
-  public static RpcCoordinate at(double millis) {
-    return new RpcCoordinate(List.of(millis / 1000, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0), 0.1, 0, 0);
   }
 
   /** Sets the keys that it reports, in base64. Without any it reports that encryption is off. */
@@ -361,12 +355,7 @@ public final class FakeAgent implements AutoCloseable {
           client.write(RpcEncoder.response(seq, "", new RpcResponse.MemberList(members)));
       case RpcRequest.MembersFiltered some ->
           client.write(RpcEncoder.response(seq, "", new RpcResponse.MemberList(matching(some))));
-      case RpcRequest.GetCoordinate where ->
-          client.write(
-              RpcEncoder.response(
-                  seq,
-                  "",
-                  new RpcResponse.Coordinate(Optional.ofNullable(coordinates.get(where.node())))));
+
       case RpcRequest.Query query -> query(client, seq);
       case RpcRequest.ProbePort probePort ->
           client.write(RpcEncoder.response(seq, "", probe(probePort.nodes())));
@@ -424,7 +413,7 @@ public final class FakeAgent implements AutoCloseable {
 
   private List<RpcMember> matching(RpcRequest.MembersFiltered filter) {
     return members.stream()
-        .filter(member -> filter.status().isEmpty() || member.status().equals(filter.status()))
+        .filter(member -> filter.status().isEmpty() || member.status().matches(filter.status()))
         .filter(member -> filter.name().isEmpty() || member.name().matches(filter.name()))
         .filter(
             member ->

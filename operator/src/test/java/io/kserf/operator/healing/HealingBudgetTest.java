@@ -23,7 +23,8 @@ class HealingBudgetTest {
   private final List<SerfHealing> healings = new ArrayList<>();
 
   private HealingBudget budget(String limits) {
-    return new HealingBudget(Healings.policy("limits: " + limits), nodes, healings, NOW);
+    return new HealingBudget(
+        Healings.policy("limits: " + limits), nodes.size(), nodes, healings, NOW);
   }
 
   private Optional<BlockedBy> blocker(String limits) {

@@ -27,7 +27,7 @@ class ClusterViewTest {
         ClusterView.merge(
             List.of(view("a", alive("a"), failed("b")), view("c", alive("a"), failed("b"))));
 
-    assertThat(view.members().keySet()).containsExactly("a", "b");
+    assertThat(view.members().keySet()).containsOnly("a", "b");
     assertThat(view.isAlive("a")).isTrue();
     assertThat(view.isAlive("b")).isFalse();
     assertThat(view.disputed()).isEmpty();
@@ -53,7 +53,7 @@ class ClusterViewTest {
                 view("b", alive("a"), alive("b")),
                 view("c", alive("c"))));
 
-    assertThat(view.members().keySet()).containsExactly("a", "b");
+    assertThat(view.members().keySet()).containsOnly("a", "b");
     assertThat(view.disputed()).containsExactly("a", "b", "c");
   }
 

@@ -43,7 +43,6 @@ import io.fabric8.kubernetes.model.annotation.Version;
     priority = 1)
 @AdditionalPrinterColumn(name = "Key", jsonPath = ".status.keys.primary", priority = 1)
 @AdditionalPrinterColumn(name = "Seeds", jsonPath = ".status.seeds", priority = 1)
-@AdditionalPrinterColumn(name = "RTT P99", jsonPath = ".status.rtt.p99", priority = 1)
 public final class SerfCluster extends CustomResource<SerfClusterSpec, SerfClusterStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;

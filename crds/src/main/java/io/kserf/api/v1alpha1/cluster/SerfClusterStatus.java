@@ -51,8 +51,6 @@ public record SerfClusterStatus(
             "Whether gossip is encrypted, and the progress of a change from or to mode"
                 + " Disabled.")
         @Nullable EncryptionStatus encryption,
-    @JsonPropertyDescription("Estimated round-trip times between members.")
-        @Nullable RoundTrips rtt,
     @JsonPropertyDescription(
             "Ready: most agents are alive in the cluster, or with spec.external a member"
                 + " answers. Converged: all sampled agents, or with spec.external all members, see"
@@ -74,7 +72,6 @@ public record SerfClusterStatus(
 
   public static SerfClusterStatus empty() {
     return new SerfClusterStatus(
-        null, null, null, null, null, List.of(), null, List.of(), null, null, null, null,
-        List.of());
+        null, null, null, null, null, List.of(), null, List.of(), null, null, null, List.of());
   }
 }

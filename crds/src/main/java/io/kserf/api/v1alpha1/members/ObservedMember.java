@@ -37,10 +37,6 @@ public record ObservedMember(
             "The member's zone: the node label topology.kubernetes.io/zone, or else the"
                 + " member's tag of that name, or else its tag named zone.")
         @Nullable String zone,
-    @JsonPropertyDescription(
-            "Median round-trip time to the other members, such as 0.42ms, estimated from"
-                + " network coordinates. Changes of less than 25% or 0.1 ms are not written.")
-        @Nullable String rtt,
     @JsonPropertyDescription("The member's tags.") Map<String, String> tags) {
 
   public ObservedMember {

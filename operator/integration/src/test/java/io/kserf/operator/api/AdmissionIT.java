@@ -159,8 +159,7 @@ class AdmissionIT {
         .containsExactly("NAME", "READY", "ALIVE", "FAILED", "REASON", "UPDATED", "AGE");
     assertThat(header("serf", "-o", "wide"))
         .containsExactly(
-            "NAME", "READY", "ALIVE", "FAILED", "REASON", "UPDATED", "AGE", "LEFT", "KEY", "SEEDS",
-            "RTT", "P99");
+            "NAME", "READY", "ALIVE", "FAILED", "REASON", "UPDATED", "AGE", "LEFT", "KEY", "SEEDS");
     assertThat(header("sev", "-o", "wide"))
         .endsWith("AGE", "PHASE", "SENT", "BY", "LAMPORT", "TIME", "ATTEMPTS");
     assertThat(header("sq", "-o", "wide"))

@@ -12,10 +12,8 @@ import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.RunningOperator;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.ManyNodes;
-import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Order;
@@ -48,8 +46,6 @@ class AtRestIT {
       await().atMost(WINDOW.multipliedBy(6)).untilAsserted(() -> isAtRestForAWindow(agents));
       var updated = fixture.status().lastUpdateTime();
       fixture.awaitStatus(SOON, status -> !Objects.equals(status.lastUpdateTime(), updated));
-      assertThat(agents)
-          .anyMatch(agent -> !agent.requests(RpcRequest.GetCoordinate.class).isEmpty());
     }
   }
 
@@ -68,7 +64,7 @@ class AtRestIT {
         .hasSizeLessThanOrEqualTo(1)
         .allMatch(request -> request.contains("/serfclusters/fleet/status"));
     assertThat(requestsTo(agents) - before)
-        .as("requests to agents in %s: one a second, and a check of each in ten seconds", WINDOW)
+        .as("requests to agents in %s: a check of each in ten seconds, and a few more", WINDOW)
         .isLessThanOrEqualTo((int) (WINDOW.toSeconds() + NODES * WINDOW.toSeconds() / 10));
   }
 
@@ -77,14 +73,11 @@ class AtRestIT {
     fixture.cluster("");
     fixture.startAgents(nodes);
     nodes.seeEachOther();
-    var places =
-        Map.of(nodes.names().get(0), FakeAgent.at(0), nodes.names().get(1), FakeAgent.at(1));
-    nodes.agents().forEach(agent -> agent.hasCoordinates(places));
+
     fixture.awaitStatus(
         SOON,
         status ->
             ClusterFixture.has(status, NODES, 0)
-                && status.rtt() != null
                 && status.condition("KeyringSynced").filter(c -> c.isTrue()).isPresent());
   }
 

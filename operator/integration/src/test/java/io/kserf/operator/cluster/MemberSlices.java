@@ -5,7 +5,6 @@ import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.members.NodeMetadata;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.ClusterView;
-import io.kserf.operator.membership.RttEstimates;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -25,9 +24,9 @@ public final class MemberSlices {
       Collection<AgentView> views,
       Map<String, String> zones,
       Instant now) {
-    var around = new NodeMetadata(zones.keySet(), zones, RttEstimates.unknown());
-    return MemberList.merge(
-            before, ClusterView.merge(views), around, now.truncatedTo(ChronoUnit.SECONDS))
+    var around = new NodeMetadata(zones.keySet(), zones);
+    return MemberList.of(before)
+        .merge(ClusterView.merge(views), around, now.truncatedTo(ChronoUnit.SECONDS))
         .members();
   }
 }

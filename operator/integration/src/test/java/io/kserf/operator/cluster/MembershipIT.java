@@ -14,7 +14,6 @@ import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
-import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.rpc.protocol.RpcMember;
@@ -44,27 +43,21 @@ class MembershipIT {
   }
 
   @Test
-  void aSliceContainsTheZoneAndRoundTripTimeOfAMember() {
+  void aSliceContainsTheZoneOfAMember() {
     var node = fixture.fakeNodes.node("a");
     fixture.cluster("");
     var agent = fixture.fakeNodes.agent(node);
-    agent.hasCoordinates(Map.of(node, FakeAgent.at(0), "vm", FakeAgent.at(12)));
+
     agent.sees(alive(node), member("vm", "alive", Map.of("zone", "cellar")));
 
-    var members =
-        await()
-            .atMost(SOON)
-            .until(this::members, all -> all.size() == 2 && all.get(0).rtt() != null);
+    var members = await().atMost(SOON).until(this::members, all -> all.size() == 2);
 
     var managed = members.get(0);
     assertThat(managed.zone()).isEqualTo("z1");
-    assertThat(managed.rtt()).isEqualTo("12ms");
+
     var outside = members.get(1);
     assertThat(outside.external()).isTrue();
     assertThat(outside.zone()).isEqualTo("cellar");
-    fixture.awaitStatus(SOON, status -> status.rtt() != null);
-    var wide = fixture.api.kubectl("get", "serf", "fleet", "-n", fixture.namespace, "-o", "wide");
-    assertThat(wide).contains("RTT P99", "12ms");
   }
 
   @Test

@@ -55,6 +55,8 @@ final class HealingOracle {
   static final Duration DETECTED_WITHIN = Duration.ofSeconds(60);
   private static final Duration UNDONE_WITHIN = Duration.ofSeconds(100);
 
+  private static final Duration LONGEST_RUN = Duration.ofMinutes(15);
+
   /** A machine counts towards the limit for this long after a fault, because it is not stable. */
   private static final Duration RECOVERY = Duration.ofSeconds(90);
 
@@ -372,7 +374,12 @@ final class HealingOracle {
 
   /** Whether every machine that is not away is clean, or the time for that is over. */
   boolean isSettled() {
-    return cluster.machines.values().stream().allMatch(it -> it.fencedAt.isEmpty())
+    var fenced = cluster.machines.values().stream().filter(it -> it.fencedAt.isPresent()).toList();
+    if (cluster.sinceLastFault().compareTo(LONGEST_RUN) > 0) {
+      fenced.forEach(machine -> report(Rule.CLEANUP, machine, "is fenced again and again"));
+      return true;
+    }
+    return fenced.isEmpty()
         && (cluster.sinceLastFault().compareTo(UNDONE_WITHIN.plus(RECOVERY)) > 0
             || all().allMatch(it -> it.isAway || isClean(it.machine)));
   }
@@ -390,7 +397,7 @@ final class HealingOracle {
         leaseHolder.stream()
             .flatMap(operator -> operator.lastPass.reports().values().stream())
             .flatMap(report -> report.result().stream())
-            .flatMap(result -> result.findings().nodes().stream())
+            .flatMap(result -> result.findings().byName().values().stream())
             .filter(node -> node.uid().equals(machine.uid))
             .map(node -> node.diagnosis() + ", " + node.finding().evidence())
             .findFirst();

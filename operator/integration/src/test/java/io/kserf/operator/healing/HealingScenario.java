@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -133,6 +134,13 @@ record HealingScenario(long seed, List<Injection> injections) {
   }
 
   HealingOracle.Result run() {
+    return run((_, _) -> {});
+  }
+
+  /**
+   * @param onStart may schedule further events, such as a trace for debugging
+   */
+  HealingOracle.Result run(BiConsumer<SimulatedCluster, HealingOracle> onStart) {
     var usual = SimulatedCluster.Shape.USUAL;
     int size =
         injections.stream().mapToInt(it -> it.fault().clusterSize()).max().orElse(usual.size());
@@ -145,6 +153,7 @@ record HealingScenario(long seed, List<Injection> injections) {
     var oracle = install(cluster, seed % 3 == 0 ? List.of(policy, SECOND_POLICY) : List.of(policy));
     injections.forEach(
         it -> cluster.in(WARM_UP.plus(it.at()), () -> it.fault().inject(cluster, it.seed())));
+    onStart.accept(cluster, oracle);
     while (cluster.sinceLastFault().compareTo(COOL_DOWN) < 0 || !oracle.isSettled()) {
       cluster.network.time().run(Duration.ofSeconds(1));
     }

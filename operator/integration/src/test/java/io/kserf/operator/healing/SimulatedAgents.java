@@ -2,6 +2,7 @@ package io.kserf.operator.healing;
 
 import io.kserf.api.v1alpha1.members.ObservedFailureCause;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.ObserverSelection;
 import io.kserf.operator.agents.PortProbeResult;
 import io.kserf.operator.agents.connection.AgentEndpoint;
@@ -49,6 +50,8 @@ final class SimulatedAgents {
   private final Runnable changed;
   private final Map<SimulatedMachine, Connection> connections = new LinkedHashMap<>();
 
+  private AgentReports reports = AgentReports.NONE;
+
   SimulatedAgents(
       SimulatedCluster cluster, VirtualHost<SimulatedProcess> operatorHost, Runnable changed) {
     this.cluster = cluster;
@@ -67,12 +70,13 @@ final class SimulatedAgents {
           .machines
           .values()
           .forEach(machine -> connections.computeIfAbsent(machine, Connection::new));
+      reports = AgentReports.of(connections.values().stream().map(it -> it.report).toList());
       chooseObservers();
     }
   }
 
-  List<AgentReport> reports() {
-    return connections.values().stream().map(connection -> connection.report).toList();
+  AgentReports reports() {
+    return reports;
   }
 
   void verifyAlive(Collection<String> nodes) {
@@ -307,6 +311,7 @@ final class SimulatedAgents {
         return;
       }
       report = answer;
+      reports = connections.containsKey(machine) ? reports.with(machine.name, answer) : reports;
       chooseObservers();
       if (answer.view() instanceof AgentView view) {
         connections.values().stream()

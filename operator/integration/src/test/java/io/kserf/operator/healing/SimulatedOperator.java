@@ -6,9 +6,10 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.LostMachines;
 import io.kserf.operator.agents.PortProbeResult;
-import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.ControlPlane.Kind;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
@@ -67,6 +68,7 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
   private final Map<Kind, ControlPlane.Snapshot> watches = new EnumMap<>(Kind.class);
   private final Map<String, SimulatedHealingWorker> workers = new LinkedHashMap<>();
   private Optional<ScheduledTask> nextPass = Optional.empty();
+  private DiffableMap<Node> nodes = DiffableMap.empty();
   private boolean isPassRequested;
   private boolean isElectionAnswered;
 
@@ -94,7 +96,7 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
             new LeaderElection.Candidate(machine.name, machine.name),
             TIMING,
             this,
-            node -> LostMachines.isGone(node, AgentReport.views(agents.reports())),
+            node -> LostMachines.isGone(node, agents.reports().views()),
             () -> Instant.EPOCH.plusNanos(cluster.network.time().nowNanos()));
     core = new HealingCore(this, election, clock);
     oracle.onOperatorChange();
@@ -152,11 +154,8 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
     isPassRequested = false;
     var earlier = lastPass.verdicts();
     var healings = watched(Kind.HEALING, SerfHealing.class);
-    lastPass =
-        core.run(
-            watched(Kind.POLICY, SerfHealingPolicy.class),
-            watched(Kind.NODE, Node.class),
-            healings);
+    nodes = nodes.withOnly(watched(Kind.NODE, Node.class), ResourceNames::nameOf);
+    lastPass = core.run(watched(Kind.POLICY, SerfHealingPolicy.class), nodes, healings);
     oracle.onPass(this);
     for (var healing : healings) {
       var worker =
@@ -283,7 +282,7 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
     }
 
     @Override
-    public List<AgentReport> reports() {
+    public AgentReports reports() {
       return agents.reports();
     }
 
@@ -385,7 +384,8 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
     }
 
     @Override
-    public void updateResets(SerfHealingPolicy policy, List<NodeHealth> selected, List<Node> all) {}
+    public void updateResets(
+        SerfHealingPolicy policy, Collection<NodeHealth> selected, Collection<Node> all) {}
 
     @Override
     public void close() {}

@@ -5,7 +5,6 @@ import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.RpcReconnector;
-import io.kserf.rpc.protocol.RpcCoordinate;
 import io.kserf.rpc.protocol.RpcEvent;
 import io.kserf.rpc.tls.TlsClient;
 import java.time.Duration;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * agents are only polled for whether they answer.
  *
  * <p>Each poll runs on a new virtual thread. No thread waits between two polls, because thousands
- * of stacks would take megabytes. Only {@link #coordinate} and the {@code newClient} methods block.
+ * of stacks would take megabytes. Only the {@code newClient} methods block.
  */
 public final class AgentConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentConnection.class);
@@ -183,16 +182,6 @@ public final class AgentConnection implements AutoCloseable {
   private void giveUp(RpcClient silent, RpcException why) {
     silent.close(why);
     markUnreachable(why);
-  }
-
-  /**
-   * A member's network coordinate; empty if the agent does not have it or is not connected.
-   *
-   * @throws RpcException if it does not answer
-   */
-  public Optional<RpcCoordinate> coordinate(String member) {
-    var current = client;
-    return current == null ? Optional.empty() : current.coordinate(member);
   }
 
   /**

@@ -2,9 +2,6 @@ package io.kserf.operator.agents.connection;
 
 import io.kserf.operator.membership.AgentView;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +31,6 @@ public record AgentReport(
   /** The view of an agent that does not answer is dropped. */
   public AgentReport unreachable(String why, Instant now) {
     return new AgentReport(agent, false, answers ? now : since, why, null);
-  }
-
-  /** The views of those agents that report one. */
-  public static List<AgentView> views(Collection<AgentReport> reports) {
-    return reports.stream().map(AgentReport::view).filter(Objects::nonNull).toList();
   }
 
   public Optional<AgentView> viewIfAsked() {

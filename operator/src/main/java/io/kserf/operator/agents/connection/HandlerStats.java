@@ -19,4 +19,9 @@ public record HandlerStats(boolean hasEndpoints, boolean lacksShell, Map<String,
         handlers.containsKey("shell"),
         Map.copyOf(stats.getOrDefault("handler_failures", Map.of())));
   }
+
+  /** Whether a script cannot run, or has failed. */
+  public boolean hasProblems() {
+    return lacksShell || !failures.isEmpty();
+  }
 }

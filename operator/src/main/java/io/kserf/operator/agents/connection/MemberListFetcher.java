@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches one agent's view of the cluster. In a large cluster it requests only the members that
- * events have named, because listing thousands is slow. It periodically requests all members,
- * because events can be lost.
+ * events have named, because listing thousands is slow. Events can be lost, so at each refresh it
+ * requests the members that are not healthy or were not before, on which healing depends. A lost
+ * join or change of tags is found in the whole list, which is requested less often the longer it
+ * is.
  */
 final class MemberListFetcher {
   /** Up to this cluster size, fetching the whole list is as fast as fetching a part. */
@@ -42,9 +45,10 @@ final class MemberListFetcher {
   private final Set<String> changed = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean missedEvents = new AtomicBoolean(true);
   private long lastFullFetch;
+  private long lastRefresh;
 
   /**
-   * @param refresh the longest time between two requests for the whole list
+   * @param refresh the longest time for which a lost event can hide a failure or a recovery
    */
   MemberListFetcher(String agent, Duration refresh, LongSupplier nanoTime) {
     this.agent = agent;
@@ -72,23 +76,40 @@ final class MemberListFetcher {
    */
   AgentView fetch(RpcClient client, Optional<AgentView> previous) {
     // The names are taken before the request, so that later events count for the next request.
-    var names = Set.copyOf(changed);
+    var names = new HashSet<>(changed);
     changed.removeAll(names);
     boolean mayHaveMissedEvents = missedEvents.getAndSet(false);
     long now = nanoTime.getAsLong();
-    boolean isFullFetchDue =
-        mayHaveMissedEvents || previous.isEmpty() || now - lastFullFetch >= refresh;
-    if (!isFullFetchDue && names.isEmpty()) {
-      return previous.get();
+    var view = previous.orElseGet(() -> AgentView.of(agent, List.of()));
+    int size = view.members().size();
+    if (mayHaveMissedEvents
+        || previous.isEmpty()
+        || now - lastFullFetch >= refresh * Math.ceilDiv(size, SMALL_CLUSTER)
+        || (size <= SMALL_CLUSTER && !names.isEmpty())) {
+      return fetchAll(client, view, now);
     }
-    if (isFullFetchDue
-        || previous.get().members().size() <= SMALL_CLUSTER
-        || names.size() > MAX_NAMES) {
-      var all = AgentView.of(agent, observations(client.members()));
-      lastFullFetch = now;
-      return all;
+    if (now - lastRefresh >= refresh) {
+      lastRefresh = now;
+      var notAlive = observations(client.members(Map.of(), "(leaving|left|failed)", ""));
+      view.members().values().stream()
+          .filter(member -> !member.isAlive() || member.isUnreachable())
+          .forEach(member -> names.add(member.name()));
+      notAlive.forEach(member -> names.remove(member.name()));
+      view = view.with(Set.of(), notAlive);
     }
-    return previous.get().with(names, observations(client.members(Map.of(), "", anyOf(names))));
+    if (names.size() > MAX_NAMES) {
+      missedEvents.set(true); // Agents drop events if too many arrive at once.
+      return fetchAll(client, view, now);
+    }
+    return names.isEmpty()
+        ? view
+        : view.with(names, observations(client.members(Map.of(), "", anyOf(names))));
+  }
+
+  private AgentView fetchAll(RpcClient client, AgentView previous, long now) {
+    lastFullFetch = now;
+    lastRefresh = now;
+    return previous.withOnly(observations(client.members()));
   }
 
   /** A regular expression for these names; agents match it against the whole name. */

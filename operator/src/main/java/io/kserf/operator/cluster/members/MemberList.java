@@ -4,74 +4,151 @@ import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberBuilder;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.AgentConnections;
+import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
-/**
- * The members of a cluster and their latest changes.
- *
- * @param members the members, sorted by name
- */
-public record MemberList(List<ObservedMember> members, List<MembershipChange> changes) {
+/** The members of a cluster, as its slices list them. Immutable. */
+public final class MemberList {
   /** How long a member that no agent lists any more is still shown. */
   static final Duration KEEP_UNLISTED = Duration.ofMinutes(5);
 
-  public MemberList {
-    members = List.copyOf(members);
-    changes = List.copyOf(changes);
+  private static final Comparator<ObservedMember> BY_NAME =
+      Comparator.comparing(ObservedMember::name);
+
+  private final DiffableMap<ObservedMember> byName;
+  private final List<ObservedMember> noteworthy;
+  private final Instant lastTransition;
+
+  /** Empty if the members were read from slices. */
+  private final Optional<Source> source;
+
+  private record Source(ClusterView view, NodeMetadata nodeMetadata) {}
+
+  /**
+   * @param candidates includes the names of all noteworthy members, and of those that have changed
+   *     since {@code lastTransition}
+   */
+  private MemberList(
+      DiffableMap<ObservedMember> byName,
+      Set<String> candidates,
+      Instant lastTransition,
+      Optional<Source> source) {
+    var members = candidates.stream().map(byName::get).flatMap(Stream::ofNullable).toList();
+    this.byName = byName;
+    this.source = source;
+    noteworthy = members.stream().filter(MemberList::isNoteworthy).sorted(BY_NAME).toList();
+    this.lastTransition =
+        members.stream()
+            .flatMap(member -> Stream.ofNullable(member.lastTransitionTime()))
+            .reduce(lastTransition, BinaryOperator.maxBy(Comparator.naturalOrder()));
+  }
+
+  public static MemberList of(Collection<ObservedMember> members) {
+    var byName = DiffableMap.<ObservedMember>empty().withOnly(members, ObservedMember::name);
+    return new MemberList(byName, byName.keySet(), Instant.EPOCH, Optional.empty());
   }
 
   /**
-   * Merges the known members with the current view. If no agent answers, nothing changes.
+   * Merges these members with the current view. If no agent answers, nothing changes.
    *
    * @param nodeMetadata the nodes; members that run on none of them are external
    */
-  public static MemberList merge(
-      Collection<ObservedMember> knownMembers,
-      ClusterView view,
-      NodeMetadata nodeMetadata,
-      Instant now) {
-    var known = LinkedHashMap.<String, ObservedMember>newLinkedHashMap(knownMembers.size());
-    knownMembers.forEach(member -> known.put(member.name(), member));
-    // The known members are nearly in order already, which makes sorting cheap.
-    var names = new ArrayList<>(known.keySet());
-    view.members().keySet().stream().filter(name -> !known.containsKey(name)).forEach(names::add);
-    names.sort(null);
+  public MemberList merge(ClusterView view, NodeMetadata nodeMetadata, Instant now) {
     if (view.isUnknown()) {
-      return new MemberList(names.stream().map(known::get).toList(), List.of());
+      return this;
     }
-    var members = new ArrayList<ObservedMember>();
-    var changes = new ArrayList<MembershipChange>();
-    for (var name : names) {
-      var previous = Optional.ofNullable(known.get(name));
-      var current =
-          view.of(name)
-              .map(observation -> mergeMember(previous, observation, nodeMetadata, now))
-              .or(() -> unlisted(previous.orElseThrow(), view, nodeMetadata, now));
-      current.ifPresent(members::add);
-      change(previous, current).ifPresent(changes::add);
-    }
-    return new MemberList(members, changes);
+    var names = namesToMerge(view, nodeMetadata);
+    var merged =
+        byName.with(
+            names,
+            name ->
+                view.of(name)
+                    .map(observation -> mergeMember(get(name), observation, nodeMetadata, now))
+                    .or(
+                        () ->
+                            get(name).flatMap(member -> unlisted(member, view, nodeMetadata, now)))
+                    .orElse(null));
+    return new MemberList(
+        merged, names, lastTransition, Optional.of(new Source(view, nodeMetadata)));
+  }
+
+  /** Besides the members that have changed, these are all that can be {@link #unlisted}. */
+  private Set<String> namesToMerge(ClusterView view, NodeMetadata nodeMetadata) {
+    var last = source.filter(it -> it.nodeMetadata().equals(nodeMetadata)).map(Source::view);
+    var names = view.members().differingKeys(last.orElseGet(ClusterView::unknown).members());
+    names.addAll(last.<Collection<String>>map(ClusterView::voters).orElseGet(byName::keySet));
+    noteworthy.forEach(member -> names.add(member.name()));
+    return names;
+  }
+
+  public int size() {
+    return byName.size();
+  }
+
+  public Optional<ObservedMember> get(String name) {
+    return Optional.ofNullable(byName.get(name));
+  }
+
+  /** Sorts all members by name. */
+  public List<ObservedMember> members() {
+    return byName.values().stream().sorted(BY_NAME).toList();
+  }
+
+  /** The members that are not alive, are unreachable or are external, sorted by name. */
+  public List<ObservedMember> noteworthy() {
+    return noteworthy;
+  }
+
+  private static boolean isNoteworthy(ObservedMember member) {
+    return member.status() != ObservedMemberStatus.ALIVE
+        || Boolean.TRUE.equals(member.unreachable())
+        || !isManaged(member);
+  }
+
+  /** When the status of a member last changed. */
+  public Instant lastTransition() {
+    return lastTransition;
+  }
+
+  public int count(ObservedMemberStatus status) {
+    return status == ObservedMemberStatus.ALIVE
+        ? size() - (int) noteworthy.stream().filter(member -> member.status() != status).count()
+        : (int) noteworthy.stream().filter(member -> member.status() == status).count();
   }
 
   public int alive() {
-    return (int)
-        members.stream().filter(member -> member.status() == ObservedMemberStatus.ALIVE).count();
+    return count(ObservedMemberStatus.ALIVE);
   }
 
   /** The names of failed members that are not agents of this cluster. */
   public List<String> failedExternalMembers() {
-    return members.stream()
+    return noteworthy.stream()
         .filter(member -> member.status() == ObservedMemberStatus.FAILED && !isManaged(member))
         .map(ObservedMember::name)
+        .toList();
+  }
+
+  /** The names of the members that were added, removed or changed in any field. */
+  Set<String> differingMembers(MemberList earlier) {
+    return byName.differingKeys(earlier.byName);
+  }
+
+  /** The changes that get an Event, sorted by member. */
+  List<MembershipChange> changesSince(MemberList earlier) {
+    return differingMembers(earlier).stream()
+        .sorted()
+        .flatMap(name -> change(earlier.get(name), get(name)).stream())
         .toList();
   }
 
@@ -89,7 +166,7 @@ public record MemberList(List<ObservedMember> members, List<MembershipChange> ch
             .zoneOf(name, observation.tags())
             .or(() -> withDeletedNode.map(ObservedMember::zone));
     var unchanged = previous.filter(member -> member.status() == observation.status());
-    var writtenRtt = previous.map(ObservedMember::rtt).orElse(null);
+
     return ObservedMemberBuilder.builder()
         .name(name)
         .address(observation.address())
@@ -99,7 +176,6 @@ public record MemberList(List<ObservedMember> members, List<MembershipChange> ch
         .lastTransitionTime(unchanged.map(ObservedMember::lastTransitionTime).orElse(now))
         .external(hasNode || withDeletedNode.isPresent() ? null : Boolean.TRUE)
         .zone(zone.orElse(null))
-        .rtt(RttText.update(writtenRtt, nodeMetadata.rttEstimates().medianOf(name)))
         .tags(observation.tags())
         .build();
   }
@@ -174,7 +250,7 @@ public record MemberList(List<ObservedMember> members, List<MembershipChange> ch
   }
 
   /** A change of one member, as its Kubernetes Event describes it. */
-  record MembershipChange(Kind kind, ObservedMember member) {
+  public record MembershipChange(Kind kind, ObservedMember member) {
     /** The kinds of change. Each kind is the reason of a Kubernetes Event. */
     enum Kind {
       JOINED("joined"),

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberBuilder;
-import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
@@ -27,23 +25,17 @@ public final class MemberSummary {
 
   private MemberSummary() {}
 
-  public static List<ObservedMember> of(Collection<ObservedMember> members) {
+  public static List<ObservedMember> of(MemberList members) {
     boolean isSmall = members.size() <= SerfClusterStatus.MAX_LISTED;
     return asManyAsFit(
-        members.stream()
-            .filter(member -> isSmall || isNoteworthy(member))
-            .sorted(
-                Comparator.comparing(ObservedMember::status)
-                    .thenComparing(member -> Boolean.TRUE.equals(member.unreachable()))
-                    .reversed()
-                    .thenComparing(ObservedMember::name))
-            .toList());
-  }
-
-  private static boolean isNoteworthy(ObservedMember member) {
-    return member.status() != ObservedMemberStatus.ALIVE
-        || Boolean.TRUE.equals(member.unreachable())
-        || Boolean.TRUE.equals(member.external());
+        (isSmall ? members.members() : members.noteworthy())
+            .stream()
+                .sorted(
+                    Comparator.comparing(ObservedMember::status)
+                        .thenComparing(member -> Boolean.TRUE.equals(member.unreachable()))
+                        .reversed()
+                        .thenComparing(ObservedMember::name))
+                .toList());
   }
 
   private static List<ObservedMember> asManyAsFit(List<ObservedMember> members) {
@@ -59,9 +51,9 @@ public final class MemberSummary {
     return List.copyOf(listed);
   }
 
-  /** Removes the fields that only slices have. */
+  /** Removes the zone, which only slices have. */
   private static ObservedMember brief(ObservedMember member) {
-    return ObservedMemberBuilder.builder(member).zone(null).rtt(null).build();
+    return ObservedMemberBuilder.builder(member).zone(null).build();
   }
 
   private static int size(ObservedMember member) {

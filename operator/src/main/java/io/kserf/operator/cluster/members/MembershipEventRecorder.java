@@ -26,7 +26,7 @@ public final class MembershipEventRecorder {
 
   /** Returns at once; Events are written in the background. */
   public void record(SerfCluster cluster, List<MembershipChange> changes, KubernetesClient client) {
-    for (var kind : MembershipChange.Kind.values()) {
+    for (var kind : changes.stream().map(MembershipChange::kind).distinct().sorted().toList()) {
       var ofKind = changes.stream().filter(change -> change.kind() == kind).toList();
       boolean isWarning = kind == MembershipChange.Kind.FAILED;
       texts(ofKind)

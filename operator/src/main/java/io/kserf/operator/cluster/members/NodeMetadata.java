@@ -1,7 +1,6 @@
 package io.kserf.operator.cluster.members;
 
 import io.kserf.operator.cluster.workload.ClusterNode;
-import io.kserf.operator.membership.RttEstimates;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,29 +14,22 @@ import java.util.stream.Stream;
  * @param agents the names of the nodes that run an agent, which are also the agents' member names
  * @param zones the zone of each node that has one
  */
-public record NodeMetadata(
-    Set<String> agents, Map<String, String> zones, RttEstimates rttEstimates) {
+public record NodeMetadata(Set<String> agents, Map<String, String> zones) {
 
   /** Tags that hold a member's zone; the first one present counts. */
   private static final List<String> ZONE_TAGS = List.of(ClusterNode.ZONE_LABEL, "zone");
 
-  public static NodeMetadata of(List<ClusterNode> nodes, RttEstimates rttEstimates) {
+  public static NodeMetadata of(List<ClusterNode> nodes) {
     return new NodeMetadata(
         nodes.stream().map(ClusterNode::name).collect(Collectors.toSet()),
-        zonesOf(nodes),
-        rttEstimates);
-  }
-
-  /** The zone of each node that has one. */
-  public static Map<String, String> zonesOf(List<ClusterNode> nodes) {
-    return nodes.stream()
-        .filter(node -> !node.zone().isEmpty())
-        .collect(Collectors.toMap(ClusterNode::name, ClusterNode::zone));
+        nodes.stream()
+            .filter(node -> !node.zone().isEmpty())
+            .collect(Collectors.toMap(ClusterNode::name, ClusterNode::zone)));
   }
 
   /** Metadata that has only the names of the nodes that run agents. */
   public static NodeMetadata of(Set<String> agents) {
-    return new NodeMetadata(agents, Map.of(), RttEstimates.unknown());
+    return new NodeMetadata(agents, Map.of());
   }
 
   /** The zone of a member with these tags. */

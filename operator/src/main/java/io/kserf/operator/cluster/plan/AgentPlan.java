@@ -1,16 +1,16 @@
 package io.kserf.operator.cluster.plan;
 
 import io.kserf.operator.agents.AgentCommand;
-import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.cluster.workload.HostAndPort;
 import io.kserf.operator.membership.ClusterView;
+import io.kserf.operator.membership.MemberObservation;
 import io.kserf.operator.membership.Partitions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,7 +37,11 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
     if (view.isUnknown()) {
       return List.of();
     }
-    var partitions = Partitions.of(observed.answeringAgents(), observed.views());
+    // All observers see the settled agents, so those are in one partition.
+    var partitions =
+        observed.agents().unsettled().stream().anyMatch(observed.reports()::answers)
+            ? Partitions.of(observed.reports().answeringAgents(), view.views())
+            : List.<Set<String>>of();
     return Stream.of(
             joinsOfPartitions(observed, partitions),
             joinsOfExternalSeeds(observed, view),
@@ -86,21 +90,17 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
   }
 
   private static List<String> addressOf(String agent, ObservedState observed) {
-    return observed.pods().stream()
-        .filter(pod -> pod.node().equals(agent))
+    return Optional.ofNullable(observed.agents().nodes().pods().get(agent)).stream()
         .flatMap(pod -> pod.address().map(ip -> HostAndPort.of(ip, pod.ports().gossip())).stream())
         .toList();
   }
 
   /** Joins external seeds again after they were lost. */
   private static List<AgentCommand> joinsOfExternalSeeds(ObservedState observed, ClusterView view) {
-    var agents = observed.answeringAgents();
-    if (agents.isEmpty()) {
-      return List.of();
-    }
+
     return observed.cluster().getSpec().seeds().external().stream()
         .filter(seed -> !isInCluster(seed, observed, view))
-        .<AgentCommand>map(seed -> new AgentCommand.Join(agents.getFirst(), List.of(seed)))
+        .<AgentCommand>map(seed -> new AgentCommand.Join(view.voters().getFirst(), List.of(seed)))
         .toList();
   }
 
@@ -109,14 +109,13 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
    * cannot be compared, so it counts as joined while any external member is alive.
    */
   private static boolean isInCluster(String seed, ObservedState observed, ClusterView view) {
-    var agents = observed.nodeNames();
-    return view.members().values().stream()
-        .filter(member -> member.isAlive())
-        .anyMatch(
-            member ->
-                isAddress(seed)
-                    ? member.address().equals(HostAndPort.normalized(withPort(seed)))
-                    : !agents.contains(member.name()));
+    var alive = view.members().values().stream().filter(MemberObservation::isAlive);
+    return isAddress(seed)
+        ? alive
+            .map(MemberObservation::address)
+            .anyMatch(HostAndPort.normalized(withPort(seed))::equals)
+        : alive.anyMatch(
+            member -> !observed.agents().nodes().metadata().agents().contains(member.name()));
   }
 
   private static boolean isAddress(String seed) {
@@ -128,30 +127,15 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
   }
 
   private static List<AgentCommand> tagChanges(ObservedState observed, ClusterView view) {
-    var nodes = observed.nodesByName();
+    var nodes = observed.agents().nodes();
     var commands = new ArrayList<AgentCommand>();
-    for (var agent : observed.answeringAgents()) {
-      var node = nodes.get(agent);
-      if (node != null && view.isAlive(agent)) {
-        tagChange(agent, desiredTags(observed, node), view.tagsOf(agent)).ifPresent(commands::add);
+    for (var agent : observed.agents().unsettled()) {
+      var node = nodes.nodes().get(agent);
+      if (node != null && observed.reports().answers(agent) && view.isAlive(agent)) {
+        tagChange(agent, nodes.desiredTags(node), view.tagsOf(agent)).ifPresent(commands::add);
       }
     }
     return commands;
-  }
-
-  /**
-   * The tags that an agent should have: the tags in the spec and the selected labels of its node.
-   */
-  static Map<String, String> desiredTags(ObservedState observed, ClusterNode node) {
-    var spec = observed.cluster().getSpec();
-    var tags = new TreeMap<>(spec.tags());
-    for (var label : spec.nodeLabelsAsTags()) {
-      var value = node.labels().get(label);
-      if (value != null) {
-        tags.put(label, value);
-      }
-    }
-    return tags;
   }
 
   private static Optional<AgentCommand> tagChange(

@@ -7,7 +7,6 @@ import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.AgentCommand;
 import io.kserf.operator.agents.KeyringClient;
 import io.kserf.operator.cluster.members.MemberList;
-import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.config.OperatorSettings;
 import io.kserf.operator.encryption.KeyRotationEvent;
 import io.kserf.operator.encryption.KeyringContent;
@@ -17,13 +16,9 @@ import io.kserf.operator.encryption.KeyringState;
 import io.kserf.operator.encryption.ManagedKeyring;
 import io.kserf.operator.encryption.MigrationPlan;
 import io.kserf.operator.kubernetes.EventRecorder;
-import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Carries out the {@link KeyringPlan}, one step at a time. Each step is written to the Secret
@@ -54,6 +49,7 @@ public final class KeyringPlanExecutor {
     var stored = observed.keys().stored();
     var migration =
         stored
+            .filter(it -> !it.content().stage().hasReached(observed.keys().goal()))
             .map(it -> migrationSituation(it.content(), observed, memberList, updating, settings))
             .flatMap(MigrationPlan::of);
     var keyring =
@@ -70,8 +66,7 @@ public final class KeyringPlanExecutor {
       MemberList memberList,
       boolean updating,
       OperatorSettings settings) {
-    var agents =
-        observed.pods().stream().map(AgentPod::node).collect(Collectors.toCollection(TreeSet::new));
+    var agents = observed.agents().nodes().pods().navigableKeySet();
     return new MigrationPlan.Situation(
         content,
         observed.keys().goal(),
@@ -115,18 +110,11 @@ public final class KeyringPlanExecutor {
             managed,
             observed.keyringObservation(),
             memberList.alive(),
-            lastMemberChange(memberList),
+            memberList.lastTransition(),
             memberList.failedExternalMembers(),
             observed.now(),
             settings.mountDelay(),
             settings.keyPatience()));
-  }
-
-  private static Instant lastMemberChange(MemberList memberList) {
-    return memberList.members().stream()
-        .flatMap(member -> Optional.ofNullable(member.lastTransitionTime()).stream())
-        .max(Comparator.naturalOrder())
-        .orElse(Instant.EPOCH);
   }
 
   /** Executes the plans. Blocks only on the API server. */
@@ -150,7 +138,7 @@ public final class KeyringPlanExecutor {
       events.record(observed.cluster(), event.reason(), event.isWarning(), event.text(), client);
     }
     keyringClient.setPollRate(
-        pollRate(observed, plans, newContent.isPresent()), lastMemberChange(memberList));
+        pollRate(observed, plans, newContent.isPresent()), memberList.lastTransition());
   }
 
   private static Optional<KeyRotationEvent> event(KeyringState keys, Plans plans) {

@@ -2,47 +2,38 @@ package io.kserf.operator.cluster.plan;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
-import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.operator.agents.AgentCommandExecutor;
+import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.KeyringObservation;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.certificates.CertificateRotation.CertificateState;
-import io.kserf.operator.cluster.members.NodeMetadata;
+import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.workload.AgentCredentials;
 import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.cluster.workload.PodTemplateRevision;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.encryption.KeyringState;
-import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.ClusterView;
-import io.kserf.operator.membership.RttEstimates;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The state of a cluster at one moment. All decisions follow from it.
  *
  * @param now in whole seconds, as Kubernetes writes times
  * @param watchedSince when the operator started to connect to the agents
- * @param nodes that take part, sorted by name
- * @param pods of the agents, sorted by node
- * @param reports the agents' status, one for each agent
- * @param view the cluster as most of the queried agents see it
+ * @param agents the nodes, the pods and the reports of the agents
  * @param disputed members about which the agents have disagreed for a while
- * @param rttEstimates between members
  * @param commandFailures failed commands to agents
  * @param scriptProblems failures of the agents' event handler scripts
  * @param blockedPaths broken network paths between members
@@ -60,13 +51,9 @@ public record ObservedState(
     SerfCluster cluster,
     Instant now,
     Instant watchedSince,
-    List<ClusterNode> nodes,
-    List<AgentPod> pods,
+    AgentInventory agents,
     PodTemplateRevision template,
-    List<AgentReport> reports,
-    ClusterView view,
     SortedSet<String> disputed,
-    RttEstimates rttEstimates,
     List<AgentCommandExecutor.Failure> commandFailures,
     SortedMap<String, Problem> scriptProblems,
     List<BlockedPath> blockedPaths,
@@ -80,39 +67,41 @@ public record ObservedState(
     Optional<Problem> portConflict,
     SortedMap<String, Problem> hostPortConflicts,
     List<String> seeds,
-    Collection<ObservedMember> knownMembers) {
+    MemberList knownMembers) {
 
   /** How long agents may take to answer before they count as unreachable. */
   static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(8);
 
-  List<AgentView> views() {
-    return AgentReport.views(reports);
+  /** The nodes that take part, sorted by name. */
+  public Collection<ClusterNode> nodes() {
+    return agents.nodes().nodes().values();
   }
 
   public Set<String> nodeNames() {
-    return nodes.stream().map(ClusterNode::name).collect(Collectors.toSet());
+    return agents.nodes().nodes().keySet();
+  }
+
+  /** The pods of the agents, sorted by node. */
+  public Collection<AgentPod> pods() {
+    return agents.nodes().pods().values();
+  }
+
+  public AgentReports reports() {
+    return agents.reports();
+  }
+
+  public ClusterView view() {
+    return agents.view();
   }
 
   /** Whether agents have just started to disagree. */
   public boolean hasNewDisputes() {
-    return !disputed.containsAll(view.disputed());
+    return !disputed.containsAll(view().disputed());
   }
 
-  public NodeMetadata nodeMetadata() {
-    return NodeMetadata.of(nodes, rttEstimates);
-  }
-
-  Map<String, ClusterNode> nodesByName() {
-    return nodes.stream().collect(Collectors.toMap(ClusterNode::name, Function.identity()));
-  }
-
-  /** Names of the agents that answer. */
-  public List<String> answeringAgents() {
-    return reports.stream()
-        .filter(AgentReport::answers)
-        .map(report -> report.agent().name())
-        .sorted()
-        .toList();
+  /** The known members, merged with the current view. */
+  public MemberList mergeMembers() {
+    return knownMembers.merge(view(), agents.nodes().metadata(), now);
   }
 
   /**
@@ -125,7 +114,7 @@ public record ObservedState(
 
   /** Whether the members are unknown only because the operator is still connecting. */
   public boolean isUndecided() {
-    return view.isUnknown() && isConnecting();
+    return view().isUnknown() && isConnecting();
   }
 
   /**

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,22 +58,21 @@ public record Rollout(
   }
 
   static Rollout from(ObservedState observed) {
-    var agents = agentStates(observed);
-    var readyNodes = agents.stream().map(AgentState::node).collect(Collectors.toSet());
-    int updated =
-        (int)
-            observed.pods().stream()
-                .filter(pod -> readyNodes.contains(pod.node()) && isUpdated(pod, observed))
-                .count();
+    var nodes = observed.agents().nodes();
+    int total = nodes.readyNodes();
+    int updated = nodes.podsByTemplate().getOrDefault(observed.template().id(), 0);
     var lastUpdate =
         Optional.ofNullable(observed.cluster().getStatus()).map(SerfClusterStatus::update);
     if (!observed.template().seenByController() || observed.isConnecting()) {
-      return new Rollout(updated, agents.size(), List.of(), lastUpdate);
+      return new Rollout(updated, total, List.of(), lastUpdate);
     }
+    boolean hasOutdatedAgents =
+        !Set.of(observed.template().id()).containsAll(nodes.podsByTemplate().keySet());
+    var agents =
+        hasOutdatedAgents || lastUpdate.isPresent() ? agentStates(observed) : List.<AgentState>of();
     var starting = inStage(agents, Stage.STARTING);
-    boolean hasOutdatedAgents = agents.stream().anyMatch(agent -> agent.stage().isToBeReplaced());
-    if (!hasOutdatedAgents && (lastUpdate.isEmpty() || starting.isEmpty())) {
-      return new Rollout(updated, agents.size(), List.of(), Optional.empty());
+    if (!hasOutdatedAgents && starting.isEmpty()) {
+      return new Rollout(updated, total, List.of(), Optional.empty());
     }
     var zone = nextZone(agents);
     var waitingFor =
@@ -84,10 +82,8 @@ public record Rollout(
             .filter(update -> update.waitingFor().equals(waitingFor) && !observed.isSpecNew())
             .map(UpdateStatus::lastTransitionTime)
             .orElse(observed.now());
-    var update =
-        new UpdateStatus(zone.isEmpty() ? null : zone, updated, agents.size(), waitingFor, since);
-    return new Rollout(
-        updated, agents.size(), nextPods(agents, zone, observed), Optional.of(update));
+    var update = new UpdateStatus(zone.isEmpty() ? null : zone, updated, total, waitingFor, since);
+    return new Rollout(updated, total, nextPods(agents, zone, observed), Optional.of(update));
   }
 
   /** Whether no update is in progress and no agent is missing. */
@@ -158,8 +154,7 @@ public record Rollout(
   }
 
   private static List<AgentState> agentStates(ObservedState observed) {
-    var pods =
-        observed.pods().stream().collect(Collectors.toMap(AgentPod::node, Function.identity()));
+    var pods = observed.agents().nodes().pods();
     var inCluster = inCluster(observed);
     return observed.nodes().stream()
         .filter(ClusterNode::ready)

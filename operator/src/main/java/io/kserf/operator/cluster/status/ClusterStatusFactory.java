@@ -2,31 +2,24 @@ package io.kserf.operator.cluster.status;
 
 import io.kserf.api.v1alpha1.cluster.AgentCounts;
 import io.kserf.api.v1alpha1.cluster.MemberCounts;
-import io.kserf.api.v1alpha1.cluster.RoundTrips;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatusBuilder;
 import io.kserf.api.v1alpha1.common.Condition;
-import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.NoReachableAgentException;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.members.MemberSummary;
-import io.kserf.operator.cluster.members.RttText;
 import io.kserf.operator.cluster.plan.AgentPlan;
 import io.kserf.operator.cluster.plan.KeyringPlanExecutor;
 import io.kserf.operator.cluster.plan.ObservedState;
-import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.conditions.Listing;
 import io.kserf.operator.conditions.Problem;
-import io.kserf.operator.membership.RttEstimates.Spread;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Computes the status of a SerfCluster. A pure function of the observed state. */
 public final class ClusterStatusFactory {
@@ -47,27 +40,22 @@ public final class ClusterStatusFactory {
         Optional.ofNullable(observed.cluster().getStatus()).orElse(SerfClusterStatus.empty());
     return builder(memberList, conditions(observed, plan, keys, memberList, previous))
         .observedGeneration(observed.cluster().getMetadata().getGeneration())
-        .agents(
-            new AgentCounts(
-                observed.nodes().size(),
-                (int) observed.pods().stream().filter(AgentPod::ready).count()))
+        .agents(new AgentCounts(observed.nodes().size(), observed.agents().nodes().readyPods()))
         .update(plan.rollout().update().orElse(null))
         .seeds(observed.seeds())
         .keys(KeyStatusFactory.keys(observed, keys.keyring(), previous))
         .encryption(KeyStatusFactory.encryption(observed, keys.migration(), previous))
-        .rtt(roundTrips(observed, previous))
         .build();
   }
 
   /** The part of a status that follows from the members and the conditions. */
   public static SerfClusterStatusBuilder builder(
       MemberList memberList, List<Condition> conditions) {
-    var members = memberList.members();
-    var listed = MemberSummary.of(members);
+    var listed = MemberSummary.of(memberList);
     return SerfClusterStatusBuilder.builder()
-        .members(counts(members))
+        .members(counts(memberList))
         .memberList(listed)
-        .truncated(members.size() > listed.size() ? Boolean.TRUE : null)
+        .truncated(memberList.size() > listed.size() ? Boolean.TRUE : null)
         .reason(reason(conditions).orElse(null))
         .conditions(conditions);
   }
@@ -108,32 +96,15 @@ public final class ClusterStatusFactory {
         .build();
   }
 
-  private static MemberCounts counts(List<ObservedMember> members) {
-    var countByStatus =
-        members.stream()
-            .collect(Collectors.groupingBy(ObservedMember::status, Collectors.counting()));
+  private static MemberCounts counts(MemberList members) {
     return new MemberCounts(
-        countByStatus.getOrDefault(ObservedMemberStatus.ALIVE, 0L).intValue(),
-        countByStatus.getOrDefault(ObservedMemberStatus.LEAVING, 0L).intValue(),
-        countByStatus.getOrDefault(ObservedMemberStatus.FAILED, 0L).intValue(),
-        countByStatus.getOrDefault(ObservedMemberStatus.LEFT, 0L).intValue(),
+        members.alive(),
+        members.count(ObservedMemberStatus.LEAVING),
+        members.count(ObservedMemberStatus.FAILED),
+        members.count(ObservedMemberStatus.LEFT),
         members.size(),
-        (int) members.stream().filter(it -> Boolean.TRUE.equals(it.external())).count());
-  }
-
-  private static @Nullable RoundTrips roundTrips(
-      ObservedState observed, SerfClusterStatus previous) {
-    var written = previous.rtt();
-    var spread = observed.rttEstimates().spread().orElse(null);
-    return spread == null || (written != null && isNear(written, spread))
-        ? written
-        : new RoundTrips(RttText.of(spread.p50()), RttText.of(spread.p99()));
-  }
-
-  /** Both percentiles are updated together, because an old p99 could be below a new p50. */
-  private static boolean isNear(RoundTrips written, Spread spread) {
-    return RttText.isNear(written.p50(), spread.p50())
-        && RttText.isNear(written.p99(), spread.p99());
+        (int)
+            members.noteworthy().stream().filter(it -> Boolean.TRUE.equals(it.external())).count());
   }
 
   private static List<Condition> conditions(
@@ -179,10 +150,13 @@ public final class ClusterStatusFactory {
 
   private static long countAlive(ObservedState observed, MemberList memberList) {
     var nodes = observed.nodeNames();
-    return memberList.members().stream()
-        .filter(member -> member.status() == ObservedMemberStatus.ALIVE)
-        .filter(member -> nodes.contains(member.name()))
-        .count();
+    return nodes.size()
+        - observed.agents().unsettled().stream()
+            .filter(nodes::contains)
+            .map(memberList::get)
+            .filter(
+                member -> member.filter(it -> it.status() == ObservedMemberStatus.ALIVE).isEmpty())
+            .count();
   }
 
   private static String aliveText(ObservedState observed, long alive) {
@@ -220,8 +194,7 @@ public final class ClusterStatusFactory {
 
   private static String noAnswer(ObservedState observed, int desired) {
     var first =
-        observed.reports().stream()
-            .filter(report -> report.problem() != null)
+        observed.reports().silent().stream()
             .findFirst()
             .map(
                 report ->

@@ -47,7 +47,7 @@ public final class DegradedReasons {
           }
         };
     observed.hostPortConflicts().forEach(report);
-    for (var pod : observed.pods()) {
+    for (var pod : observed.agents().unsettledPods()) {
       pod.failure().ifPresent(message -> report.accept(pod.node(), stopped(pod, message)));
     }
     if (rollout.isOverdue(observed)) {
@@ -59,7 +59,7 @@ public final class DegradedReasons {
     }
     problems.addAll(GossipConnectivity.of(observed, memberList));
     failedAgents(observed, memberList).forEach(report);
-    observed.reports().stream()
+    observed.reports().silent().stream()
         .filter(observed::isUnresponsive)
         .forEach(silent -> report.accept(silent.agent().name(), unreachable(silent)));
     failedExternalMembers(memberList).ifPresent(problems::add);
@@ -141,11 +141,10 @@ public final class DegradedReasons {
   private static Map<String, Problem> failedAgents(ObservedState observed, MemberList memberList) {
     var nodes = observed.nodeNames();
     var causes =
-        observed.reports().stream()
-            .filter(report -> report.problem() != null)
+        observed.reports().silent().stream()
             .collect(Collectors.toMap(it -> it.agent().name(), it -> " (" + it.problem() + ")"));
     var problems = new TreeMap<String, Problem>();
-    for (var member : memberList.members()) {
+    for (var member : memberList.noteworthy()) {
       var name = member.name();
       if (member.status() == ObservedMemberStatus.FAILED && nodes.contains(name)) {
         var message = "the agent on node " + name + " has failed" + causes.getOrDefault(name, "");

@@ -4,6 +4,7 @@ import static io.kserf.swim.EncryptionMismatch.NONE;
 
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.plan.ObservedState;
@@ -18,8 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,23 +71,24 @@ final class GossipConnectivity {
   private static Instant recentFrom(ObservedState observed, MemberList memberList) {
     return observed
         .now()
-        .minusSeconds(Math.max(MIN_SECONDS, SECONDS_PER_MEMBER * memberList.members().size()));
+        .minusSeconds(Math.max(MIN_SECONDS, SECONDS_PER_MEMBER * memberList.size()));
   }
 
   /** Names of agents that answer the operator, but whose gossip does not reach the others. */
   private static List<String> unreachableAgents(
       ObservedState observed, MemberList memberList, List<BlockedPath> paths, Instant recent) {
-    var members =
-        memberList.members().stream()
-            .collect(Collectors.toMap(ObservedMember::name, Function.identity()));
-    if (observed.answeringAgents().size() < 2) {
+    if (observed.reports().answering() < 2) {
       return List.of();
     }
-    return observed.reports().stream()
-        .filter(report -> report.answers())
+    // An agent that flaps may be settled at the moment.
+    var candidates = new TreeSet<>(observed.agents().unsettled());
+    paths.forEach(path -> candidates.add(path.from()));
+    return candidates.stream()
+        .flatMap(agent -> observed.reports().of(agent).stream())
+        .filter(AgentReport::answers)
         .filter(report -> report.since().plus(SETTLE_TIME).isBefore(observed.now()))
         .map(report -> report.agent().name())
-        .filter(agent -> isCutOff(members.get(agent), observed, paths, recent))
+        .filter(agent -> isCutOff(memberList.get(agent).orElse(null), observed, paths, recent))
         .filter(agent -> !hasOtherKeys(agent, observed))
         .toList();
   }

@@ -60,21 +60,22 @@ public final class StatusWriter {
    */
   public UpdateControl<SerfCluster> write(
       SerfCluster cluster,
+      MemberSliceStore store,
       MemberList memberList,
       SerfClusterStatus status,
       Duration nextReconcileIn,
       Context<SerfCluster> context) {
-    var changes = MemberSliceStore.changes(cluster, memberList.members(), context);
+    var changes = store.changes(cluster, memberList, context);
     if (!changes.isEmpty()) {
       var wait = slices.waitingTime(cluster);
       if (wait.isPositive()) {
         return retryIn(wait);
       }
       slices.recordWrite(cluster);
-      MemberSliceStore.write(changes, context);
-      // Events are recorded after the slices are written, so that none is recorded twice.
-      membershipEventRecorder.record(cluster, memberList.changes(), context.getClient());
     }
+    // Events are recorded after the slices are written, so that none is recorded twice.
+    var events = store.write(memberList, changes, context);
+    membershipEventRecorder.record(cluster, events, context.getClient());
     var stamped = withUpdateTime(status, cluster.getStatus(), clock.instant());
     if (!stamped.equals(cluster.getStatus())) {
       var wait = statuses.waitingTime(cluster);

@@ -6,15 +6,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.cluster.Ports;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.membership.ClusterView;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +19,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,27 +38,6 @@ public final class HostPortLookup {
   /** By the UID of the agent's pod. */
   private final Map<String, Lookup> lookups = new ConcurrentHashMap<>();
 
-  /** The agents on ready nodes that do not work. Agents that cannot open a port come first. */
-  public static List<AgentPod> suspects(
-      List<AgentPod> pods, List<ClusterNode> nodes, List<AgentReport> reports, ClusterView view) {
-    var readyNodes =
-        nodes.stream()
-            .filter(ClusterNode::ready)
-            .map(ClusterNode::name)
-            .collect(Collectors.toSet());
-    var silent =
-        reports.stream()
-            .filter(report -> report.problem() != null)
-            .map(report -> report.agent().name())
-            .collect(Collectors.toSet());
-    return pods.stream()
-        .filter(
-            pod -> readyNodes.contains(pod.node()) && pod.address().isPresent() && !pod.deleting())
-        .filter(pod -> !pod.ready() || silent.contains(pod.node()) || !view.isAlive(pod.node()))
-        .sorted(Comparator.comparing(pod -> !pod.cannotBind()))
-        .toList();
-  }
-
   /** Lists the pods of a node from the API server's cache, which has an index by node. */
   public static List<Pod> podsOn(String node, KubernetesClient client) {
     return client
@@ -73,7 +48,7 @@ public final class HostPortLookup {
         .getItems();
   }
 
-  /** Returns the conflicts of the first {@link #suspects}, by node. */
+  /** Returns the conflicts of the first few pods whose agents do not work, by node. */
   public SortedMap<String, Problem> conflicts(
       List<AgentPod> suspects, Function<String, List<Pod>> podsOn, Instant now) {
     lookups.values().removeIf(lookup -> !now.isBefore(lookup.time().plus(MAX_AGE)));

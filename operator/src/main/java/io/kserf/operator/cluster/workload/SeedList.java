@@ -1,19 +1,20 @@
 package io.kserf.operator.cluster.workload;
 
+import io.kserf.api.v1alpha1.cluster.Seeds;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
-import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
-import io.kserf.api.v1alpha1.members.ObservedMember;
+import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.cluster.members.MemberList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -23,59 +24,69 @@ import java.util.stream.Stream;
  * they may be alive on the other side of a partition.
  */
 public final class SeedList {
-  private SeedList() {}
+  private final Seeds wanted;
+  private final SortedMap<String, List<Candidate>> byZone = new TreeMap<>();
+  private final Map<String, Candidate> byAddress = new HashMap<>();
+
+  private record Candidate(String name, String zone, String address) {}
 
   /**
-   * @param nodes the nodes that run an agent
-   * @param pods one for each node; a seed has the gossip port of its pod
-   * @param known the members as they were last seen; a node without a member may be new
+   * @param nodes the nodes that run an agent, sorted by name
+   * @param pods by node; a seed has the gossip port of its pod
    */
-  public static List<String> of(
-      SerfCluster cluster,
-      Collection<ClusterNode> nodes,
-      Collection<AgentPod> pods,
-      Collection<ObservedMember> known) {
-    var spec = cluster.getSpec();
-    var ports = pods.stream().collect(Collectors.toMap(AgentPod::node, AgentPod::ports));
-    Function<ClusterNode, String> address =
-        node ->
-            HostAndPort.of(
-                node.address().orElseThrow(),
-                ports.getOrDefault(node.name(), spec.ports()).gossip());
-    var notAlive =
-        known.stream()
-            .filter(member -> member.status() != ObservedMemberStatus.ALIVE)
-            .map(ObservedMember::name)
-            .collect(Collectors.toSet());
-    var currentSeeds =
-        Optional.ofNullable(cluster.getStatus()).map(SerfClusterStatus::seeds).orElse(List.of());
-    var candidates =
-        nodes.stream()
-            .filter(node -> node.address().isPresent())
-            .sorted(
-                Comparator.comparing(
-                        (ClusterNode node) -> !currentSeeds.contains(address.apply(node)))
-                    .thenComparing(ClusterNode::name))
-            .toList();
-    var alive = candidates.stream().filter(node -> !notAlive.contains(node.name())).toList();
-    var others = candidates.stream().filter(node -> notAlive.contains(node.name())).toList();
-    var nodeSeeds =
-        Stream.concat(alternateZones(alive).stream(), alternateZones(others).stream())
-            .limit(spec.seeds().count())
-            // Sorting makes the order independent of the current seeds.
-            .sorted(Comparator.comparing(ClusterNode::name))
-            .map(address);
-    return Stream.concat(nodeSeeds, spec.seeds().external().stream()).distinct().toList();
+  public SeedList(SerfClusterSpec spec, List<ClusterNode> nodes, Map<String, AgentPod> pods) {
+    wanted = spec.seeds();
+    for (var node : nodes) {
+      var ports = pods.get(node.name()) instanceof AgentPod pod ? pod.ports() : spec.ports();
+      if (node.address().orElse(null) instanceof String ip) {
+        var candidate = new Candidate(node.name(), node.zone(), HostAndPort.of(ip, ports.gossip()));
+        byZone.computeIfAbsent(node.zone(), _ -> new ArrayList<>()).add(candidate);
+        byAddress.putIfAbsent(candidate.address(), candidate);
+      }
+    }
   }
 
-  /** Takes one node of each zone in turn. */
-  private static List<ClusterNode> alternateZones(List<ClusterNode> nodes) {
-    var zones = new TreeMap<String, Deque<ClusterNode>>();
-    nodes.forEach(node -> zones.computeIfAbsent(node.zone(), zone -> new ArrayDeque<>()).add(node));
-    var alternating = new ArrayList<ClusterNode>();
-    while (alternating.size() < nodes.size()) {
-      zones.values().forEach(zone -> Optional.ofNullable(zone.poll()).ifPresent(alternating::add));
+  /**
+   * @param known the members as they were last seen; a node without a member may be new
+   */
+  public List<String> choose(SerfCluster cluster, MemberList known) {
+    var current =
+        Stream.ofNullable(cluster.getStatus())
+            .flatMap(status -> status.seeds().stream())
+            .map(byAddress::get)
+            .flatMap(Stream::ofNullable)
+            .toList();
+    Predicate<Candidate> isAlive =
+        node ->
+            known.get(node.name()).stream()
+                .allMatch(it -> it.status() == ObservedMemberStatus.ALIVE);
+    var chosen = alternateZones(current, isAlive, wanted.count());
+    chosen.addAll(alternateZones(current, isAlive.negate(), wanted.count() - chosen.size()));
+    // Sorting makes the order independent of the current seeds.
+    chosen.sort(Comparator.comparing(Candidate::name));
+    return Stream.concat(chosen.stream().map(Candidate::address), wanted.external().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Takes one matching node of each zone in turn, and in each zone the current seeds first. */
+  private List<Candidate> alternateZones(
+      List<Candidate> current, Predicate<Candidate> matches, int limit) {
+    var zones = new ArrayDeque<Iterator<Candidate>>();
+    byZone.forEach(
+        (zone, nodes) ->
+            zones.add(
+                Stream.concat(current.stream().filter(it -> it.zone().equals(zone)), nodes.stream())
+                    .distinct()
+                    .filter(matches)
+                    .iterator()));
+    var taken = new ArrayList<Candidate>();
+    while (taken.size() < limit && zones.poll() instanceof Iterator<Candidate> zone) {
+      if (zone.hasNext()) {
+        taken.add(zone.next());
+        zones.add(zone);
+      }
     }
-    return alternating;
+    return taken;
   }
 }

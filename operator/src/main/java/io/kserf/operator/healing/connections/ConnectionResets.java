@@ -128,7 +128,10 @@ public final class ConnectionResets implements AutoCloseable {
    * @param agents all agents of the policy's cluster
    */
   public void update(
-      SerfHealingPolicy policy, List<NodeHealth> nodes, List<Node> all, List<AgentReport> agents) {
+      SerfHealingPolicy policy,
+      Collection<NodeHealth> nodes,
+      Collection<Node> all,
+      Collection<AgentReport> agents) {
     nextRound.set(() -> runRound(policy, nodes, all, agents));
     startNextRound();
   }
@@ -150,7 +153,10 @@ public final class ConnectionResets implements AutoCloseable {
   }
 
   private void runRound(
-      SerfHealingPolicy policy, List<NodeHealth> nodes, List<Node> all, List<AgentReport> agents) {
+      SerfHealingPolicy policy,
+      Collection<NodeHealth> nodes,
+      Collection<Node> all,
+      Collection<AgentReport> agents) {
     var before = readiness;
     try {
       if (policy.getSpec().traffic().resetConnections().enabled()) {
@@ -182,7 +188,10 @@ public final class ConnectionResets implements AutoCloseable {
   }
 
   private void sync(
-      SerfHealingPolicy policy, List<NodeHealth> nodes, List<Node> all, List<AgentReport> agents) {
+      SerfHealingPolicy policy,
+      Collection<NodeHealth> nodes,
+      Collection<Node> all,
+      Collection<AgentReport> agents) {
     var now = clock.instant();
     boolean isUrgent =
         nodes.stream()
@@ -257,7 +266,7 @@ public final class ConnectionResets implements AutoCloseable {
     record(policy, nodes, reports.values());
   }
 
-  private Setup setUp(SerfHealingPolicy policy, List<Node> nodes) {
+  private Setup setUp(SerfHealingPolicy policy, Collection<Node> nodes) {
     var ref = policy.getSpec().clusterRef();
     var cluster =
         UrgentRequests.send(
@@ -395,7 +404,7 @@ public final class ConnectionResets implements AutoCloseable {
 
   /** Reports a node's total once a round has added nothing to it. */
   private void record(
-      SerfHealingPolicy policy, List<NodeHealth> nodes, Collection<SyncReport> reports) {
+      SerfHealingPolicy policy, Collection<NodeHealth> nodes, Collection<SyncReport> reports) {
     var added = new HashMap<String, Integer>();
     reports.forEach(
         report -> report.resets().forEach((node, count) -> added.merge(node, count, Integer::sum)));

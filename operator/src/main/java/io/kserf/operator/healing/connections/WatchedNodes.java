@@ -12,6 +12,7 @@ import io.kserf.swim.Address;
 import io.kserf.swim.Cidr;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,7 @@ final class WatchedNodes {
    */
   static Map<String, WatchedNode> of(
       SerfHealingPolicy policy,
-      List<NodeHealth> nodes,
+      Collection<NodeHealth> nodes,
       Set<String> all,
       int gossipPort,
       @Nullable Function<String, List<Pod>> podsOn,

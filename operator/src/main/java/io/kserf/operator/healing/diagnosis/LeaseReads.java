@@ -49,16 +49,17 @@ final class LeaseReads {
   /**
    * Sets the suspect nodes, and starts a read if one is due.
    *
-   * @param alive the nodes whose members are alive
+   * @param alive a sample of the nodes whose members are alive
+   * @param nodes the number of all nodes
    */
-  void request(List<String> suspect, List<String> alive) {
+  void request(List<String> suspect, List<String> alive, int nodes) {
     reads.keySet().retainAll(Set.copyOf(suspect));
     suspect.forEach(node -> reads.putIfAbsent(node, Read.NONE));
     if (suspect.isEmpty()) {
       checkKubelets(alive);
     } else if (!isRunning
         && !(lastRequested.containsAll(suspect) && clock.instant().isBefore(lastEnd.plus(PAUSE)))) {
-      double share = suspect.size() / (double) (suspect.size() + alive.size());
+      double share = suspect.size() / (double) nodes;
       read(suspect, suspect.size() > MIN_SINGLE_READS && share > MAX_SHARE_OF_SINGLE_READS, alive);
     }
   }

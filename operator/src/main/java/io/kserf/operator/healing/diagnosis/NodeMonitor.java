@@ -1,20 +1,19 @@
 package io.kserf.operator.healing.diagnosis;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingEvidence;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.AgentSample;
 import io.kserf.operator.agents.PortProbeResult;
-import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.cluster.workload.ClusterNode;
+import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.membership.AgentView;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,35 +22,32 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Collects the evidence about the Nodes of one policy, diagnoses each Node, and tracks how long it
- * has been away or back. Not thread-safe.
+ * Collects the evidence about the Nodes of one policy, and diagnoses each Node. Not thread-safe.
  *
  * <p>A diagnosis is about a Node object with its UID, because names and addresses are reused. So a
  * member counts only if it has one of the Node's addresses and was not already lost when the Node
  * was created. A probe counts only if no newer Node has taken the address.
  *
- * <p>All durations are those that this process has observed without interruption. A new operator
- * starts again from zero, because the node may have been back while no operator was running.
+ * <p>A node is settled while its member is alive, its agent answers and it does not flap. Time
+ * alone cannot change its diagnosis, so it is examined again only when its Node or a report
+ * changes.
  */
 public final class NodeMonitor {
   /** Evidence expires after this time, because the node may be back by then. */
   public static final Duration EVIDENCE_LIFETIME = Duration.ofSeconds(5);
-
-  /**
-   * After a longer gap between two observations, the operator does not know what happened
-   * meanwhile.
-   */
-  private static final Duration MAX_GAP = Duration.ofSeconds(15);
 
   /** For this long after a false alarm, the node's link is assumed to be slow or unreliable. */
   private static final Duration FALSE_ALARM_MEMORY = Duration.ofMinutes(2);
@@ -68,12 +64,20 @@ public final class NodeMonitor {
   /** In larger clusters, only the agents of lost members are checked, to limit the load. */
   private static final int MAX_AGENTS_TO_VERIFY = 100;
 
+  /** The Leases of this many live nodes show whether kubelets reach the API server. */
+  private static final int SAMPLED_LEASES = 200;
+
   private final Effects effects;
   private final LeaseReads leases;
   private final PortProbes portProbes;
   private final InstantSource clock;
   private final Instant startedAt;
-  private final Map<String, History> historyByUid = new HashMap<>();
+  private final Map<String, NodeHistory> histories = new HashMap<>();
+  private final Set<String> unsettled = new HashSet<>();
+  private final Set<String> lostElsewhere = new HashSet<>();
+  private final Map<String, Set<String>> agentsByZone = new HashMap<>();
+  private DiffableMap<NodeHealth> diagnoses = DiffableMap.empty();
+  private Inputs last = new Inputs(Instant.MIN, "", DiffableMap.empty(), AgentReports.NONE, false);
   private boolean hasProbed;
 
   /**
@@ -81,7 +85,7 @@ public final class NodeMonitor {
    * is called later, exactly once, on the thread of the monitor.
    */
   public interface Effects {
-    List<AgentReport> reports();
+    AgentReports reports();
 
     /** Checks now whether the agents of these nodes still answer. */
     void verifyAlive(Collection<String> nodes);
@@ -105,54 +109,24 @@ public final class NodeMonitor {
     void readLeases(List<String> nodes, Consumer<Optional<List<Lease>>> then);
   }
 
-  /**
-   * The diagnoses at one moment.
-   *
-   * @param observedAt when the agents' reports were read
-   * @param nodes the selected nodes, sorted by name
-   * @param lostElsewhere the Nodes that are not selected and whose members are lost
-   * @param agents the number of agents in the cluster
-   * @param insufficientData why no node can be diagnosed; empty if diagnoses are possible
-   * @param hasProbed whether the first probe of the machines has ended. Before that, a silent port
-   *     is no evidence
-   * @param hasLeavingNodes whether any machine is probed because its member has just left
-   */
-  public record Findings(
-      Instant observedAt,
-      List<NodeHealth> nodes,
-      Set<String> lostElsewhere,
-      int agents,
-      Optional<String> insufficientData,
-      boolean hasProbed,
-      boolean hasLeavingNodes) {}
-
-  private static final class History {
-    final Instant firstSeen;
-    final FlapDetector flapping = new FlapDetector();
-    boolean ignoresMember;
-    MemberState member = MemberState.ABSENT;
-    Instant memberSince;
-    boolean isJustLost;
-    Instant confirmedAt = Instant.EPOCH;
-    Instant lastAnswer = Instant.MIN;
-    Instant lastSilence = Instant.MIN;
-    Instant lastFalseAlarm = Instant.MIN;
-    Optional<Instant> awaySince = Optional.empty();
-    Optional<Instant> upSince = Optional.empty();
-
-    History(Instant now, boolean isNewNode) {
-      firstSeen = now;
-      memberSince = now;
-      ignoresMember = isNewNode;
-    }
-  }
+  private record Inputs(
+      Instant now,
+      Object selector,
+      DiffableMap<Node> nodes,
+      AgentReports reports,
+      boolean reachesMajority) {}
 
   /**
    * A Node with the agents' reports about its member.
    *
    * @param address the member's address; empty if no agent lists a member of this Node
    */
-  private record Observed(Node node, History history, List<PeerReport> reports, String address) {
+  private record Observed(
+      Node node,
+      NodeHistory history,
+      List<PeerReport> reports,
+      String address,
+      boolean isJustLost) {
     String name() {
       return node.getMetadata().getName();
     }
@@ -179,132 +153,154 @@ public final class NodeMonitor {
    * Diagnoses the nodes that the policy selects with the evidence that has arrived, and requests
    * new evidence.
    *
-   * @param all every Node, as the watch has them, sorted by name
+   * @param all every Node, as the watch has them, by name
+   * @param tracked the names of nodes to examine even if they are settled
    * @param beingHealed the UIDs of the Nodes that have an unfinished healing
    * @param mayGetStep whether a step may still run on the Node with this UID
    */
   public Findings observe(
       SerfHealingPolicySpec policy,
-      List<Node> all,
+      DiffableMap<Node> all,
+      Set<String> tracked,
       Set<String> beingHealed,
       Predicate<String> mayGetStep) {
     var now = clock.instant();
     var reports = effects.reports();
-    var views = AgentReport.views(reports);
-    var observers = new Observers(views, all);
-    var bySelection =
-        all.stream()
-            .collect(
-                Collectors.groupingBy(
-                    node -> policy.nodeSelector().matches(node.getMetadata().getLabels())));
-    var selected = bySelection.getOrDefault(true, List.of());
-    var observed =
-        selected.stream().map(node -> observeMember(node, observers, beingHealed, now)).toList();
-    if (historyByUid.size() > selected.size()) {
-      var current = observed.stream().map(Observed::history).collect(Collectors.toSet());
-      historyByUid.values().retainAll(current);
+    var inputs =
+        new Inputs(now, policy.nodeSelector(), all, reports, AgentSample.reachesMajority(reports));
+    var names = namesToExamine(inputs, tracked);
+    var observers = new Observers(reports.views(), all);
+    var observed = new ArrayList<Observed>();
+    for (var name : names) {
+      agentsByZone.values().removeIf(agents -> agents.remove(name) && agents.isEmpty());
+      lostElsewhere.remove(name);
+      var node = all.get(name);
+      if (node != null && policy.nodeSelector().matches(node.getMetadata().getLabels())) {
+        observed.add(observeMember(node, observers, beingHealed, inputs));
+      } else {
+        histories.remove(name);
+        if (node != null && observers.memberOf(node).majority().isLost()) {
+          lostElsewhere.add(name);
+        }
+      }
     }
-    portProbes.request(nodesToProbe(observed, all, policy.evidence(), mayGetStep));
-    requestEvidence(observed, views, now);
-
-    var answering =
-        reports.stream()
-            .filter(AgentReport::answers)
-            .map(report -> report.agent().name())
-            .collect(Collectors.toSet());
+    portProbes.request(nodesToProbe(observed, all.values(), policy.evidence(), mayGetStep));
+    requestEvidence(observed, inputs);
     var insufficientData =
-        Optional.of(
-                "the operator reaches %d of %d agents".formatted(answering.size(), reports.size()))
-            .filter(_ -> !AgentSample.reachesMajority(reports));
+        Optional.of(reports)
+            .filter(_ -> !inputs.reachesMajority())
+            .map(it -> "the operator reaches %d of %d agents".formatted(it.answering(), it.size()));
     if (insufficientData.isPresent()) {
       portProbes.clear(); // The agents that probed may be the ones that are cut off.
       leases.giveKubeletsTime(); // The partition may also separate them from the API server.
     }
+
     boolean isAnyLost = observed.stream().anyMatch(node -> node.history.member.isLost());
-    boolean hasSeveralZones = hasSeveralZones(selected, reports);
-    var nodes = new ArrayList<NodeHealth>();
+    var examined = new LinkedHashMap<String, NodeHealth>();
+    var confirmedAt = new HashMap<String, Instant>();
+    unsettled.clear();
     for (var node : observed) {
-      var history = node.history;
-      confirm(history, leases.answeredAt(node.name()).orElse(now));
-      boolean answers = answering.contains(node.name());
-      history.lastAnswer = answers ? now : history.lastAnswer;
-      boolean fellSilentWithOthers =
-          isAnyLost && !answers && now.isBefore(history.lastAnswer.plus(GOSSIP_DELAY));
-      // Nearly all nodes are alive, and need no further evidence.
-      var snapshot =
-          history.member == MemberState.ALIVE && !fellSilentWithOthers
-              ? Optional.<NodeSnapshot>empty()
-              : Optional.of(snapshotOf(node, hasSeveralZones, answers, fellSilentWithOthers, now));
-      var evaluator =
-          new NodeHealthEvaluator(policy.evidence(), now, leases.requestedAt(node.name()));
-      var finding =
-          insufficientData
-              .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
-              .orElseGet(() -> snapshot.map(evaluator::diagnose).orElse(Finding.MEMBER_ALIVE));
-      // If the Lease cannot be read, the operator may be the one that is cut off.
-      boolean isRecent = now.isBefore(history.confirmedAt.plus(EVIDENCE_LIFETIME));
-      nodes.add(record(node, snapshot, isRecent ? finding : finding.uncertain(), evaluator, now));
+      var snapshot = snapshotOf(node, reports.answers(node.name()), isAnyLost, now);
+      var health = diagnose(node, snapshot, policy.evidence(), insufficientData, now);
+      examined.put(node.name(), health);
+      confirmedAt.put(node.name(), node.history.confirmedAt);
+      if (!health.finding().equals(Finding.MEMBER_ALIVE)
+          || !snapshot.agentAnswers()
+          || health.isFlapping()) {
+        unsettled.add(node.name());
+      }
     }
+    diagnoses = diagnoses.with(names, examined::get);
+    last = inputs;
     return new Findings(
         now,
-        nodes,
-        observers.lostAmong(bySelection.getOrDefault(false, List.of())),
+        diagnoses,
+        List.copyOf(examined.values()),
+        confirmedAt,
+        Set.copyOf(lostElsewhere),
         reports.size(),
         insufficientData,
         hasProbed,
         observed.stream().anyMatch(node -> node.hasJustLeft(now)));
   }
 
-  /**
-   * Returns the time at which all evidence about a node of the last {@link #observe} was current.
-   * For a suspect node, that is when the API server last answered a request for its Lease.
-   */
-  public Instant confirmedAt(NodeHealth node) {
-    return Objects.requireNonNull(historyByUid.get(node.uid())).confirmedAt;
-  }
-
-  /** False for a node that seems to be away, unless its Lease was read since then, and recently. */
-  public boolean isConfirmed(NodeHealth node) {
-    return node.awaySince().isEmpty()
-        || (node.isAwayFor(Duration.ZERO, confirmedAt(node))
-            && clock.instant().isBefore(confirmedAt(node).plus(EVIDENCE_LIFETIME)));
-  }
-
-  private static void confirm(History history, Instant at) {
-    if (at.isAfter(history.confirmedAt.plus(MAX_GAP))) {
-      history.awaySince = Optional.empty();
+  private SortedSet<String> namesToExamine(Inputs inputs, Set<String> tracked) {
+    var names = new TreeSet<>(unsettled);
+    names.addAll(tracked);
+    names.addAll(inputs.nodes().differingKeys(last.nodes()));
+    names.addAll(inputs.reports().changedSince(last.reports()));
+    if (!inputs.selector().equals(last.selector())
+        || inputs.reachesMajority() != last.reachesMajority()) {
+      names.addAll(inputs.nodes().keySet());
     }
-    history.confirmedAt = at.isAfter(history.confirmedAt) ? at : history.confirmedAt;
+    return names;
   }
 
-  private void requestEvidence(List<Observed> observed, List<AgentView> views, Instant now) {
+  private NodeHealth diagnose(
+      Observed node,
+      NodeSnapshot snapshot,
+      HealingEvidence required,
+      Optional<String> insufficientData,
+      Instant now) {
+    var evaluator = new NodeHealthEvaluator(required, now, leases.requestedAt(node.name()));
+    var finding =
+        insufficientData
+            .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
+            .orElseGet(() -> evaluator.diagnose(snapshot));
+    // If the Lease cannot be read, the operator may be the one that is cut off.
+    finding = isRecent(node.history.confirmedAt, now) ? finding : finding.uncertain();
+    return node.history.record(node.node, node.address, snapshot, finding, evaluator, now);
+  }
+
+  /** Whether evidence of this time has not expired. */
+  public static boolean isRecent(Instant collectedAt, Instant now) {
+    return now.isBefore(collectedAt.plus(EVIDENCE_LIFETIME));
+  }
+
+  private void requestEvidence(List<Observed> observed, Inputs inputs) {
     // If a member fails together with the members that watch it, gossip reports it later than the
     // others. So after each new loss all agents are checked, to detect a storm before any step.
     boolean checksAll =
-        observed.size() <= MAX_AGENTS_TO_VERIFY
-            && observed.stream().anyMatch(node -> node.history.isJustLost);
-    effects.verifyAlive(namesOf(observed, node -> checksAll || node.history.member.isLost()));
-    var alive = namesOf(observed, node -> node.history.member == MemberState.ALIVE);
+        histories.size() <= MAX_AGENTS_TO_VERIFY
+            && observed.stream().anyMatch(Observed::isJustLost);
+    effects.verifyAlive(
+        checksAll
+            ? Set.copyOf(histories.keySet())
+            : namesOf(observed, node -> node.history.member.isLost()));
     // Agents that have not joined each other yet have nothing to probe.
     hasProbed =
         hasProbed
-            || (views.stream().anyMatch(view -> view.members().size() > 1)
-                && effects.hasProbed(alive));
+            || (inputs.reports().views().stream().anyMatch(view -> view.members().size() > 1)
+                && effects.hasProbed(aliveNodes(inputs).toList()));
     Predicate<Observed> isSuspect =
         node ->
             node.history.member == MemberState.FAILED
                 || (node.history.member == MemberState.ABSENT
-                    && leaseOf(node).filter(it -> NodeHealthEvaluator.isLate(it, now)).isPresent());
-    leases.request(namesOf(observed, isSuspect), alive);
+                    && leaseOf(node)
+                        .filter(it -> NodeHealthEvaluator.isLate(it, inputs.now()))
+                        .isPresent());
+    leases.request(
+        namesOf(observed, isSuspect),
+        aliveNodes(inputs).limit(SAMPLED_LEASES).toList(),
+        histories.size());
+  }
+
+  /** The order is unrelated to names, so the first ones are a sample of all racks and zones. */
+  private Stream<String> aliveNodes(Inputs inputs) {
+    return inputs.nodes().keySet().stream()
+        .filter(
+            name ->
+                histories.get(name) instanceof NodeHistory it && it.member == MemberState.ALIVE);
   }
 
   private static List<String> namesOf(List<Observed> nodes, Predicate<Observed> filter) {
     return nodes.stream().filter(filter).map(Observed::name).toList();
   }
 
-  private NodeSnapshot snapshotOf(
-      Observed node, boolean hasOtherZones, boolean answers, boolean fellSilent, Instant now) {
+  private NodeSnapshot snapshotOf(Observed node, boolean answers, boolean isAnyLost, Instant now) {
     var history = node.history;
+    history.confirm(leases.answeredAt(node.name()).orElse(now));
+    history.lastAnswer = answers ? now : history.lastAnswer;
     var port = portProbes.of(node.name());
     if (port.filter(probe -> probe.result().answered() == 0).isPresent()) {
       history.lastSilence = now;
@@ -314,7 +310,7 @@ public final class NodeMonitor {
         history.member,
         history.memberSince,
         node.reports,
-        hasOtherZones,
+        agentsByZone.size() > 1,
         answers,
         leaseOf(node),
         ClusterNode.isReady(node.node),
@@ -322,47 +318,38 @@ public final class NodeMonitor {
         now.isBefore(history.lastSilence.plus(RECONNECT_TIME)),
         Duration.between(history.awaySince.orElse(now), now),
         now.isBefore(history.lastFalseAlarm.plus(FALSE_ALARM_MEMORY)),
-        fellSilent);
-  }
-
-  private static boolean hasSeveralZones(List<Node> selected, List<AgentReport> reports) {
-    var withAgents =
-        reports.stream().map(report -> report.agent().name()).collect(Collectors.toSet());
-    return selected.stream()
-        .filter(node -> withAgents.contains(ResourceNames.nameOf(node)))
-        .map(NodeHealth::zoneOf)
-        .distinct()
-        .skip(1)
-        .findAny()
-        .isPresent();
+        isAnyLost && !answers && now.isBefore(history.lastAnswer.plus(GOSSIP_DELAY)));
   }
 
   private Observed observeMember(
-      Node node, Observers observers, Set<String> beingHealed, Instant now) {
-    var history =
-        historyByUid.computeIfAbsent(
-            node.getMetadata().getUid(),
-            _ ->
-                new History(
-                    now,
-                    Instant.parse(node.getMetadata().getCreationTimestamp()).isAfter(startedAt)));
+      Node node, Observers observers, Set<String> beingHealed, Inputs inputs) {
+    var name = ResourceNames.nameOf(node);
+    var history = historyOf(node, inputs.now());
+    if (inputs.reports().of(name).isPresent()) {
+      agentsByZone.computeIfAbsent(NodeHealth.zoneOf(node), _ -> new HashSet<>()).add(name);
+    }
     var member = observers.memberOf(node);
-    boolean hasFailed =
-        history.member == MemberState.FAILED || beingHealed.contains(node.getMetadata().getUid());
+    boolean hasFailed = history.member == MemberState.FAILED || beingHealed.contains(history.uid);
     var state = observers.isEmpty() ? history.member : member.state(hasFailed);
-    history.ignoresMember &= state != MemberState.ALIVE;
-    if (history.ignoresMember) {
-      return new Observed(node, history, List.of(), "");
+    boolean isJustLost = history.observeMember(state, inputs.now());
+    return history.ignoresMember
+        ? new Observed(node, history, List.of(), "", false)
+        : new Observed(node, history, member.reports(), member.address(), isJustLost);
+  }
+
+  private NodeHistory historyOf(Node node, Instant now) {
+    var metadata = node.getMetadata();
+    var history = histories.get(metadata.getName());
+    if (history == null || !history.uid.equals(metadata.getUid())) {
+      boolean isNewNode = Instant.parse(metadata.getCreationTimestamp()).isAfter(startedAt);
+      history = new NodeHistory(metadata.getUid(), now, isNewNode);
+      histories.put(metadata.getName(), history);
+    } else if (!unsettled.contains(metadata.getName())) {
+      // The previous passes have skipped the node because its agent answered.
+      history.confirm(last.now());
+      history.lastAnswer = last.now();
     }
-    if (history.member == MemberState.UNREACHABLE && state == MemberState.ALIVE) {
-      history.lastFalseAlarm = now;
-    }
-    history.isJustLost = state.isLost() && state != history.member;
-    if (state != history.member) {
-      history.member = state;
-      history.memberSince = now;
-    }
-    return new Observed(node, history, member.reports(), member.address());
+    return history;
   }
 
   /**
@@ -371,7 +358,7 @@ public final class NodeMonitor {
    */
   private List<String> nodesToProbe(
       List<Observed> observed,
-      List<Node> all,
+      Collection<Node> all,
       HealingEvidence evidence,
       Predicate<String> mayGetStep) {
     var now = clock.instant();
@@ -409,71 +396,5 @@ public final class NodeMonitor {
 
   private Optional<NodeSnapshot.Lease> leaseOf(Observed node) {
     return leases.leaseOf(node.name(), node.history.firstSeen);
-  }
-
-  /**
-   * Updates the node's history. Any sign of life, and any period without a diagnosis, resets the
-   * time that the node has been away.
-   *
-   * @param snapshot may be empty only if the member is alive
-   */
-  private static NodeHealth record(
-      Observed node,
-      Optional<NodeSnapshot> snapshot,
-      Finding finding,
-      NodeHealthEvaluator evaluator,
-      Instant now) {
-    var history = node.history;
-    var diagnosis = finding.diagnosis();
-    if (diagnosis == Diagnosis.AGENT_DOWN || diagnosis == Diagnosis.PARTITIONED) {
-      history.lastFalseAlarm = now;
-    }
-    boolean isAway =
-        diagnosis == Diagnosis.UNCONFIRMED
-            || diagnosis == Diagnosis.REBOOTING
-            || diagnosis == Diagnosis.NODE_DOWN;
-    history.awaySince = isAway ? history.awaySince.or(() -> Optional.of(now)) : Optional.empty();
-    if (diagnosis == Diagnosis.NODE_DOWN
-        && !evaluator.isPortSilentFor(snapshot.orElseThrow(), Duration.ZERO)
-        && snapshot.get().lease().isPresent()) {
-      // Without a probe, the machine may have run until just before its next renewal was due.
-      var lease = snapshot.get().lease().get();
-      var nextRenewal = lease.lastRenewal().plus(lease.interval());
-      history.awaySince =
-          history.awaySince.map(
-              since ->
-                  since.isBefore(nextRenewal) && nextRenewal.isBefore(now) ? nextRenewal : since);
-    }
-    boolean isUp =
-        diagnosis != Diagnosis.INSUFFICIENT_DATA
-            && (history.member == MemberState.ALIVE
-                || evaluator.isKubeletAlive(snapshot.orElseThrow()));
-    history.upSince = isUp ? history.upSince.or(() -> Optional.of(now)) : Optional.empty();
-    var address =
-        node.address.isEmpty()
-            ? node.node.getStatus().getAddresses().stream()
-                .map(NodeAddress::getAddress)
-                .findFirst()
-                .orElse("")
-            : node.address;
-    // An agent that was frozen can revive a dead member for some seconds with its old member list.
-    if (isUp && (history.member != MemberState.ALIVE || history.lastAnswer.equals(now))) {
-      history.flapping.onUp();
-    }
-    if (history.member == MemberState.FAILED) {
-      history.flapping.onMemberFailed(snapshot.orElseThrow(), finding, evaluator, now);
-    }
-    return new NodeHealth(
-        node.node,
-        address,
-        history.member,
-        finding,
-        snapshot
-            .flatMap(NodeSnapshot::lease)
-            .filter(NodeSnapshot.Lease::seenRenewed)
-            .map(NodeSnapshot.Lease::lastRenewal),
-        history.awaySince,
-        history.upSince,
-        history.flapping.isFlapping(now));
   }
 }

@@ -9,12 +9,9 @@ import io.kserf.operator.membership.MemberObservation;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The reports about each Node's member from the agents that stream their view, at one moment. A
@@ -22,7 +19,7 @@ import java.util.stream.Collectors;
  */
 final class Observers {
   private final List<AgentView> views;
-  private final Map<String, String> zoneByAgent = new HashMap<>();
+  private final Map<String, Node> nodes;
 
   /**
    * @param reports the reports of the other agents that list the member
@@ -58,27 +55,15 @@ final class Observers {
   }
 
   /**
-   * @param nodes all Nodes
+   * @param nodes all Nodes, by name
    */
-  Observers(List<AgentView> views, List<Node> nodes) {
+  Observers(List<AgentView> views, Map<String, Node> nodes) {
     this.views = views;
-    views.forEach(view -> zoneByAgent.put(view.agent(), ""));
-    nodes.forEach(
-        node ->
-            zoneByAgent.computeIfPresent(
-                ResourceNames.nameOf(node), (_, _) -> NodeHealth.zoneOf(node)));
+    this.nodes = nodes;
   }
 
   boolean isEmpty() {
     return views.isEmpty();
-  }
-
-  /** The names of those nodes whose members most agents report as unreachable or failed. */
-  Set<String> lostAmong(List<Node> nodes) {
-    return nodes.stream()
-        .filter(node -> memberOf(node).majority().isLost())
-        .map(ResourceNames::nameOf)
-        .collect(Collectors.toSet());
   }
 
   ReportedMember memberOf(Node node) {
@@ -99,7 +84,8 @@ final class Observers {
         checked = member.address();
         ip = candidate;
       }
-      reports.add(new PeerReport(zoneByAgent.getOrDefault(view.agent(), ""), stateOf(member)));
+      var zone = nodes.get(view.agent()) instanceof Node peer ? NodeHealth.zoneOf(peer) : "";
+      reports.add(new PeerReport(zone, stateOf(member)));
     }
     return new ReportedMember(reports, ip);
   }

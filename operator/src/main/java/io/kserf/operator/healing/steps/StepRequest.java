@@ -107,8 +107,7 @@ public record StepRequest(
    * a step needs no evidence.
    */
   public boolean isOutdated() {
-    return observedAt.get().plus(NodeMonitor.EVIDENCE_LIFETIME).isBefore(clock.instant())
-        || !leadership.isExclusive();
+    return !NodeMonitor.isRecent(observedAt.get(), clock.instant()) || !leadership.isExclusive();
   }
 
   /**

@@ -5,18 +5,25 @@ import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
+import io.kserf.operator.collections.DiffableMap;
+import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Decides the node condition {@value #TYPE}, on which other tools act. The condition is True while
@@ -35,6 +42,12 @@ public final class NodeConditions {
 
   /** The last write to each node whose condition is outdated, by the node's name. */
   private final Map<String, Write> writes = new HashMap<>();
+
+  private Set<String> outdated = Set.of();
+  private Inputs last = new Inputs(List.of(), Map.of(), DiffableMap.empty());
+
+  private record Inputs(
+      List<?> selectors, Map<String, Findings> findings, DiffableMap<Node> nodes) {}
 
   /** Writes to the nodes. */
   public interface Writer {
@@ -114,30 +127,29 @@ public final class NodeConditions {
    * Starts the writes that are due.
    *
    * @param policies all policies that cover nodes, also those of other operators
-   * @param findings the diagnoses of the policies that {@link #reports report} and are not paused
-   * @param nodes all Nodes
+   * @param findings the diagnoses of the policies that {@link #reports report} and are not paused,
+   *     by the UID of the policy
+   * @param nodes all Nodes, by name
    * @return whether any condition is outdated
    */
   public boolean update(
-      List<SerfHealingPolicy> policies, List<NodeHealth> findings, List<Node> nodes) {
-    var wanted = new HashMap<String, Report>();
-    for (var node : findings) {
-      Report.of(node)
-          .filter(report -> report == Report.NODE_DOWN || !wanted.containsKey(node.name()))
-          .filter(_ -> !NodeExemption.isPaused(node.node()))
-          .ifPresent(report -> wanted.put(node.name(), report));
-    }
+      List<SerfHealingPolicy> policies, Map<String, Findings> findings, DiffableMap<Node> nodes) {
     var selectors =
         policies.stream()
             .filter(NodeConditions::reports)
             .map(policy -> policy.getSpec().nodeSelector())
             .toList();
-    var outdated = new HashSet<String>();
-    for (var node : nodes) {
-      var name = node.getMetadata().getName();
+    var inputs = new Inputs(selectors, findings, nodes);
+    var names = namesToCheck(inputs);
+    last = inputs;
+    outdated = new HashSet<>();
+    for (var name : names) {
+      var node = Objects.requireNonNull(nodes.get(name));
       var labels = node.getMetadata().getLabels();
       var report =
-          selectors.stream().anyMatch(it -> it.matches(labels)) ? wanted.get(name) : Report.NONE;
+          selectors.stream().anyMatch(it -> it.matches(labels))
+              ? wanted(name, findings.values()).orElse(null)
+              : Report.NONE;
       if (report != null && !report.isOn(node)) {
         outdated.add(name);
         write(name, node, report);
@@ -149,12 +161,44 @@ public final class NodeConditions {
     return !outdated.isEmpty();
   }
 
+  /** The nodes whose condition was outdated, or may have become so. */
+  private Set<String> namesToCheck(Inputs inputs) {
+    if (!inputs.selectors().equals(last.selectors())
+        || !inputs.findings().keySet().equals(last.findings().keySet())) {
+      return inputs.nodes().keySet();
+    }
+    var names = inputs.nodes().differingKeys(last.nodes());
+    names.addAll(outdated);
+    inputs
+        .findings()
+        .forEach(
+            (policy, findings) -> {
+              var earlier = Objects.requireNonNull(last.findings().get(policy));
+              names.addAll(findings.byName().differingKeys(earlier.byName()));
+              findings.examined().forEach(node -> names.add(node.name()));
+            });
+    names.retainAll(inputs.nodes().keySet());
+    return names;
+  }
+
+  /** If policies differ, one that finds the node down prevails, and otherwise the first. */
+  private static Optional<Report> wanted(String name, Collection<Findings> policies) {
+    return policies.stream()
+        .flatMap(
+            findings ->
+                Stream.ofNullable(findings.byName().get(name)).filter(findings::isConfirmed))
+        .filter(node -> !NodeExemption.isPaused(node.node()))
+        .flatMap(node -> Report.of(node).stream())
+        .min(Comparator.comparing(report -> report != Report.NODE_DOWN));
+  }
+
   private void write(String name, Node node, Report report) {
-    var last =
+    var previous =
         writes.getOrDefault(name, new Write(report, Optional.of(Instant.MIN), Optional.empty()));
-    var dueAt = last.endedAt().map(at -> last.report() == report ? at.plus(REPEAT_INTERVAL) : at);
+    var dueAt =
+        previous.endedAt().map(at -> previous.report() == report ? at.plus(REPEAT_INTERVAL) : at);
     if (dueAt.filter(at -> !at.isAfter(clock.instant())).isPresent()) {
-      writes.put(name, new Write(report, Optional.empty(), last.problem()));
+      writes.put(name, new Write(report, Optional.empty(), previous.problem()));
       writer.write(
           node,
           report,

@@ -106,6 +106,7 @@ public final class PodReadiness {
   /**
    * Applies the diagnoses. Call this again after each write has ended.
    *
+   * @param findings all nodes that are not healthy, and the {@link #trackedNodes}
    * @param lostElsewhere the lost nodes that the policy does not select
    * @param fenced the UIDs of the nodes whose machines are proven to be off
    * @param isResponsible whether this operator may start to mark the pods of the named node
@@ -219,6 +220,11 @@ public final class PodReadiness {
           state.problems = problems;
           state.isReported |= problems.isEmpty();
         });
+  }
+
+  /** The nodes whose diagnoses the next {@link #update} needs even if they are healthy. */
+  public Set<String> trackedNodes() {
+    return Collections.unmodifiableSet(nodes.keySet());
   }
 
   /** The nodes whose pods are marked, or in mode Observe would be, sorted by name. */

@@ -16,15 +16,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberBuilder;
+import io.kserf.operator.cluster.members.MemberList.MembershipChange;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
-import io.kserf.operator.membership.RttEstimates;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -67,7 +65,7 @@ class MemberListTest {
 
     var memberList = next(List.of(member("a", ALIVE), member("b", ALIVE)), alive("a"), unreachable);
 
-    assertThat(MemberSummary.of(memberList.members()))
+    assertThat(MemberSummary.of(MemberList.of(memberList.members())))
         .extracting(ObservedMember::unreachable)
         .containsExactly(true, null);
     assertThat(memberList.changes()).isEmpty();
@@ -122,7 +120,7 @@ class MemberListTest {
   void whenNoAgentAnswersEverythingStaysAsItWas() {
     var before = List.of(member("a", ALIVE), member("b", FAILED));
 
-    var memberList = MemberList.merge(before, ClusterView.unknown(), AGENTS, NOON);
+    var memberList = merge(before, ClusterView.unknown(), AGENTS, NOON);
 
     assertThat(memberList.members()).isEqualTo(before);
     assertThat(memberList.changes()).isEmpty();
@@ -143,7 +141,7 @@ class MemberListTest {
         ClusterView.merge(
             List.of(view("a", alive("a")), view("b", alive("b")), view("c", alive("c"))));
 
-    var memberList = MemberList.merge(before, alone, AGENTS, NOON);
+    var memberList = merge(before, alone, AGENTS, NOON);
 
     assertThat(memberList.members()).isEqualTo(before);
     assertThat(memberList.changes()).isEmpty();
@@ -154,9 +152,8 @@ class MemberListTest {
     var justNow = member("vm", FAILED, NOON.minus(MemberList.KEEP_UNLISTED), null);
     var longAgo = member("vm", FAILED, NOON.minus(MemberList.KEEP_UNLISTED).minusSeconds(1), null);
 
-    assertThat(MemberList.merge(List.of(justNow), two(alive("a")), AGENTS, NOON).members())
-        .hasSize(2);
-    var memberList = MemberList.merge(List.of(longAgo), two(alive("a")), AGENTS, NOON);
+    assertThat(merge(List.of(justNow), two(alive("a")), AGENTS, NOON).members()).hasSize(2);
+    var memberList = merge(List.of(longAgo), two(alive("a")), AGENTS, NOON);
     assertThat(memberList.members()).extracting(ObservedMember::name).containsExactly("a");
     assertThat(changes(memberList)).contains("MemberForgotten vm");
   }
@@ -165,8 +162,7 @@ class MemberListTest {
   void theMemberOfADeadNodeStaysFailedAfterAllAgentsHaveRestarted() {
     var dead = member("c", FAILED, EARLIER, null);
 
-    assertThat(MemberList.merge(List.of(dead), two(alive("a")), AGENTS, NOON).members())
-        .contains(dead);
+    assertThat(merge(List.of(dead), two(alive("a")), AGENTS, NOON).members()).contains(dead);
   }
 
   @Test
@@ -189,32 +185,25 @@ class MemberListTest {
 
   @Test
   void anAgentWhoseNodeIsGoneDoesNotBecomeExternal() {
-    var memberList = MemberList.merge(List.of(member("d", ALIVE)), two(failed("d")), AGENTS, NOON);
+    var memberList = merge(List.of(member("d", ALIVE)), two(failed("d")), AGENTS, NOON);
 
     assertThat(memberList.members().getFirst().external()).isNull();
   }
 
   @Test
-  void aMemberOnANodeHasItsZoneAndRoundTripTime() {
-    var around =
-        new NodeMetadata(
-            Set.of("a"),
-            Map.of("a", "z1"),
-            new RttEstimates(Map.of("a", Duration.ofMillis(12)), Optional.empty()));
+  void aMemberOnANodeHasItsZone() {
+    var around = new NodeMetadata(Set.of("a"), Map.of("a", "z1"));
 
-    var member = MemberList.merge(List.of(), two(alive("a")), around, NOON).members().getFirst();
+    var member = merge(List.of(), two(alive("a")), around, NOON).members().getFirst();
 
     assertThat(member.zone()).isEqualTo("z1");
-
-    assertThat(member.rtt()).isEqualTo("12ms");
   }
 
   @Test
   void aMemberWhoseNodeIsGoneKeepsWhatWasKnownOfIt() {
     var before = ObservedMemberBuilder.builder(member("d", ALIVE)).zone("z1").build();
 
-    var member =
-        MemberList.merge(List.of(before), two(failed("d")), AGENTS, NOON).members().getFirst();
+    var member = merge(List.of(before), two(failed("d")), AGENTS, NOON).members().getFirst();
 
     assertThat(member.zone()).isEqualTo("z1");
     assertThat(member.external()).isNull();
@@ -224,20 +213,28 @@ class MemberListTest {
   void anExternalMemberHasTheZoneOfItsTag() {
     var tagged = new MemberObservation("vm", "vm:7946", ALIVE, null, Map.of("zone", "z9"));
 
-    var member = MemberList.merge(List.of(), two(tagged), AGENTS, NOON).members().getFirst();
+    var member = merge(List.of(), two(tagged), AGENTS, NOON).members().getFirst();
 
     assertThat(member.external()).isTrue();
     assertThat(member.zone()).isEqualTo("z9");
-    assertThat(
-            MemberList.merge(List.of(member), two(alive("vm")), AGENTS, NOON).members().getFirst())
+    assertThat(merge(List.of(member), two(alive("vm")), AGENTS, NOON).members().getFirst())
         .as("the member no longer has the tag")
         .extracting(ObservedMember::zone)
         .isNull();
   }
 
+  private record Merged(List<ObservedMember> members, List<MembershipChange> changes) {}
+
+  private static Merged merge(
+      List<ObservedMember> before, ClusterView view, NodeMetadata nodes, Instant now) {
+    var known = MemberList.of(before);
+    var merged = known.merge(view, nodes, now);
+    return new Merged(merged.members(), merged.changesSince(known));
+  }
+
   /** As one agent sees it. */
-  private static MemberList next(List<ObservedMember> before, MemberObservation... seen) {
-    return MemberList.merge(before, ClusterView.merge(List.of(view("a", seen))), AGENTS, NOON);
+  private static Merged next(List<ObservedMember> before, MemberObservation... seen) {
+    return merge(before, ClusterView.merge(List.of(view("a", seen))), AGENTS, NOON);
   }
 
   /** As two agents of three see it. */
@@ -245,7 +242,7 @@ class MemberListTest {
     return ClusterView.merge(List.of(view("a", seen), view("b", seen)));
   }
 
-  private static List<String> changes(MemberList memberList) {
+  private static List<String> changes(Merged memberList) {
     var changes = new ArrayList<String>();
     memberList
         .changes()

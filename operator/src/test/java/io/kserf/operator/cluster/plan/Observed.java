@@ -5,17 +5,18 @@ import io.kserf.api.v1alpha1.cluster.EncryptionStatus.Step;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.operator.agents.AgentCommandExecutor;
+import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.KeyringObservation;
 import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.certificates.CertificateRotation.CertificateState;
+import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.members.SampleMembers;
 import io.kserf.operator.cluster.workload.AgentCredentials;
 import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.cluster.workload.PodTemplateRevision;
-import io.kserf.operator.cluster.workload.SeedList;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.encryption.EncryptionStage;
 import io.kserf.operator.encryption.KeyringContent;
@@ -23,9 +24,7 @@ import io.kserf.operator.encryption.KeyringSecret;
 import io.kserf.operator.encryption.KeyringState;
 import io.kserf.operator.encryption.ManagedKeyring;
 import io.kserf.operator.membership.AgentView;
-import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
-import io.kserf.operator.membership.RttEstimates;
 import io.kserf.swim.EncryptionMismatch;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ public final class Observed {
   private final List<BlockedPath> paths = new ArrayList<>();
   private final List<AgentCommandExecutor.Failure> failures = new ArrayList<>();
   private boolean disputesLast = true;
-  private RttEstimates rttEstimates = RttEstimates.unknown();
+
   private List<ObservedMember> known = List.of();
   private KeyringObservation observation =
       KeyringObservation.unknown(SampleMembers.NOON, "the agents have not been polled yet");
@@ -252,11 +251,6 @@ public final class Observed {
     return this;
   }
 
-  public Observed apart(RttEstimates measured) {
-    rttEstimates = measured;
-    return this;
-  }
-
   public Observed watchedFor(int seconds) {
     watchedSince = SampleMembers.NOON.minusSeconds(seconds);
     return this;
@@ -268,18 +262,17 @@ public final class Observed {
   }
 
   public ObservedState now() {
-    var view = ClusterView.merge(AgentReport.views(reports));
+    var agents =
+        AgentInventory.of(
+            AgentNodes.of(cluster.getSpec(), List.copyOf(nodes), pods), AgentReports.of(reports));
+    var members = MemberList.of(known);
     return ObservedStateBuilder.builder()
         .cluster(cluster)
         .now(SampleMembers.NOON)
         .watchedSince(watchedSince)
-        .nodes(List.copyOf(nodes))
-        .pods(List.copyOf(pods))
+        .agents(agents)
         .template(template)
-        .reports(List.copyOf(reports))
-        .view(view)
-        .disputed(disputesLast ? view.disputed() : new TreeSet<>())
-        .rttEstimates(rttEstimates)
+        .disputed(disputesLast ? agents.view().disputed() : new TreeSet<>())
         .commandFailures(List.copyOf(failures))
         .scriptProblems(new TreeMap<>())
         .blockedPaths(List.copyOf(paths))
@@ -292,8 +285,8 @@ public final class Observed {
         .rejectedWrite(Optional.empty())
         .portConflict(portClash)
         .hostPortConflicts(new TreeMap<>())
-        .seeds(SeedList.of(cluster, nodes, pods, known))
-        .knownMembers(known)
+        .seeds(agents.nodes().seeds().choose(cluster, members))
+        .knownMembers(members)
         .build();
   }
 

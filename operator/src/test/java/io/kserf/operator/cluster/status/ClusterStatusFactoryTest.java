@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.api.v1alpha1.cluster.AgentCounts;
 import io.kserf.api.v1alpha1.cluster.ExternalCluster;
 import io.kserf.api.v1alpha1.cluster.MemberCounts;
-import io.kserf.api.v1alpha1.cluster.RoundTrips;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpecBuilder;
@@ -21,7 +20,6 @@ import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberBuilder;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.connection.AgentTimeouts;
-import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.members.SampleMembers;
 import io.kserf.operator.cluster.plan.AgentPlan;
 import io.kserf.operator.cluster.plan.KeyringPlanExecutor;
@@ -31,7 +29,6 @@ import io.kserf.operator.cluster.workload.PodTemplateRevision;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.config.OperatorSettings;
 import io.kserf.operator.membership.MemberObservation;
-import io.kserf.operator.membership.RttEstimates;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -326,24 +323,6 @@ class ClusterStatusFactoryTest {
   }
 
   @Test
-  void roundTripTimesAreReportedAndStayWhileTheyHardlyChange() {
-    var spread = new RttEstimates.Spread(Duration.ofMillis(10), Duration.ofMillis(40));
-    var status = status(healthy().apart(new RttEstimates(Map.of(), Optional.of(spread))));
-    assertThat(status.rtt()).isEqualTo(new RoundTrips("10ms", "40ms"));
-
-    assertThat(laterRtt(status, 11, 45)).isEqualTo(new RoundTrips("10ms", "40ms"));
-    // Both change together, or p50 could end up above p99.
-    assertThat(laterRtt(status, 11, 80)).isEqualTo(new RoundTrips("11ms", "80ms"));
-  }
-
-  private static RoundTrips laterRtt(SerfClusterStatus written, int p50Millis, int p99Millis) {
-    var spread =
-        new RttEstimates.Spread(Duration.ofMillis(p50Millis), Duration.ofMillis(p99Millis));
-    var estimates = new RttEstimates(Map.of(), Optional.of(spread));
-    return status(healthy().of(with(written)).apart(estimates)).rtt();
-  }
-
-  @Test
   void aStatusFitsInto64KilobytesWhateverTagsMembersHave() {
     // Tags take 512 bytes on the wire; a control character takes six in JSON.
     var tags = Map.of("\u0001".repeat(255), "\u0001".repeat(250));
@@ -380,9 +359,7 @@ class ClusterStatusFactoryTest {
 
   private static ObservedMember[] members(SerfClusterStatus status) {
     assertThat(status.members().alive()).isEqualTo(2);
-    return MemberList.merge(List.of(), healthy().now().view(), healthy().now().nodeMetadata(), NOON)
-        .members()
-        .toArray(ObservedMember[]::new);
+    return healthy().now().mergeMembers().members().toArray(ObservedMember[]::new);
   }
 
   private static Observed healthy() {
@@ -406,8 +383,7 @@ class ClusterStatusFactoryTest {
 
   private static SerfClusterStatus status(Observed observed) {
     var now = observed.now();
-    var memberList =
-        MemberList.merge(now.knownMembers(), now.view(), now.nodeMetadata(), now.now());
+    var memberList = now.mergeMembers();
     return ClusterStatusFactory.of(
         now,
         AgentPlan.from(now),

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.connection.BlockedPath;
-import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.plan.Observed;
 import io.kserf.operator.conditions.Problem;
 import java.time.Instant;
@@ -205,7 +204,6 @@ class GossipConnectivityTest {
 
   private static List<Problem> problems(Observed observed) {
     var now = observed.now();
-    return GossipConnectivity.of(
-        now, MemberList.merge(now.knownMembers(), now.view(), now.nodeMetadata(), now.now()));
+    return GossipConnectivity.of(now, now.mergeMembers());
   }
 }

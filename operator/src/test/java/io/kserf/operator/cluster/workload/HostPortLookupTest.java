@@ -58,7 +58,6 @@ class HostPortLookupTest {
   }
 
   private static List<AgentPod> suspects(Observed observed) {
-    var state = observed.now();
-    return HostPortLookup.suspects(state.pods(), state.nodes(), state.reports(), state.view());
+    return observed.now().agents().brokenPods();
   }
 }

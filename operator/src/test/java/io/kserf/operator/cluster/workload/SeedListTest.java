@@ -10,6 +10,7 @@ import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatusBuilder;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.members.SampleMembers;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,7 @@ class SeedListTest {
   void nodesOfDifferentZonesAndTheExternalSeedsAreSeeds() {
     var cluster = cluster(new Seeds(List.of("vm.example.com"), 4));
 
-    assertThat(
-            SeedList.of(cluster, nodes("a1", "a2", "a3", "b1", "b2", "c1"), List.of(), List.of()))
+    assertThat(choose(cluster, nodes("a1", "a2", "a3", "b1", "b2", "c1")))
         .containsExactly("a1:9747", "a2:9747", "b1:9747", "c1:9747", "vm.example.com");
   }
 
@@ -52,27 +52,31 @@ class SeedListTest {
             .seeds(List.of("a2:9747", "b1:9747"))
             .build());
 
-    assertThat(SeedList.of(cluster, nodes("a1", "a2", "b1"), List.of(), List.of()))
-        .containsExactly("a2:9747", "b1:9747");
+    assertThat(choose(cluster, nodes("a1", "a2", "b1"))).containsExactly("a2:9747", "b1:9747");
   }
 
   @Test
   void anIpv6AddressIsBracketed() {
     var node = new ClusterNode("a", Optional.of("fd00::1"), Map.of(), List.of(), true, true);
 
-    assertThat(SeedList.of(SampleMembers.cluster(), List.of(node), List.of(), List.of()))
-        .containsExactly("[fd00::1]:9747");
+    assertThat(choose(SampleMembers.cluster(), List.of(node))).containsExactly("[fd00::1]:9747");
   }
 
   @Test
   void aNodeWithoutAddressIsNoSeed() {
     var node = new ClusterNode("a", Optional.empty(), Map.of(), List.of(), true, true);
 
-    assertThat(SeedList.of(SampleMembers.cluster(), List.of(node), List.of(), List.of())).isEmpty();
+    assertThat(choose(SampleMembers.cluster(), List.of(node))).isEmpty();
   }
 
   private static List<String> seeds(int count, List<ClusterNode> nodes, ObservedMember... known) {
-    return SeedList.of(cluster(new Seeds(List.of(), count)), nodes, List.of(), List.of(known));
+    return choose(cluster(new Seeds(List.of(), count)), nodes, known);
+  }
+
+  private static List<String> choose(
+      SerfCluster cluster, List<ClusterNode> nodes, ObservedMember... known) {
+    return new SeedList(cluster.getSpec(), nodes, Map.of())
+        .choose(cluster, MemberList.of(List.of(known)));
   }
 
   private static SerfCluster cluster(Seeds seeds) {

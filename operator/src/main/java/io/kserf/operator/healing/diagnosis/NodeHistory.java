@@ -1,0 +1,129 @@
+package io.kserf.operator.healing.diagnosis;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What one operator has observed about one Node: since when it has been away or back, and whether
+ * it flaps. Not thread-safe.
+ *
+ * <p>All durations are those that this process has observed without interruption. A new operator
+ * starts again from zero, because the node may have been back while no operator was running.
+ */
+final class NodeHistory {
+  /** After a longer gap between two observations, the operator does not know what happened. */
+  private static final Duration MAX_GAP = Duration.ofSeconds(15);
+
+  final String uid;
+  final Instant firstSeen;
+  final FlapDetector flapping = new FlapDetector();
+
+  /** True while the member is that of an earlier Node of the same name. */
+  boolean ignoresMember;
+
+  MemberState member = MemberState.ABSENT;
+  Instant memberSince;
+  Instant confirmedAt = Instant.EPOCH;
+  Instant lastAnswer = Instant.MIN;
+  Instant lastSilence = Instant.MIN;
+  Instant lastFalseAlarm = Instant.MIN;
+  Optional<Instant> awaySince = Optional.empty();
+
+  private Optional<Instant> upSince = Optional.empty();
+
+  NodeHistory(String uid, Instant now, boolean isNewNode) {
+    this.uid = uid;
+    firstSeen = now;
+    memberSince = now;
+    ignoresMember = isNewNode;
+  }
+
+  /** Records the state that most agents report, and returns whether it is a new loss. */
+  boolean observeMember(MemberState state, Instant now) {
+    ignoresMember &= state != MemberState.ALIVE;
+    if (ignoresMember || state == member) {
+      return false;
+    }
+    if (member == MemberState.UNREACHABLE && state == MemberState.ALIVE) {
+      lastFalseAlarm = now;
+    }
+    member = state;
+    memberSince = now;
+    return state.isLost();
+  }
+
+  /** Records that all evidence was current at this time. */
+  void confirm(Instant at) {
+    if (at.isAfter(confirmedAt.plus(MAX_GAP))) {
+      awaySince = Optional.empty();
+    }
+    confirmedAt = at.isAfter(confirmedAt) ? at : confirmedAt;
+  }
+
+  /**
+   * Records a diagnosis. Any sign of life, and any period without a diagnosis, resets the time that
+   * the node has been away.
+   *
+   * @param address the member's address; empty if no agent lists a member of this Node
+   */
+  NodeHealth record(
+      Node node,
+      String address,
+      NodeSnapshot snapshot,
+      Finding finding,
+      NodeHealthEvaluator evaluator,
+      Instant now) {
+    var diagnosis = finding.diagnosis();
+    if (diagnosis == Diagnosis.AGENT_DOWN || diagnosis == Diagnosis.PARTITIONED) {
+      lastFalseAlarm = now;
+    }
+    boolean isAway =
+        diagnosis == Diagnosis.UNCONFIRMED
+            || diagnosis == Diagnosis.REBOOTING
+            || diagnosis == Diagnosis.NODE_DOWN;
+    awaySince = isAway ? awaySince.or(() -> Optional.of(now)) : Optional.empty();
+    if (diagnosis == Diagnosis.NODE_DOWN
+        && !evaluator.isPortSilentFor(snapshot, Duration.ZERO)
+        && snapshot.lease().orElse(null) instanceof NodeSnapshot.Lease lease) {
+      // Without a probe, the machine may have run until just before its next renewal was due.
+      var due = lease.lastRenewal().plus(lease.interval());
+      awaySince = awaySince.map(since -> since.isBefore(due) && due.isBefore(now) ? due : since);
+    }
+    boolean isUp =
+        diagnosis != Diagnosis.INSUFFICIENT_DATA
+            && (member == MemberState.ALIVE || evaluator.isKubeletAlive(snapshot));
+    upSince = isUp ? upSince.or(() -> Optional.of(now)) : Optional.empty();
+    // An agent that was frozen can revive a dead member for some seconds with its old member list.
+    if (isUp && (member != MemberState.ALIVE || snapshot.agentAnswers())) {
+      flapping.onUp();
+    }
+    if (member == MemberState.FAILED) {
+      flapping.onMemberFailed(snapshot, finding, evaluator, now);
+    }
+    return new NodeHealth(
+        node,
+        address.isEmpty() ? firstAddressOf(node) : address,
+        member,
+        finding,
+        snapshot
+            .lease()
+            .filter(lease -> lease.seenRenewed() && diagnosis != Diagnosis.HEALTHY)
+            .map(NodeSnapshot.Lease::lastRenewal),
+        awaySince,
+        upSince,
+        flapping.isFlapping(now));
+  }
+
+  private static String firstAddressOf(Node node) {
+    return node.getStatus().getAddresses().stream()
+        .map(NodeAddress::getAddress)
+        .findFirst()
+        .orElse("");
+  }
+}

@@ -1,0 +1,67 @@
+package io.kserf.operator.agents;
+
+import static io.kserf.operator.agents.FakeAgent.alive;
+import static io.kserf.operator.agents.FakeAgent.failed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kserf.operator.agents.connection.AgentTimeouts;
+import io.kserf.rpc.protocol.RpcMember;
+import io.kserf.rpc.protocol.RpcRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** How the operator follows a member list that is too long to fetch after each event. */
+class LargeMemberListTest extends AgentConnectionsFixture {
+  @Test
+  void inALargeClusterOnlyChangedMembersAreFetched() {
+    var a = start("a");
+    var members = new ArrayList<>(IntStream.range(0, 300).mapToObj(i -> alive("m" + i)).toList());
+    members.add(alive("odd.(name|"));
+    a.sees(members.toArray(RpcMember[]::new));
+    patientClusterOf(a);
+    awaitThat(() -> view().isAlive("odd.(name|"));
+
+    members.set(300, failed("odd.(name|"));
+    a.seesChange(List.copyOf(members), members.get(300));
+    awaitThat(() -> !view().isAlive("odd.(name|"));
+    var forgotten = members.remove(7);
+    a.seesChange(List.copyOf(members), forgotten);
+    awaitThat(() -> view().of("m7").isEmpty());
+
+    assertThat(view().members()).hasSize(300);
+    // One at the start, and one if the subscription is confirmed only after it.
+    assertThat(a.requests(RpcRequest.Members.class)).hasSizeLessThanOrEqualTo(2);
+  }
+
+  @Test
+  void inALargeClusterALostEventHidesNeitherAFailureNorARecovery() {
+    var a = start("a");
+    var members = new ArrayList<>(IntStream.range(0, 5_000).mapToObj(i -> alive("m" + i)).toList());
+    a.seesWithoutEvent(members);
+    useTimeouts(
+        new AgentTimeouts(
+            PATIENT.connect(),
+            PATIENT.call(),
+            PATIENT.verifyAlive(),
+            PATIENT.slowCall(),
+            Duration.ofSeconds(1),
+            QUICK.debounce(),
+            QUICK.backoffMin(),
+            QUICK.backoffMax()));
+    clusterOf(a);
+    awaitThat(() -> !a.requests(RpcRequest.MembersFiltered.class).isEmpty());
+    int fullLists = a.requests(RpcRequest.Members.class).size();
+
+    members.set(7, failed("m7"));
+    a.seesWithoutEvent(members);
+    awaitThat(() -> !report("a").viewIfAsked().orElseThrow().isAlive("m7"));
+    members.set(7, alive("m7"));
+    a.seesWithoutEvent(members);
+    awaitThat(() -> report("a").viewIfAsked().orElseThrow().isAlive("m7"));
+
+    assertThat(a.requests(RpcRequest.Members.class)).hasSize(fullLists);
+  }
+}
