@@ -272,7 +272,7 @@ final class PolicyController {
       boolean isDue = node.diagnosis() == Diagnosis.NODE_DOWN && !spec.steps().isEmpty();
       var blocker = isDue ? budget.startBlocker(node) : Optional.<Blocker>empty();
       if (isDue && blocker.isEmpty() && findings.isConfirmed(node) && mayCreate(now)) {
-        var healing = newHealing(policy, node, cooldownStart, watched, now);
+        var healing = newHealing(policy, node, watched, now);
         create(healing);
         budget.add(healing);
         active.put(node.uid(), healing);
@@ -385,29 +385,24 @@ final class PolicyController {
   }
 
   /**
-   * Every attempt to create the healing uses the same name, so repeating a request that timed out
-   * creates no duplicate.
+   * The name depends only on the node's earlier healings. So neither a repeated request nor a new
+   * leader whose watch is late creates a duplicate.
    */
   private static SerfHealing newHealing(
-      SerfHealingPolicy policy,
-      NodeHealth node,
-      Optional<Instant> cooldownStart,
-      List<SerfHealing> watched,
-      Instant now) {
+      SerfHealingPolicy policy, NodeHealth node, List<SerfHealing> watched, Instant now) {
     var awaySince = node.awaySince().orElse(now);
-    long earlier =
+    var uid = policy.getMetadata().getUid();
+    var earlier =
         watched.stream()
             .filter(
                 it ->
-                    HealingPlanner.belongsTo(it, policy)
+                    it.getSpec().policy().uid().equals(uid)
                         && it.getSpec().node().uid().equals(node.uid()))
-            .count();
+            .map(ResourceNames::nameOf)
+            .sorted()
+            .toList();
     var suffix =
-        Digest.of(
-                policy.getMetadata().getUid(),
-                node.uid(),
-                policy.getSpec().mode() + " " + awaySince + " " + cooldownStart + " " + earlier)
-            .substring(0, 6);
+        Digest.of(uid, node.uid(), policy.getSpec().mode() + " " + earlier).substring(0, 6);
     var prefix =
         node.name().substring(0, Math.min(node.name().length(), 200)).replaceFirst("[-.]+$", "");
     var healing = healingOf(policy, prefix + "-" + suffix, ObjectRef.to(node.node()), now);

@@ -28,6 +28,9 @@ final class ActionOracle {
   /** No member may fail in an outage up to this long. */
   private static final Duration SHORT_OUTAGE = Duration.ofMillis(3500);
 
+  /** If the member has failed already, the port must be silent for 3 s, less one sample. */
+  private static final Duration SHORT_OUTAGE_WITHOUT_AGENT = Duration.ofMillis(2900);
+
   private static final Duration COOLDOWN = Duration.ofMinutes(5);
 
   Instant lastStep = Instant.EPOCH;
@@ -54,6 +57,10 @@ final class ActionOracle {
     return slowness.orElseThrow().multipliedBy(3).plus(HealingOracle.GRACE);
   }
 
+  private Duration shortOutageOf(SimulatedMachine machine) {
+    return oracle.historyOf(machine).leftWithAgent ? SHORT_OUTAGE : SHORT_OUTAGE_WITHOUT_AGENT;
+  }
+
   void onPodMarked(SimulatedPod pod) {
     if (oracle.historyOf(pod.machine).wasAwayFor(after.minus(HealingOracle.INTERVAL), grace())) {
       return;
@@ -68,7 +75,7 @@ final class ActionOracle {
   /** Other tools act on the condition. */
   void onCondition(SimulatedMachine machine, NodeConditions.Report report) {
     if (report == NodeConditions.Report.NODE_DOWN
-        && !oracle.historyOf(machine).wasAwayFor(SHORT_OUTAGE, grace())) {
+        && !oracle.historyOf(machine).wasAwayFor(shortOutageOf(machine), grace())) {
       oracle.report(Rule.STEPS, machine, "was not away for long enough, and is reported as down");
     }
   }
@@ -79,7 +86,8 @@ final class ActionOracle {
     oracle.all().forEach(MachineHistory::sample);
     var step = healing.getSpec().steps().get(index);
     var what = "gets step " + step.title();
-    var delay = step.isIrreversible() ? delayOf(healing.getSpec().steps(), index) : SHORT_OUTAGE;
+    var delay =
+        step.isIrreversible() ? delayOf(healing.getSpec().steps(), index) : shortOutageOf(machine);
     if (step.outOfService() != null && machine.isOn()) {
       oracle.report(Rule.VOLUMES, machine, "is on, and " + what);
     } else if (!oracle.historyOf(machine).wasAwayFor(delay, grace())) {

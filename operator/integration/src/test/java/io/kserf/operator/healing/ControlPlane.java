@@ -324,6 +324,7 @@ final class ControlPlane {
     lease.getSpec().setLeaseDurationSeconds((int) cluster.shape.leaseDuration().toSeconds());
     lease.getSpec().setRenewTime(cluster.now().plus(machine.clockError).atZone(ZoneOffset.UTC));
     leases.put(machine, lease);
+    machine.lastRenewal = cluster.now();
     heartbeats.put(machine, cluster.now());
     podsOn(machine).forEach(pod -> pod.setByKubernetes(true));
     var marks = marksOf(machine);

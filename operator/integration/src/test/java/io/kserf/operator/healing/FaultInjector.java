@@ -172,6 +172,9 @@ final class FaultInjector {
         () -> {
           stopApiServersFor(seconds(5, 30));
           restore.run();
+          if (cluster.controlPlane.policies.values().stream().anyMatch(NodeExemption::isPaused)) {
+            pausePolicyFor(seconds(30, 60)); // The user has to end the pause again.
+          }
         });
   }
 

@@ -47,6 +47,9 @@ final class HealingOracle {
   /** A kubelet's timeout and longest backoff: a machine that is back may be unheard for so long. */
   private static final Duration KUBELET_DELAY = Duration.ofSeconds(20);
 
+  /** After an outage, TCP repeats the operator's requests within this time. */
+  private static final Duration RECONNECT = Duration.ofSeconds(2);
+
   private static final Duration FLAP_WINDOW = Duration.ofMinutes(10);
 
   // The deadlines if a healthy machine falls silent at once, and the deadline in all other cases.
@@ -55,7 +58,7 @@ final class HealingOracle {
   static final Duration DETECTED_WITHIN = Duration.ofSeconds(60);
   private static final Duration UNDONE_WITHIN = Duration.ofSeconds(100);
 
-  private static final Duration LONGEST_RUN = Duration.ofMinutes(15);
+  private static final Duration LONGEST_RUN = Duration.ofMinutes(20);
 
   /** A machine counts towards the limit for this long after a fault, because it is not stable. */
   private static final Duration RECOVERY = Duration.ofSeconds(90);
@@ -89,7 +92,9 @@ final class HealingOracle {
   private final Map<Object, Instant> worseSince = new HashMap<>();
 
   Optional<SimulatedOperator> leaseHolder = Optional.empty();
+  private final Instant startedAt;
   private int healed;
+  private Instant lastUnableToAct = Instant.EPOCH;
 
   /** Since when an operator could act, with no fault except absent machines and agents. */
   private Instant calmSince;
@@ -105,6 +110,7 @@ final class HealingOracle {
     actions = new ActionOracle(cluster, this, after);
     calmSince = cluster.now();
     freeSince = calmSince;
+    startedAt = calmSince;
     cluster.every(INTERVAL, this::inspect);
   }
 
@@ -159,7 +165,8 @@ final class HealingOracle {
                 .isPresent()
             && cluster.operators.stream().anyMatch(this::works);
     long withAgents = all().filter(it -> !it.isAway && it.machine.hasAgent()).count();
-    if (!canAct
+    lastUnableToAct = canAct ? lastUnableToAct : now;
+    if (!isOlder(lastUnableToAct, RECONNECT)
         || cluster.disturbances > 0
         || withAgents * 2 <= cluster.machines.size()
         || all().anyMatch(it -> it.isDegraded)) {
@@ -199,9 +206,10 @@ final class HealingOracle {
     // Without the agent, only the kubelet can tell whether the pods have survived.
     boolean awaitsKubelet =
         !isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
-            && !isOlder(history.since, KUBELET_DELAY);
+            && !(isOlder(history.lastFault, KUBELET_DELAY)
+                && isOlder(lastUnableToAct, KUBELET_DELAY));
     boolean flaps = history.absencesOf(GRACE, FLAP_WINDOW) > 1;
-    boolean isExempt = awaitsKubelet || flaps || history.wasAwayFor(after, KUBELET_DELAY);
+    boolean isExempt = awaitsKubelet || flaps || wasGivenUp(history, KUBELET_DELAY);
     for (var pod : controlPlane.podsOn(history.machine)) {
       if (staysWorse(pod, pod.isReadyWithoutKserf && !pod.isReady && !isExempt)) {
         reportOnce(
@@ -226,8 +234,7 @@ final class HealingOracle {
               && pods.stream()
                   .anyMatch(
                       pod ->
-                          pod.isReadyWithoutKserf
-                              && !historyOf(pod.machine).wasAwayFor(after, RECOVERY));
+                          pod.isReadyWithoutKserf && !wasGivenUp(historyOf(pod.machine), RECOVERY));
       if (staysWorse(pods.getFirst().service, isEmptied)) {
         reportOnce(
             Rule.ENDPOINTS,
@@ -235,6 +242,13 @@ final class HealingOracle {
             "has emptied Service " + pods.getFirst().service);
       }
     }
+  }
+
+  /** Whether the user's delay had passed, and the machine is just back or is still unheard of. */
+  private boolean wasGivenUp(MachineHistory history, Duration backWithin) {
+    boolean isHeardOf = history.machine.lastRenewal.isAfter(history.since);
+    return history.wasAwayFor(
+        after, isHeardOf ? backWithin : backWithin.plus(cluster.since(history.since)));
   }
 
   private boolean staysWorse(Object subject, boolean isWorse) {
@@ -375,7 +389,7 @@ final class HealingOracle {
   /** Whether every machine that is not away is clean, or the time for that is over. */
   boolean isSettled() {
     var fenced = cluster.machines.values().stream().filter(it -> it.fencedAt.isPresent()).toList();
-    if (cluster.sinceLastFault().compareTo(LONGEST_RUN) > 0) {
+    if (isOlder(startedAt, LONGEST_RUN)) {
       fenced.forEach(machine -> report(Rule.CLEANUP, machine, "is fenced again and again"));
       return true;
     }

@@ -112,6 +112,7 @@ record HealingScenario(long seed, List<Injection> injections) {
                   > 0;
       var bootId = cluster.controlPlane.marksOf(machine).bootId();
       if (isAsked
+          && cluster.operators.stream().anyMatch(it -> it.election.leads())
           && !bootId.equals(
               healing.getMetadata().getAnnotations().get(SerfHealing.OFF_ANNOTATION))) {
         machine.fence();

@@ -27,11 +27,14 @@ final class MachineHistory {
   /** Whether the machine was healthy, and then fell silent at once. */
   boolean isSudden;
 
+  /** Whether the agent had been running when the machine last went away. */
+  boolean leftWithAgent;
+
   /** When {@link #isAway} last changed. */
   Instant since;
 
   Instant lastFault = Instant.EPOCH;
-  Instant lastWithoutAgent = Instant.EPOCH;
+  Instant lastWithoutAgent;
   Instant agentChangedAt = Instant.EPOCH;
 
   private final SimulatedCluster cluster;
@@ -47,6 +50,7 @@ final class MachineHistory {
     this.cluster = cluster;
     this.machine = machine;
     since = cluster.now();
+    lastWithoutAgent = machine.hasAgent() ? Instant.EPOCH : since;
   }
 
   void sample() {
@@ -62,6 +66,7 @@ final class MachineHistory {
       if (wasAway) {
         absences.add(new Absence(since, now, isSudden));
       }
+      leftWithAgent = isAway ? isOlder(lastWithoutAgent, Duration.ofSeconds(5)) : leftWithAgent;
       isSudden =
           isOlder(lastWithoutAgent, Duration.ofSeconds(5))
               && !machine.hasLeft

@@ -48,6 +48,9 @@ final class SimulatedMachine {
   Runnable onFence = () -> {};
   int boots;
 
+  /** When the kubelet last reached an API server. */
+  Instant lastRenewal = Instant.EPOCH;
+
   /** Whether its last agent has left the cluster, and did not fail. */
   boolean hasLeft;
 

@@ -23,7 +23,9 @@ final class FlapDetector {
     isFailureCounted = false;
   }
 
-  /** Is called with each diagnosis while the node's member is failed. */
+  /**
+   * Is called with each diagnosis while the node's member is failed, once its Lease has been read.
+   */
   void onMemberFailed(
       NodeSnapshot node, Finding finding, NodeHealthEvaluator evaluator, Instant now) {
     if (finding.diagnosis() == Diagnosis.AGENT_DOWN
@@ -31,7 +33,8 @@ final class FlapDetector {
       lastProbeAnswer = now;
     }
     // A brief outage of a machine whose agent has crashed is not a failure of the node.
-    boolean isPortSilent = evaluator.isPortSilentFor(node, NodeHealthEvaluator.MIN_SILENCE);
+    boolean isPortSilent =
+        evaluator.isPortSilentFor(node, NodeHealthEvaluator.requiredSilence(node));
     boolean hasFailed =
         finding.isSilent() && (finding.diagnosis() == Diagnosis.NODE_DOWN || isPortSilent);
     boolean isSilentAgain = isPortSilent && lastProbeAnswer.isAfter(lastFailure);

@@ -16,8 +16,7 @@ import java.util.Optional;
  * @param lastHeartbeat when the kubelet was last seen to renew its Lease; empty if it was not, or
  *     if the node is healthy
  * @param awaySince since when the node has shown no sign of life; empty if it shows one
- * @param upSince since when the member has been alive, or the kubelet if there is no member; empty
- *     if neither is alive
+ * @param upSince since when the member, the agent or the kubelet has been alive; empty if none is
  * @param isFlapping whether the machine has failed more than once recently
  */
 @RecordBuilder
@@ -55,10 +54,14 @@ public record NodeHealth(
     return finding.diagnosis();
   }
 
-  /** Whether the node counts towards the limits. A node whose agent alone has failed is healthy. */
+  /**
+   * Whether the node counts towards the limits. A node whose agent alone has failed is healthy. A
+   * new operator cannot tell that from a hung machine at first, so it relies on Kubernetes.
+   */
   public boolean isUnhealthy() {
     return switch (diagnosis()) {
-      case HEALTHY, AGENT_DOWN -> false;
+      case HEALTHY, AGENT_DOWN ->
+          member != NodeSnapshot.MemberState.ALIVE && !ClusterNode.isReady(node);
       case INSUFFICIENT_DATA -> member.isLost();
       case UNREACHABLE, UNCONFIRMED, REBOOTING, PARTITIONED, NODE_DOWN -> true;
     };

@@ -69,8 +69,9 @@ public final class NodeHealthEvaluator {
       return new Finding(diagnosis, evidence, false, false, false);
     }
 
-    Finding uncertain() {
-      return new Finding(diagnosis, evidence, isSilent, false, isLeaseOverdue);
+    /** The same diagnosis, which allows neither new marks nor steps that cannot be undone. */
+    Finding outdated() {
+      return new Finding(diagnosis, evidence, false, false, isLeaseOverdue);
     }
   }
 
@@ -233,7 +234,7 @@ public final class NodeHealthEvaluator {
    * additional addresses.
    */
   private Optional<String> missingSilence(NodeSnapshot node, boolean isLeaseOverdue) {
-    var silence = node.hadFalseAlarm() ? CERTAIN_SILENCE : MIN_SILENCE;
+    var silence = requiredSilence(node);
     if (isPortSilentFor(node, silence)) {
       return Optional.empty();
     }
@@ -251,6 +252,10 @@ public final class NodeHealthEvaluator {
             || (node.hadFalseAlarm() && isPortSilentFor(node, Duration.ZERO))
         ? Optional.of("no probe has shown yet that its port is silent")
         : Optional.empty();
+  }
+
+  static Duration requiredSilence(NodeSnapshot node) {
+    return node.hadFalseAlarm() ? CERTAIN_SILENCE : MIN_SILENCE;
   }
 
   private Optional<String> missingFromKubernetes(NodeSnapshot node, boolean isLeaseOverdue) {

@@ -97,13 +97,20 @@ final class NodeHistory {
     }
     boolean isUp =
         diagnosis != Diagnosis.INSUFFICIENT_DATA
-            && (member == MemberState.ALIVE || evaluator.isKubeletAlive(snapshot));
+            && (member == MemberState.ALIVE
+                || evaluator.isKubeletAlive(snapshot)
+                || (member == MemberState.FAILED && snapshot.agentAnswers()));
     upSince = isUp ? upSince.or(() -> Optional.of(now)) : Optional.empty();
-    // An agent that was frozen can revive a dead member for some seconds with its old member list.
-    if (isUp && (member != MemberState.ALIVE || snapshot.agentAnswers())) {
+    // An agent that was frozen can revive a dead member for some seconds with its old member list,
+    // and a slow link can deliver a renewal after the machine has failed.
+    boolean answers =
+        member == MemberState.ALIVE
+            ? snapshot.agentAnswers()
+            : !evaluator.isPortSilentFor(snapshot, Duration.ZERO);
+    if (isUp && answers) {
       flapping.onUp();
     }
-    if (member == MemberState.FAILED) {
+    if (member == MemberState.FAILED && !confirmedAt.isBefore(memberSince)) {
       flapping.onMemberFailed(snapshot, finding, evaluator, now);
     }
     return new NodeHealth(

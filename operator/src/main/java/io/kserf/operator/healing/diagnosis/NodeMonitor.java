@@ -247,8 +247,9 @@ public final class NodeMonitor {
         insufficientData
             .map(why -> Finding.of(Diagnosis.INSUFFICIENT_DATA, why))
             .orElseGet(() -> evaluator.diagnose(snapshot));
-    // If the Lease cannot be read, the operator may be the one that is cut off.
-    finding = isRecent(node.history.confirmedAt, now) ? finding : finding.uncertain();
+    // If the Lease cannot be read, the operator may be the one that is cut off. Its requests would
+    // then arrive just when the partition heals.
+    finding = isRecent(node.history.confirmedAt, now) ? finding : finding.outdated();
     return node.history.record(node.node, node.address, snapshot, finding, evaluator, now);
   }
 

@@ -152,7 +152,9 @@ public final class PodReadiness {
     boolean keepsMarks = (isSilent || isHeld) && mayMark(policy, node);
     // A node that flaps keeps only the marks of its spare pods.
     boolean hasMarksToRemove =
-        keepsMarks ? state.written == Scope.ALL : state.written != Scope.NONE;
+        keepsMarks
+            ? state.written == Scope.ALL
+            : state.written != Scope.NONE || !state.problems.isEmpty();
     if (isBack && hasMarksToRemove && !state.mayHaveStopped) {
       write(node.name(), state, Scope.NONE, lost);
     } else if (!keepsMarks) {
