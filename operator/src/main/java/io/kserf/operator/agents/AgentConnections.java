@@ -24,7 +24,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -224,7 +223,10 @@ public final class AgentConnections implements AutoCloseable {
 
   /** Polls an agent as soon as possible, if there is such an agent. */
   public synchronized void pollNow(String agent) {
-    Optional.ofNullable(connections.get(agent)).ifPresent(AgentConnection::check);
+    if (connections.get(agent) instanceof AgentConnection connection) {
+      connection.reconnectNow();
+      connection.check();
+    }
   }
 
   /** The statistics of the agents that answer and whose scripts have a problem, by agent. */

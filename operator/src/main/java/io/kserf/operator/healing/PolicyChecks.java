@@ -57,7 +57,10 @@ final class PolicyChecks {
                 result -> Duration.ofSeconds(result.isEmpty() ? 30 : 2))
             .orElse(List.of());
     return cluster
-        .get(spec, () -> clusterProblem(spec), _ -> Duration.ofSeconds(2))
+        .get(
+            spec,
+            () -> clusterProblem(spec),
+            result -> Duration.ofSeconds(result.isEmpty() ? 10 : 2))
         .orElse(
             Optional.of(Problem.temporary("Checking", "the operator is reading the SerfCluster")))
         .or(

@@ -137,6 +137,11 @@ final class PolicyEffects implements PolicyController.Effects {
   }
 
   @Override
+  public void reconnect(String node) {
+    agents().ifPresent(agents -> agents.pollNow(node));
+  }
+
+  @Override
   public boolean hasProbed(Collection<String> nodes) {
     return target.port() == 0
         || agents().filter(agents -> agents.portProber().hasProbed(target, nodes)).isPresent();

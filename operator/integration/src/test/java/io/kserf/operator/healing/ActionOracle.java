@@ -109,8 +109,15 @@ final class ActionOracle {
     var others =
         cluster.controlPlane.healings.values().stream()
             .filter(it -> HealingPlanner.isActive(it) && HealingPlanner.hasStarted(it))
+            .filter(it -> !it.getMetadata().getOwnerReferences().isEmpty()) // It was not restored.
             .filter(it -> !it.getSpec().node().uid().equals(machine.uid))
-            .filter(it -> oracle.isMarked(cluster.machineWithUid(it.getSpec().node().uid())))
+            .filter(
+                it ->
+                    cluster.machines.values().stream()
+                        .anyMatch(
+                            node ->
+                                node.uid.equals(it.getSpec().node().uid())
+                                    && oracle.isMarked(node)))
             .map(SerfHealing::getSpec)
             .toList();
     var selector =
@@ -121,6 +128,11 @@ final class ActionOracle {
         oracle
             .all()
             .filter(it -> it.isAway && !it.machine.hasLeft)
+            // Only its Lease shows that a machine hangs, and only while the API server answers.
+            .filter(
+                it ->
+                    it.isSudden
+                        || it.isOlder(oracle.lastUnableToAct, HealingOracle.DETECTED_WITHIN))
             .filter(it -> selector.matches(Map.of(ClusterNode.ZONE_LABEL, it.machine.zone)))
             .filter(
                 it ->

@@ -94,7 +94,7 @@ final class HealingOracle {
   Optional<SimulatedOperator> leaseHolder = Optional.empty();
   private final Instant startedAt;
   private int healed;
-  private Instant lastUnableToAct = Instant.EPOCH;
+  Instant lastUnableToAct = Instant.EPOCH;
 
   /** Since when an operator could act, with no fault except absent machines and agents. */
   private Instant calmSince;
@@ -208,7 +208,8 @@ final class HealingOracle {
         !isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
             && !(isOlder(history.lastFault, KUBELET_DELAY)
                 && isOlder(lastUnableToAct, KUBELET_DELAY));
-    boolean flaps = history.absencesOf(GRACE, FLAP_WINDOW) > 1;
+    boolean flaps =
+        history.absencesOf(GRACE, FLAP_WINDOW) > 1 || !isOlder(history.lastRelapse, FLAP_WINDOW);
     boolean isExempt = awaitsKubelet || flaps || wasGivenUp(history, KUBELET_DELAY);
     for (var pod : controlPlane.podsOn(history.machine)) {
       if (staysWorse(pod, pod.isReadyWithoutKserf && !pod.isReady && !isExempt)) {
@@ -343,7 +344,7 @@ final class HealingOracle {
   }
 
   private void requireCleanup(MachineHistory history) {
-    if (isOlder(history.agentChangedAt, UNDONE_WITHIN)
+    if (isOlder(history.lastUnsteady, UNDONE_WITHIN)
         && isDue(history, calmSince, UNDONE_WITHIN, "undone")
         && !isClean(history.machine)) {
       report(Rule.CLEANUP, history.machine, "is back and not released");

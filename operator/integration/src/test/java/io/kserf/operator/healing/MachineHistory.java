@@ -10,6 +10,8 @@ import java.util.Set;
 
 /** What has really happened to one machine, as the {@link HealingOracle} samples it. */
 final class MachineHistory {
+  private static final Duration LATE_RENEWAL = Duration.ofSeconds(13);
+
   final SimulatedMachine machine;
   final List<Absence> absences = new ArrayList<>();
 
@@ -27,18 +29,25 @@ final class MachineHistory {
   /** Whether the machine was healthy, and then fell silent at once. */
   boolean isSudden;
 
-  /** Whether the agent had been running when the machine last went away. */
+  /** Whether the agent had been working when the machine last went away. */
   boolean leftWithAgent;
 
   /** When {@link #isAway} last changed. */
   Instant since;
 
+  /** When the kernel last fell silent during an absence, as when a hung machine dies. */
+  Instant lastRelapse = Instant.EPOCH;
+
   Instant lastFault = Instant.EPOCH;
   Instant lastWithoutAgent;
-  Instant agentChangedAt = Instant.EPOCH;
+
+  /** When the agent last started or stopped, or a machine without an agent missed a renewal. */
+  Instant lastUnsteady = Instant.EPOCH;
 
   private final SimulatedCluster cluster;
   private boolean hadAgent = true;
+  private boolean hadKernel = true;
+  private Instant lastDegraded = Instant.EPOCH;
 
   record Absence(Instant start, Instant end, boolean isSudden) {
     boolean lasted(Duration duration) {
@@ -62,11 +71,19 @@ final class MachineHistory {
             || machine.isFrozen()
             || (!isLinkedToApiServers(machine.hosts.kubelet())
                 && machinesReachedBy(machine.hosts.kubelet()) * 2 <= cluster.machines.size());
+    var kernel = machine.hosts.kernel();
+    boolean hasKernel = kernel.isAtWork() && isLinkedToApiServers(kernel);
+    lastRelapse = wasAway && hadKernel && !hasKernel ? now : lastRelapse;
+    hadKernel = hasKernel;
     if (isAway != wasAway) {
       if (wasAway) {
         absences.add(new Absence(since, now, isSudden));
       }
-      leftWithAgent = isAway ? isOlder(lastWithoutAgent, Duration.ofSeconds(5)) : leftWithAgent;
+      if (isAway) {
+        leftWithAgent =
+            isOlder(lastWithoutAgent, Duration.ofSeconds(5))
+                && isOlder(lastDegraded, Duration.ofSeconds(5));
+      }
       isSudden =
           isOlder(lastWithoutAgent, Duration.ofSeconds(5))
               && !machine.hasLeft
@@ -79,10 +96,12 @@ final class MachineHistory {
             || (isAway
                 ? machine.isOn() && !machine.isFrozen() && machinesReachedBy(agent) > 1
                 : (machine.hasAgent() && !agent.isAtWork()) || !isLinkedToApiServers(agent));
+    lastDegraded = isDegraded ? now : lastDegraded;
     lastFault = isAway || isDegraded ? now : lastFault;
     boolean hasAgent = machine.hasAgent() && !machine.hasLeft;
     lastWithoutAgent = hasAgent ? lastWithoutAgent : now;
-    agentChangedAt = hasAgent == hadAgent ? agentChangedAt : now;
+    boolean isUnheard = !hasAgent && isOlder(machine.lastRenewal, LATE_RENEWAL);
+    lastUnsteady = hasAgent != hadAgent || isUnheard ? now : lastUnsteady;
     hadAgent = hasAgent;
   }
 

@@ -86,6 +86,12 @@ final class SimulatedAgents {
         .forEach(Connection::verifyAlive);
   }
 
+  void reconnect(String node) {
+    Optional.ofNullable(cluster.machines.get(node))
+        .map(connections::get)
+        .ifPresent(Connection::wake);
+  }
+
   void probe(List<String> nodes, Consumer<Map<String, PortProbeResult>> onResults) {
     var probers =
         connections.values().stream()

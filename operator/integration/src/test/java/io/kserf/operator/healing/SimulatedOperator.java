@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.agents.AgentReports;
@@ -21,6 +22,7 @@ import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.leadership.LeaderElection;
 import io.kserf.simulation.VirtualHost;
 import io.kserf.swim.runtime.Timers.ScheduledTask;
+import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -204,6 +206,10 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
 
   @Override
   public Lease write(Lease lease) {
+    var current = read().map(it -> it.getMetadata().getResourceVersion()).orElse(null);
+    if (!Objects.equals(current, lease.getMetadata().getResourceVersion())) {
+      throw new KubernetesClientException("conflict", HttpURLConnection.HTTP_CONFLICT, null);
+    }
     var metadata = controlPlane.metadata(LeaderElection.LEASE_NAME, "election");
     metadata.setAnnotations(lease.getMetadata().getAnnotations());
     lease.setMetadata(metadata);
@@ -292,6 +298,11 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
     }
 
     @Override
+    public void reconnect(String node) {
+      agents.reconnect(node);
+    }
+
+    @Override
     public boolean hasProbed(Collection<String> nodes) {
       return true;
     }
@@ -351,8 +362,8 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
       SimulatedOperator.this.write(
           Kind.POD,
           () -> {
-            changes
-                .toMark()
+            changes.toMark().stream()
+                .filter(pod -> Readiness.isPodReady(pod) || find.apply(pod).isUnchangedSince(pod))
                 .forEach(pod -> find.apply(pod).setByKserf(false, PodChanges.reasonOf(scope)));
             changes.toRelease().stream()
                 .filter(pod -> find.apply(pod).isUnchangedSince(pod))

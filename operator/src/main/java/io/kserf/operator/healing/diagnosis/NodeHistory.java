@@ -7,7 +7,9 @@ import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What one operator has observed about one Node: since when it has been away or back, and whether
@@ -50,7 +52,8 @@ final class NodeHistory {
     if (ignoresMember || state == member) {
       return false;
     }
-    if (member == MemberState.UNREACHABLE && state == MemberState.ALIVE) {
+    // The member of a silent machine is unreachable before it fails. Otherwise, something answered.
+    if (state == (member == MemberState.UNREACHABLE ? MemberState.ALIVE : MemberState.FAILED)) {
       lastFalseAlarm = now;
     }
     member = state;
@@ -88,12 +91,9 @@ final class NodeHistory {
             || diagnosis == Diagnosis.REBOOTING
             || diagnosis == Diagnosis.NODE_DOWN;
     awaySince = isAway ? awaySince.or(() -> Optional.of(now)) : Optional.empty();
-    if (diagnosis == Diagnosis.NODE_DOWN
-        && !evaluator.isPortSilentFor(snapshot, Duration.ZERO)
-        && snapshot.lease().orElse(null) instanceof NodeSnapshot.Lease lease) {
-      // Without a probe, the machine may have run until just before its next renewal was due.
-      var due = lease.lastRenewal().plus(lease.interval());
-      awaySince = awaySince.map(since -> since.isBefore(due) && due.isBefore(now) ? due : since);
+    if (diagnosis == Diagnosis.NODE_DOWN) {
+      var end = latestEndOfLife(snapshot, evaluator, now).filter(at -> at.isBefore(now));
+      awaySince = awaySince.map(since -> end.filter(since::isBefore).orElse(since));
     }
     boolean isUp =
         diagnosis != Diagnosis.INSUFFICIENT_DATA
@@ -125,6 +125,19 @@ final class NodeHistory {
         awaySince,
         upSince,
         flapping.isFlapping(now));
+  }
+
+  /**
+   * The machine may have outlived its agent until its port fell silent, or until just before its
+   * next renewal was due.
+   */
+  private static Optional<Instant> latestEndOfLife(
+      NodeSnapshot node, NodeHealthEvaluator evaluator, Instant now) {
+    var silentPort = node.port().filter(_ -> evaluator.isPortSilentFor(node, Duration.ZERO));
+    return Stream.concat(
+            silentPort.map(port -> now.minus(port.silentFor())).stream(),
+            node.lease().map(lease -> lease.lastRenewal().plus(lease.interval())).stream())
+        .min(Comparator.naturalOrder());
   }
 
   private static String firstAddressOf(Node node) {

@@ -90,6 +90,9 @@ public final class NodeMonitor {
     /** Checks now whether the agents of these nodes still answer. */
     void verifyAlive(Collection<String> nodes);
 
+    /** Connects to the agent of this node without waiting for the end of a backoff. */
+    void reconnect(String node);
+
     /** Whether the regular probes have tried the machines of all these nodes. */
     boolean hasProbed(Collection<String> nodes);
 

@@ -61,11 +61,11 @@ final class PortProbes {
     probes.keySet().retainAll(results.keySet());
     results.forEach(
         (node, result) -> {
-          var silentSince =
-              fresh(node, startedAt)
-                  .filter(last -> last.result().answered() == 0)
-                  .map(Probe::silentSince)
-                  .orElse(startedAt);
+          var silent = fresh(node, startedAt).filter(last -> last.result().answered() == 0);
+          if (silent.isPresent() && result.answered() > 0) {
+            effects.reconnect(node); // Gossip may need longer to notice that the node is back.
+          }
+          var silentSince = silent.map(Probe::silentSince).orElse(startedAt);
           if (wanted.contains(node)) {
             probes.put(node, new Probe(result, result.answered() == 0 ? silentSince : now, now));
           }

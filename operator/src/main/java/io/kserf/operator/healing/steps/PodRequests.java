@@ -62,7 +62,7 @@ public final class PodRequests {
     try {
       request.accept(pod);
     } catch (RuntimeException e) {
-      // A conflict means that another pod has taken the name.
+      // A conflict means that a precondition has failed, so the request is obsolete.
       boolean isGone =
           e instanceof KubernetesClientException refusal
               && (refusal.getCode() == HttpURLConnection.HTTP_NOT_FOUND

@@ -147,8 +147,9 @@ public final class PodReadiness {
         node.isFlapping()
             && node.diagnosis() != Diagnosis.INSUFFICIENT_DATA
             && !node.isUpFor(Durations.parse(spec.recovery().stableFor()), now);
-    boolean isBack =
-        node.isUpFor(node.member() == MemberState.ALIVE ? Duration.ZERO : BOOT_ID_DELAY, now);
+    boolean hasAgent =
+        node.member() == MemberState.ALIVE || node.diagnosis() == Diagnosis.PARTITIONED;
+    boolean isBack = node.isUpFor(hasAgent ? Duration.ZERO : BOOT_ID_DELAY, now);
     boolean keepsMarks = (isSilent || isHeld) && mayMark(policy, node);
     // A node that flaps keeps only the marks of its spare pods.
     boolean hasMarksToRemove =

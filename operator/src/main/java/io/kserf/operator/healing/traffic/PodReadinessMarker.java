@@ -179,8 +179,8 @@ public final class PodReadinessMarker {
     boolean ready = reason == null;
     var patch = JsonNodeFactory.instance.objectNode();
     var metadata = patch.putObject("metadata").put("uid", pod.getMetadata().getUid());
-    if (ready) {
-      // Fails if the kubelet has written since the pod was read.
+    if (!PodChanges.isReady(pod)) {
+      // Fails if the kubelet is back and has written since the pod was read.
       metadata.put("resourceVersion", pod.getMetadata().getResourceVersion());
     }
     var condition = patch.putObject("status").putArray("conditions").addObject();
