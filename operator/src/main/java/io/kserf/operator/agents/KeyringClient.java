@@ -26,7 +26,7 @@ public final class KeyringClient implements AutoCloseable {
   public enum PollRate {
     /** Never, because the cluster has no keys. */
     OFF,
-    /** Soon after members or keys change, and then with exponential backoff. */
+    /** Soon after a member joins or keys change, and then with exponential backoff. */
     SLOW,
     /** Every second, because a key change is waiting for the result. */
     FAST
@@ -43,7 +43,7 @@ public final class KeyringClient implements AutoCloseable {
 
   private static final Duration FAST_INTERVAL = Duration.ofSeconds(1);
 
-  /** Members often change in quick succession, and agents learn of a change at different times. */
+  /** Members often join in quick succession, and agents learn of a join at different times. */
   private static final Duration MIN_SLOW_INTERVAL = Duration.ofSeconds(3);
 
   private static final Duration MAX_INTERVAL = Duration.ofMinutes(2);
@@ -58,7 +58,7 @@ public final class KeyringClient implements AutoCloseable {
   private final Thread thread = RepeatedWork.thread("keyring", this::waitAndPoll);
 
   private volatile PollRate pollRate = PollRate.OFF;
-  private volatile Instant lastMemberChange = Instant.MIN;
+  private volatile Instant lastJoin = Instant.MIN;
   private volatile KeyringObservation observation;
 
   /**
@@ -82,13 +82,12 @@ public final class KeyringClient implements AutoCloseable {
   }
 
   /**
-   * @param lastMemberChange when the status of a member last changed; a change triggers a poll
+   * @param lastJoin when a member last joined or came back, which triggers a poll
    */
-  public void setPollRate(PollRate wanted, Instant lastMemberChange) {
-    boolean wakeUp =
-        wanted.compareTo(pollRate) > 0 || lastMemberChange.isAfter(this.lastMemberChange);
+  public void setPollRate(PollRate wanted, Instant lastJoin) {
+    boolean wakeUp = wanted.compareTo(pollRate) > 0 || lastJoin.isAfter(this.lastJoin);
     pollRate = wanted;
-    this.lastMemberChange = lastMemberChange;
+    this.lastJoin = lastJoin;
     if (wakeUp) {
       wakeSignal.signal();
     }

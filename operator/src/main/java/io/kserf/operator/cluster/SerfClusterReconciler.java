@@ -119,7 +119,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     this.scriptFailures = new ScriptFailures(events);
 
     this.externalClusterReconciler = new ExternalClusterReconciler(statusWriter, clock);
-    this.secrets = new SecretCache(clock);
+    this.secrets = new SecretCache(clock, settings.resync());
     this.rpcTokenProvider = new RpcTokenProvider(secrets, random);
     this.certificateRotation = new CertificateRotation(secrets, random, clock);
     this.owned = new OwnedResources(secrets, clock);

@@ -18,22 +18,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches the Secrets that the operator writes. They are read by name, because permission to watch
  * Secrets would allow reading all of them. A busy cluster is reconciled ten times per second, so a
- * copy is reused for {@link #MAX_AGE}.
+ * copy is reused.
  */
 public final class SecretCache {
-  static final Duration MAX_AGE = Duration.ofSeconds(5);
-
   private final Clock clock;
+  private final Duration maxAge;
   private final Map<String, Copy> copies = new ConcurrentHashMap<>();
 
   private record Copy(Optional<Secret> secret, Instant readAt) {}
 
-  public SecretCache(Clock clock) {
+  /**
+   * @param maxAge how long a copy is used
+   */
+  public SecretCache(Clock clock, Duration maxAge) {
     this.clock = clock;
+    this.maxAge = maxAge;
   }
 
   public Optional<Secret> find(SerfCluster cluster, String name, KubernetesClient client) {
-    var oldest = clock.instant().minus(MAX_AGE);
+    var oldest = clock.instant().minus(maxAge);
     copies.values().removeIf(copy -> copy.readAt().isBefore(oldest));
     var key = key(cluster, name);
     var copy = copies.get(key);

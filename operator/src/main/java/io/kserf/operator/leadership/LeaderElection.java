@@ -171,9 +171,12 @@ public final class LeaderElection implements Leadership {
     return isExclusive() ? timing.renewInterval() : timing.renewInterval().dividedBy(2);
   }
 
-  /** Reads the Lease, and renews or takes it if that is allowed. Blocks for up to two requests. */
+  /** Renews or takes the Lease if that is allowed. Blocks for up to three requests. */
   public Role poll() {
     try {
+      if (held != null && !isFailing && renew(held)) {
+        return updateRole();
+      }
       var lease = store.read();
       if (isFailing) {
         lastFailure = clock.instant(); // The outage may have lasted until this answer.
@@ -267,6 +270,20 @@ public final class LeaderElection implements Leadership {
     return !isWithin(seenSince, ofHolder.lease()) && !isWithin(lastFailure, ofHolder.grace());
   }
 
+  /** Saves a request, as client-go does. Returns false if the Lease has changed or is gone. */
+  private boolean renew(Lease lease) {
+    try {
+      acquire(lease);
+      return true;
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == HttpURLConnection.HTTP_CONFLICT
+          || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
   private void acquire(Lease current) {
     var sentAt = clock.instant();
     var now = sentAt.truncatedTo(ChronoUnit.MICROS).atZone(ZoneOffset.UTC);
@@ -288,6 +305,7 @@ public final class LeaderElection implements Leadership {
                 .endMetadata()
                 .withSpec(spec.build())
                 .build());
+    newestVersion = ResourceNames.versionOf(held);
     renewedAt = sentAt;
     nodeOfOtherLeader = Optional.empty();
   }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.operator.leadership.LeaderElection.Role;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +55,10 @@ class LeaderElectionTest {
 
     @Override
     public Lease write(Lease lease) {
+      var current = read().map(it -> it.getMetadata().getResourceVersion()).orElse(null);
+      if (!Objects.equals(current, lease.getMetadata().getResourceVersion())) {
+        throw new KubernetesClientException("conflict", HttpURLConnection.HTTP_CONFLICT, null);
+      }
       var written = lease.edit().editMetadata().withResourceVersion(String.valueOf(++version));
       var uid = stored.map(old -> old.getMetadata().getUid()).orElse("uid-" + version);
       stored = Optional.of(written.withUid(uid).endMetadata().build());

@@ -28,7 +28,7 @@ public final class MemberList {
 
   private final DiffableMap<ObservedMember> byName;
   private final List<ObservedMember> noteworthy;
-  private final Instant lastTransition;
+  private final Instant lastJoin;
 
   /** Empty if the members were read from slices. */
   private final Optional<Source> source;
@@ -37,21 +37,22 @@ public final class MemberList {
 
   /**
    * @param candidates includes the names of all noteworthy members, and of those that have changed
-   *     since {@code lastTransition}
+   *     since {@code lastJoin}
    */
   private MemberList(
       DiffableMap<ObservedMember> byName,
       Set<String> candidates,
-      Instant lastTransition,
+      Instant lastJoin,
       Optional<Source> source) {
     var members = candidates.stream().map(byName::get).flatMap(Stream::ofNullable).toList();
     this.byName = byName;
     this.source = source;
     noteworthy = members.stream().filter(MemberList::isNoteworthy).sorted(BY_NAME).toList();
-    this.lastTransition =
+    this.lastJoin =
         members.stream()
+            .filter(member -> member.status() == ObservedMemberStatus.ALIVE)
             .flatMap(member -> Stream.ofNullable(member.lastTransitionTime()))
-            .reduce(lastTransition, BinaryOperator.maxBy(Comparator.naturalOrder()));
+            .reduce(lastJoin, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   public static MemberList of(Collection<ObservedMember> members) {
@@ -79,8 +80,7 @@ public final class MemberList {
                         () ->
                             get(name).flatMap(member -> unlisted(member, view, nodeMetadata, now)))
                     .orElse(null));
-    return new MemberList(
-        merged, names, lastTransition, Optional.of(new Source(view, nodeMetadata)));
+    return new MemberList(merged, names, lastJoin, Optional.of(new Source(view, nodeMetadata)));
   }
 
   /** Besides the members that have changed, these are all that can be {@link #unlisted}. */
@@ -116,9 +116,9 @@ public final class MemberList {
         || !isManaged(member);
   }
 
-  /** When the status of a member last changed. */
-  public Instant lastTransition() {
-    return lastTransition;
+  /** When a member last joined or came back. */
+  public Instant lastJoin() {
+    return lastJoin;
   }
 
   public int count(ObservedMemberStatus status) {

@@ -110,7 +110,7 @@ public final class KeyringPlanExecutor {
             managed,
             observed.keyringObservation(),
             memberList.alive(),
-            memberList.lastTransition(),
+            memberList.lastJoin(),
             memberList.failedExternalMembers(),
             observed.now(),
             settings.mountDelay(),
@@ -138,7 +138,7 @@ public final class KeyringPlanExecutor {
       events.record(observed.cluster(), event.reason(), event.isWarning(), event.text(), client);
     }
     keyringClient.setPollRate(
-        pollRate(observed, plans, newContent.isPresent()), memberList.lastTransition());
+        pollRate(observed, plans, newContent.isPresent()), memberList.lastJoin());
   }
 
   private static Optional<KeyRotationEvent> event(KeyringState keys, Plans plans) {

@@ -15,4 +15,9 @@ public record DesiredState(
     String image,
     AgentCredentials credentials,
     ClusterCertificates certificates,
-    List<String> seeds) {}
+    List<String> seeds) {
+  /** A value that changes with these inputs, but not with the SerfCluster's status. */
+  List<Object> withoutStatus() {
+    return List.of(cluster.getSpec(), image, credentials, certificates, seeds);
+  }
+}

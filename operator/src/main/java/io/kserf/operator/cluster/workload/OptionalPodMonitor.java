@@ -35,13 +35,13 @@ final class OptionalPodMonitor {
   }
 
   /** Writes the PodMonitor if it differs. Failures are only logged: the agents run without it. */
-  void apply(SerfCluster cluster, Context<SerfCluster> context) {
+  void apply(DesiredState desired, Context<SerfCluster> context) {
     try {
-      monitor(context).ifPresent(kind -> kind.reconcile(cluster, context));
+      monitor(context).ifPresent(kind -> kind.apply(desired, context));
     } catch (KubernetesClientException e) {
       LOG.warn(
           "SerfCluster {}: no PodMonitor: {}",
-          ResourceNames.pathOf(cluster),
+          ResourceNames.pathOf(desired.cluster()),
           ApiServerErrors.of(e));
       nextCheck = Instant.MIN; // The CRD may have been removed since the last check.
     }

@@ -3,12 +3,12 @@ package io.kserf.operator.cluster.workload;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.config.informer.InformerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.processing.dependent.Matcher;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.CRUDKubernetesDependentResource;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependentResourceConfigBuilder;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.kubernetes.ClusterCache;
 import io.kserf.operator.kubernetes.ResourceNames;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -20,12 +20,7 @@ final class OwnedResource<R extends HasMetadata>
     extends CRUDKubernetesDependentResource<R, SerfCluster> {
   private final Function<SerfCluster, String> objectName;
   private final Function<DesiredState, R> factory;
-  private final ClusterCache<Match<R>> matches = new ClusterCache<>();
-
-  /**
-   * @param version the resource version of the object that matched
-   */
-  private record Match<R>(String version, R desired) {}
+  private final ClusterCache<List<Object>> lastApplied = new ClusterCache<>();
 
   /**
    * @param objectName the object's name for a SerfCluster
@@ -50,9 +45,7 @@ final class OwnedResource<R extends HasMetadata>
 
   /** An object of this kind and name that has another owner. The operator does not change it. */
   Optional<HasMetadata> conflictingObject(SerfCluster cluster, Context<SerfCluster> context) {
-    if (context
-        .getSecondaryResourcesAsStream(resourceType())
-        .anyMatch(it -> hasKindAndNameOf(it, cluster) && ResourceNames.isOwnedBy(cluster, it))) {
+    if (watched(cluster, context).isPresent()) {
       return Optional.empty();
     }
     var objects =
@@ -64,6 +57,13 @@ final class OwnedResource<R extends HasMetadata>
         .filter(object -> !ResourceNames.isOwnedBy(cluster, object));
   }
 
+  private Optional<R> watched(SerfCluster cluster, Context<SerfCluster> context) {
+    return context
+        .getSecondaryResourcesAsStream(resourceType())
+        .filter(it -> hasKindAndNameOf(it, cluster) && ResourceNames.isOwnedBy(cluster, it))
+        .findAny();
+  }
+
   /** Whether an object has the name and the kind of this one. */
   boolean hasKindAndNameOf(HasMetadata object, SerfCluster cluster) {
     return resourceType().isInstance(object)
@@ -71,23 +71,18 @@ final class OwnedResource<R extends HasMetadata>
   }
 
   /**
-   * Caches the last match: a comparison costs as much as the rest of a reconcile, and changes are
-   * rare.
+   * Creates or corrects the object, unless neither the object nor its inputs have changed. To build
+   * and compare it costs as much as the rest of a reconciliation.
    */
-  @Override
-  public Matcher.Result<R> match(
-      R actual, R desired, SerfCluster cluster, Context<SerfCluster> context) {
-    var match = new Match<>(actual.getMetadata().getResourceVersion(), desired);
-    if (matches.get(cluster).filter(match::equals).isPresent()) {
-      return Matcher.Result.computed(true, desired);
+  void apply(DesiredState desired, Context<SerfCluster> context) {
+    var cluster = desired.cluster();
+    var version = watched(cluster, context).map(it -> it.getMetadata().getResourceVersion());
+    var inputs = List.of(version, desired.withoutStatus());
+    if (version.isEmpty() || lastApplied.get(cluster).filter(inputs::equals).isEmpty()) {
+      context.managedWorkflowAndDependentResourceContext().put(DesiredState.class, desired);
+      reconcile(cluster, context);
+      lastApplied.put(cluster, inputs);
     }
-    var result = super.match(actual, desired, cluster, context);
-    if (result.matched()) {
-      matches.put(cluster, match);
-    } else {
-      matches.remove(cluster);
-    }
-    return result;
   }
 
   @Override

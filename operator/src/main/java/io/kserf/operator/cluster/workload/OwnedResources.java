@@ -80,7 +80,7 @@ public final class OwnedResources {
     secrets.write(cluster, AgentConfiguration.rpcSecret(desired), context.getClient());
     secrets.write(cluster, AgentConfiguration.clientSecret(desired), context.getClient());
     secrets.write(cluster, AgentConfiguration.readerSecret(desired), context.getClient());
-    context.managedWorkflowAndDependentResourceContext().put(DesiredState.class, desired);
+
     required()
         .filter(
             resource ->
@@ -91,9 +91,9 @@ public final class OwnedResources {
                 resource != agents
                     || conflictingObjects.stream()
                         .noneMatch(object -> isNeededByAgents(object, cluster)))
-        .forEach(resource -> resource.reconcile(cluster, context));
+        .forEach(resource -> resource.apply(desired, context));
     if (conflictingObjects.stream().noneMatch(PodMonitor.class::isInstance)) {
-      optionalPodMonitor.apply(cluster, context);
+      optionalPodMonitor.apply(desired, context);
     }
   }
 
