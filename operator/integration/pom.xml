@@ -143,4 +143,65 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Mutation testing of the healing core with its unit tests and the healing matrix: agent/bin/kserf-bench mutation -->
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <crossModule>true</crossModule>
+              <additionalClasspathElements>${kserf.root}/operator/target/test-classes</additionalClasspathElements>
+              <targetClasses>
+                <class>io.kserf.operator.healing.diagnosis.*</class>
+                <class>io.kserf.operator.healing.HealingBudget*</class>
+                <class>io.kserf.operator.healing.HealingController</class>
+                <class>io.kserf.operator.healing.HealingCore*</class>
+                <class>io.kserf.operator.healing.HealingPlanner</class>
+                <class>io.kserf.operator.healing.PolicyController*</class>
+                <class>io.kserf.operator.healing.Verdicts</class>
+                <class>io.kserf.operator.healing.steps.NodeMarks</class>
+                <class>io.kserf.operator.healing.traffic.LastEndpoints</class>
+                <class>io.kserf.operator.healing.traffic.NodeConditions*</class>
+                <class>io.kserf.operator.healing.traffic.PodChanges</class>
+                <class>io.kserf.operator.healing.traffic.PodReadiness</class>
+              </targetClasses>
+              <excludedClasses>*Builder*,*Test*</excludedClasses>
+              <targetTests>
+                <test>io.kserf.operator.healing.HealingMatrixIT</test>
+                <test>io.kserf.operator.healing.HealingBudgetTest</test>
+                <test>io.kserf.operator.healing.HealingPlannerTest</test>
+                <test>io.kserf.operator.healing.diagnosis.*Test</test>
+                <test>io.kserf.operator.healing.steps.NodeMarksTest</test>
+                <test>io.kserf.operator.healing.traffic.*Test</test>
+              </targetTests>
+              <jvmArgs>-XX:+UseSerialGC,-Xmx1g,-Djava.util.logging.config.file=/dev/null,-Dorg.jboss.logging.provider=jdk</jvmArgs>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <threads>2</threads>
+              <outputFormats>HTML,XML</outputFormats>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -41,7 +41,7 @@ public record KeyringPlan(
    * The inputs of the plan.
    *
    * @param alive the number of alive members
-   * @param lastJoin when a member last joined or came back
+   * @param lastMemberChange when the status of a member last changed
    * @param failedExternalMembers failed members that will return with their old keys, because they
    *     do not mount the Secret
    * @param mountDelay the time after which every starting agent sees the current Secret
@@ -51,7 +51,7 @@ public record KeyringPlan(
       ManagedKeyring managed,
       KeyringObservation observation,
       int alive,
-      Instant lastJoin,
+      Instant lastMemberChange,
       List<String> failedExternalMembers,
       Instant now,
       Duration mountDelay,
@@ -63,7 +63,7 @@ public record KeyringPlan(
     }
 
     private boolean isCurrent(KeyOperationResult reply) {
-      return reply.nodes() >= alive && reply.askedAt().isAfter(lastJoin);
+      return reply.nodes() >= alive && reply.askedAt().isAfter(lastMemberChange);
     }
 
     boolean allHold(String key) {

@@ -21,11 +21,14 @@ import org.jspecify.annotations.Nullable;
  * copy is reused.
  */
 public final class SecretCache {
+  /** A Secret that is missing is usually about to be created. */
+  private static final Duration MAX_AGE_OF_ABSENCE = Duration.ofSeconds(1);
+
   private final Clock clock;
   private final Duration maxAge;
   private final Map<String, Copy> copies = new ConcurrentHashMap<>();
 
-  private record Copy(Optional<Secret> secret, Instant readAt) {}
+  private record Copy(Optional<Secret> secret, Instant expiresAt) {}
 
   /**
    * @param maxAge how long a copy is used
@@ -36,12 +39,13 @@ public final class SecretCache {
   }
 
   public Optional<Secret> find(SerfCluster cluster, String name, KubernetesClient client) {
-    var oldest = clock.instant().minus(maxAge);
-    copies.values().removeIf(copy -> copy.readAt().isBefore(oldest));
+    var now = clock.instant();
+    copies.values().removeIf(copy -> copy.expiresAt().isBefore(now));
     var key = key(cluster, name);
     var copy = copies.get(key);
     if (copy == null) {
-      copy = new Copy(Secrets.read(cluster, name, client), clock.instant());
+      var secret = Secrets.read(cluster, name, client);
+      copy = new Copy(secret, now.plus(secret.isPresent() ? maxAge : MAX_AGE_OF_ABSENCE));
       copies.put(key, copy);
     }
     return copy.secret();
@@ -78,7 +82,9 @@ public final class SecretCache {
             .serverSideApply();
     copies.put(
         key(cluster, name),
-        new Copy(Optional.of(withoutForeignKeys(written, secret, client)), clock.instant()));
+        new Copy(
+            Optional.of(withoutForeignKeys(written, secret, client)),
+            clock.instant().plus(maxAge)));
   }
 
   /** Removes keys that another client has added: server-side apply keeps them. */

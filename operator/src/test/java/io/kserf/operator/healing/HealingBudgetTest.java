@@ -2,11 +2,14 @@ package io.kserf.operator.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
+import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +48,22 @@ class HealingBudgetTest {
 
     nodes.add(Healings.lost("n2", Diagnosis.UNREACHABLE, NOW));
     assertThat(blocker("{maxUnhealthy: 1}")).hasValue(BlockedBy.STORM);
+  }
+
+  @Test
+  void aNodeThatIsNotReadyCountsIfItsMemberHasFailedButNotWhileItJoins() {
+    var joining = NodeHealthBuilder.builder(Healings.alive("n1", NOW)).member(MemberState.ABSENT);
+    nodes.add(notReady(joining.build()));
+    assertThat(blocker("{maxUnhealthy: 1}")).isEmpty();
+
+    nodes.add(notReady(Healings.lost("n2", Diagnosis.AGENT_DOWN, NOW)));
+    assertThat(blocker("{maxUnhealthy: 1}")).hasValue(BlockedBy.STORM);
+  }
+
+  private static NodeHealth notReady(NodeHealth health) {
+    var ready = new NodeConditionBuilder().withType("Ready").withStatus("False").build();
+    health.node().getStatus().setConditions(List.of(ready));
+    return health;
   }
 
   @Test

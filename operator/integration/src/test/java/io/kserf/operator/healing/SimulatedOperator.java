@@ -362,15 +362,18 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
       SimulatedOperator.this.write(
           Kind.POD,
           () -> {
-            changes.toMark().stream()
-                .filter(pod -> Readiness.isPodReady(pod) || find.apply(pod).isUnchangedSince(pod))
-                .forEach(pod -> find.apply(pod).setByKserf(false, PodChanges.reasonOf(scope)));
+            var toMark =
+                changes.toMark().stream()
+                    .filter(
+                        pod -> Readiness.isPodReady(pod) || find.apply(pod).isUnchangedSince(pod))
+                    .toList();
+            toMark.forEach(pod -> find.apply(pod).setByKserf(false, PodChanges.reasonOf(scope)));
             changes.toRelease().stream()
                 .filter(pod -> find.apply(pod).isUnchangedSince(pod))
                 .forEach(pod -> find.apply(pod).setByKserf(true, ""));
-            return changes;
+            return toMark;
           },
-          then::accept);
+          marked -> then.accept(marked.filter(changes.toMark()::equals)));
     }
 
     @Override

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fetches one agent's view of the cluster. In a large cluster it requests only the members that
  * events have named, because listing thousands is slow. Events can be lost, so at each refresh it
- * requests the members that are not healthy or were not before, on which healing depends. A lost
- * join or change of tags is found in the whole list, which is requested less often the longer it
- * is.
+ * requests the members that are not alive or were not healthy, on which the steps of healing
+ * depend. Any other lost event is found in the whole list, which is requested less often the longer
+ * it is.
  */
 final class MemberListFetcher {
   /** Up to this cluster size, fetching the whole list is as fast as fetching a part. */

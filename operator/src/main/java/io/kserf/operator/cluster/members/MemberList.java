@@ -28,6 +28,7 @@ public final class MemberList {
 
   private final DiffableMap<ObservedMember> byName;
   private final List<ObservedMember> noteworthy;
+  private final Instant lastTransition;
   private final Instant lastJoin;
 
   /** Empty if the members were read from slices. */
@@ -37,27 +38,32 @@ public final class MemberList {
 
   /**
    * @param candidates includes the names of all noteworthy members, and of those that have changed
-   *     since {@code lastJoin}
+   *     since the two times
    */
   private MemberList(
       DiffableMap<ObservedMember> byName,
       Set<String> candidates,
+      Instant lastTransition,
       Instant lastJoin,
       Optional<Source> source) {
     var members = candidates.stream().map(byName::get).flatMap(Stream::ofNullable).toList();
     this.byName = byName;
     this.source = source;
     noteworthy = members.stream().filter(MemberList::isNoteworthy).sorted(BY_NAME).toList();
+    this.lastTransition = latest(lastTransition, members.stream());
     this.lastJoin =
-        members.stream()
-            .filter(member -> member.status() == ObservedMemberStatus.ALIVE)
-            .flatMap(member -> Stream.ofNullable(member.lastTransitionTime()))
-            .reduce(lastJoin, BinaryOperator.maxBy(Comparator.naturalOrder()));
+        latest(lastJoin, members.stream().filter(it -> it.status() == ObservedMemberStatus.ALIVE));
+  }
+
+  private static Instant latest(Instant known, Stream<ObservedMember> members) {
+    return members
+        .flatMap(member -> Stream.ofNullable(member.lastTransitionTime()))
+        .reduce(known, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   public static MemberList of(Collection<ObservedMember> members) {
     var byName = DiffableMap.<ObservedMember>empty().withOnly(members, ObservedMember::name);
-    return new MemberList(byName, byName.keySet(), Instant.EPOCH, Optional.empty());
+    return new MemberList(byName, byName.keySet(), Instant.EPOCH, Instant.EPOCH, Optional.empty());
   }
 
   /**
@@ -80,7 +86,8 @@ public final class MemberList {
                         () ->
                             get(name).flatMap(member -> unlisted(member, view, nodeMetadata, now)))
                     .orElse(null));
-    return new MemberList(merged, names, lastJoin, Optional.of(new Source(view, nodeMetadata)));
+    return new MemberList(
+        merged, names, lastTransition, lastJoin, Optional.of(new Source(view, nodeMetadata)));
   }
 
   /** Besides the members that have changed, these are all that can be {@link #unlisted}. */
@@ -114,6 +121,11 @@ public final class MemberList {
     return member.status() != ObservedMemberStatus.ALIVE
         || Boolean.TRUE.equals(member.unreachable())
         || !isManaged(member);
+  }
+
+  /** When the status of a member last changed. */
+  public Instant lastTransition() {
+    return lastTransition;
   }
 
   /** When a member last joined or came back. */

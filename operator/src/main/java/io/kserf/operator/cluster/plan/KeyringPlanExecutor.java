@@ -110,7 +110,7 @@ public final class KeyringPlanExecutor {
             managed,
             observed.keyringObservation(),
             memberList.alive(),
-            memberList.lastJoin(),
+            memberList.lastTransition(),
             memberList.failedExternalMembers(),
             observed.now(),
             settings.mountDelay(),

@@ -60,8 +60,7 @@ public record NodeHealth(
    */
   public boolean isUnhealthy() {
     return switch (diagnosis()) {
-      case HEALTHY, AGENT_DOWN ->
-          member != NodeSnapshot.MemberState.ALIVE && !ClusterNode.isReady(node);
+      case HEALTHY, AGENT_DOWN -> member.isLost() && !ClusterNode.isReady(node);
       case INSUFFICIENT_DATA -> member.isLost();
       case UNREACHABLE, UNCONFIRMED, REBOOTING, PARTITIONED, NODE_DOWN -> true;
     };

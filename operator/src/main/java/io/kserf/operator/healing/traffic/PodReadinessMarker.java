@@ -7,9 +7,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.steps.PodRequests;
+import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -114,7 +116,7 @@ public final class PodReadinessMarker {
                 podRequests.forEach(
                     pods,
                     pod -> {
-                      PodRequests.patchStatus(pod, patch(pod, reason), client);
+                      send(pod, reason);
                       written.add(pod);
                     }),
             Thread::startVirtualThread);
@@ -129,6 +131,18 @@ public final class PodReadinessMarker {
       writeEndpoints(written, ready);
     }
     return problems.join();
+  }
+
+  /** A conflict makes a release obsolete, but a mark has to be decided again. */
+  private void send(Pod pod, @Nullable String reason) {
+    try {
+      PodRequests.patchStatus(pod, patch(pod, reason), client);
+    } catch (KubernetesClientException e) {
+      if (reason != null && e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+        throw new KubernetesClientException("the pod has changed since it was read");
+      }
+      throw e;
+    }
   }
 
   private Set<String> lastEndpoints(List<Pod> pods, Set<String> lostNodes) {
