@@ -96,14 +96,14 @@ final class ControlPlane {
         WATCH_RETRY, () -> Stream.of(Kind.NODE, Kind.POLICY, Kind.HEALING).forEach(this::publish));
   }
 
-  /** Each node has a replica of one Deployment, and a database of its own. */
+  /** Each node has a replica of one Deployment, and one of a database. */
   void register(SimulatedMachine machine) {
     pods.put(
         machine,
         new ArrayList<>(
             List.of(
                 new SimulatedPod("web", machine, true),
-                new SimulatedPod("database-" + machine.uid, machine, false))));
+                new SimulatedPod("database", machine, false))));
     heartbeats.put(machine, cluster.now());
     store(machine, true, new NodeMarks(Map.of(), List.of(), false, ""), NodeConditions.Report.NONE);
   }

@@ -11,6 +11,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -44,7 +45,10 @@ class HealingMatrixIT {
     check("Two to four of these faults at random", seeds, HealingScenario::random);
   }
 
-  /** Each of these runs breaks a rule of the oracle if the named safety rule is removed. */
+  /**
+   * Each of these runs breaks a rule of the oracle if the named safety rule is removed. A run
+   * without a fault is a random combination.
+   */
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "volumes are released only after a fence, BROKEN_BMC, 6",
@@ -56,11 +60,26 @@ class HealingMatrixIT {
     "no step runs while the policy is paused, PAUSED_POLICY, 5",
     "a Service keeps its last endpoint, POWER_LOSS, 16",
     "a shared mark stays until its last holder undoes it, HEALING_DELETED, 15",
-    "a restored healing undoes its marks, BACKUP_RESTORED, 5"
+    "a restored healing undoes its marks, BACKUP_RESTORED, 5",
+    "an operator exits after a restore of etcd, ETCD_RESTORED, 3",
+    "a step waits for its delay, POWER_LOSS, 1",
+    "no step runs during a storm, ZONE_FAILURE, 2",
+    "an operator that reaches a minority of the agents does not act, PARTITION, 21",
+    "a false alarm lengthens the required silence, SLOW_LINK, 15",
+    "an agent that answers the operator is a sign of life, ONE_WAY, 6",
+    "an answer from a reused address is no sign of life, REUSED_ADDRESS, 4",
+    "pods are released when their node is back, SHORT_OUTAGES, 1",
+    "a port that answers is a sign of life, , 52",
+    "a node that returns after Kubernetes has given up on it gets no step, , 151",
+    "a mark needs a recent read of the Lease, , 583",
+    "the delay starts when the machine falls silent, , 1279",
+    "a member that fails without being unreachable needs the longer silence, , 3913"
   })
   @Execution(ExecutionMode.SAME_THREAD)
-  void safetyRuleHolds(String rule, Fault fault, long seed) {
-    assertThat(HealingScenario.of(fault, seed).run().violations()).as(rule).isEmpty();
+  void safetyRuleHolds(String rule, @Nullable Fault fault, long seed) {
+    var scenario = fault == null ? HealingScenario.random(seed) : HealingScenario.of(fault, seed);
+
+    assertThat(scenario.run().violations()).as(rule).isEmpty();
   }
 
   /** Prints a row of the table: the runs, the healings, and the runs that break each rule. */
@@ -87,8 +106,15 @@ class HealingMatrixIT {
 
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
-  void aNodeThatReturnsAfterKubernetesHasGivenUpOnItGetsNoStep() {
-    assertThat(HealingScenario.random(151).run().violations()).isEmpty();
+  void aMachineThatFailsAgainAfterItsHealingIsNotEvictedDuringTheCooldown() {
+    var world = new World();
+    world.cluster.in(WARM_UP, () -> world.machine.turnOffFor(Duration.ofSeconds(45)));
+    world.cluster.in(WARM_UP.plusSeconds(130), world.machine::turnOff);
+
+    world.runUntil(() -> world.cluster.now().isAfter(world.start.plusSeconds(180)));
+
+    assertThat(world.cluster.controlPlane.healings).hasSize(2);
+    assertThat(world.oracle.result().violations()).isEmpty();
   }
 
   @Test
@@ -209,9 +235,8 @@ class HealingMatrixIT {
     /** The end of the warm-up. */
     final Instant start = cluster.now().plus(WARM_UP);
 
-    World() {
-      HealingScenario.install(cluster, HealingScenario.POLICIES.subList(0, 1));
-    }
+    final HealingOracle oracle =
+        HealingScenario.install(cluster, HealingScenario.POLICIES.subList(0, 1));
 
     void runUntil(BooleanSupplier condition) {
       assertThat(cluster.network.time().runUntil(condition, Duration.ofMinutes(5))).isTrue();
