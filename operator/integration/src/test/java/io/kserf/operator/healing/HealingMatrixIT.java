@@ -62,7 +62,7 @@ class HealingMatrixIT {
     "a shared mark stays until its last holder undoes it, HEALING_DELETED, 15",
     "a restored healing undoes its marks, BACKUP_RESTORED, 5",
     "an operator exits after a restore of etcd, ETCD_RESTORED, 3",
-    "a step waits for its delay, POWER_LOSS, 1",
+    "a step and the mark of a database wait for the delay, POWER_LOSS, 1",
     "no step runs during a storm, ZONE_FAILURE, 2",
     "an operator that reaches a minority of the agents does not act, PARTITION, 21",
     "a false alarm lengthens the required silence, SLOW_LINK, 15",
@@ -71,6 +71,7 @@ class HealingMatrixIT {
     "pods are released when their node is back, SHORT_OUTAGES, 1",
     "a port that answers is a sign of life, , 52",
     "a node that returns after Kubernetes has given up on it gets no step, , 151",
+    "a hung machine counts towards the limit after a restart, , 73",
     "a mark needs a recent read of the Lease, , 583",
     "the delay starts when the machine falls silent, , 1279",
     "a member that fails without being unreachable needs the longer silence, , 3913"
@@ -85,9 +86,9 @@ class HealingMatrixIT {
   /** Prints a row of the table: the runs, the healings, and the runs that break each rule. */
   private static void check(String title, String seeds, LongFunction<HealingScenario> scenarios) {
     record Run(HealingScenario scenario, HealingOracle.Result result) {}
-    var range = seeds.split("-", 2);
+    var range = seeds.split("-", 2); // A single seed is a range, too.
     var runs =
-        LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[1]))
+        LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]))
             .parallel()
             .mapToObj(scenarios)
             .map(scenario -> new Run(scenario, scenario.run()))

@@ -274,11 +274,13 @@ final class HealingOracle {
       reportOnce(Rule.HEALING, history, "has lost a mark that a healing reports as present");
     }
     // In a rack, members die together with the members that watch them, and are detected later.
-    var marking = history.isSudden ? (limit() > 3 ? FIRST_STEP_WITHIN : MARKED_WITHIN) : detection;
+    // Some fail without having been unreachable, and so need a longer silence.
+    var rackDelay = Duration.ofSeconds(limit() > 3 ? 10 : 0);
+    var marking = history.isSudden ? MARKED_WITHIN.plus(rackDelay) : detection;
     if (isDue(history, freeSince, marking, "marked") && controlPlane.replicaOn(machine).isReady) {
       report(Rule.HEALING, machine, "still gets traffic");
     }
-    var firstStep = history.isSudden ? FIRST_STEP_WITHIN : detection;
+    var firstStep = history.isSudden ? FIRST_STEP_WITHIN.plus(rackDelay) : detection;
     if (isDue(history, freeSince, firstStep, "started")
         && !controlPlane.marksOf(machine).isIntact(policy.steps().getFirst())) {
       report(Rule.HEALING, machine, "has not got the first step");
