@@ -329,6 +329,9 @@ final class ControlPlane {
     podsOn(machine).forEach(pod -> pod.setByKubernetes(true));
     var marks = marksOf(machine);
     var bootId = "boot-" + machine.boots;
+    if (!marks.bootId().equals(bootId)) {
+      podsOn(machine).forEach(SimulatedPod::reportRestart);
+    }
     if (!stored(machine).isReady() || !marks.bootId().equals(bootId)) {
       marks = new NodeMarks(marks.annotations(), marks.taints(), marks.isCordoned(), bootId);
       store(machine, true, marks, conditionOf(machine));

@@ -68,6 +68,7 @@ class HealingMatrixIT {
     "a false alarm lengthens the required silence, SLOW_LINK, 15",
     "an agent that answers the operator is a sign of life, ONE_WAY, 6",
     "an answer from a reused address is no sign of life, REUSED_ADDRESS, 4",
+    "a delayed mark does not overwrite the status of a kubelet, HANGING_WRITES, 44",
     "pods are released when their node is back, SHORT_OUTAGES, 1",
     "a port that answers is a sign of life, , 52",
     "a node that returns after Kubernetes has given up on it gets no step, , 151",

@@ -94,6 +94,7 @@ final class HealingOracle {
   Optional<SimulatedOperator> leaseHolder = Optional.empty();
   private final Instant startedAt;
   private int healed;
+  private Optional<SimulatedOperator> absentLeader = Optional.empty();
   Instant lastUnableToAct = Instant.EPOCH;
 
   /** Since when an operator could act, with no fault except absent machines and agents. */
@@ -165,7 +166,11 @@ final class HealingOracle {
                 .isPresent()
             && cluster.operators.stream().anyMatch(this::works);
     long withAgents = all().filter(it -> !it.isAway && it.machine.hasAgent()).count();
-    lastUnableToAct = canAct ? lastUnableToAct : now;
+    // A leader that is back before the standby has taken over starts all delays again.
+    boolean isLeaderBack =
+        absentLeader.equals(leaseHolder) && leaseHolder.filter(this::works).isPresent();
+    absentLeader = leaseHolder.filter(it -> !works(it));
+    lastUnableToAct = canAct && !isLeaderBack ? lastUnableToAct : now;
     if (!isOlder(lastUnableToAct, RECONNECT)
         || cluster.disturbances > 0
         || withAgents * 2 <= cluster.machines.size()

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.agents.AgentReports;
@@ -362,18 +361,15 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
       SimulatedOperator.this.write(
           Kind.POD,
           () -> {
-            var toMark =
-                changes.toMark().stream()
-                    .filter(
-                        pod -> Readiness.isPodReady(pod) || find.apply(pod).isUnchangedSince(pod))
-                    .toList();
-            toMark.forEach(pod -> find.apply(pod).setByKserf(false, PodChanges.reasonOf(scope)));
+            changes.toMark().stream()
+                .filter(pod -> find.apply(pod).isUnchangedSince(pod))
+                .forEach(pod -> find.apply(pod).setByKserf(false, PodChanges.reasonOf(scope)));
             changes.toRelease().stream()
                 .filter(pod -> find.apply(pod).isUnchangedSince(pod))
                 .forEach(pod -> find.apply(pod).setByKserf(true, ""));
-            return toMark;
+            return changes.toMark().stream().map(find).noneMatch(pod -> pod.isReady);
           },
-          marked -> then.accept(marked.filter(changes.toMark()::equals)));
+          areMarked -> then.accept(areMarked.filter(it -> it)));
     }
 
     @Override

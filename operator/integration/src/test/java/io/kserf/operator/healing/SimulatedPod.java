@@ -51,6 +51,10 @@ final class SimulatedPod {
     version++;
   }
 
+  void reportRestart() {
+    version++;
+  }
+
   boolean isUnchangedSince(Pod read) {
     return ResourceNames.versionOf(read) == version;
   }

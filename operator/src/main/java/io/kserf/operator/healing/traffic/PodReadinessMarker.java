@@ -133,15 +133,21 @@ public final class PodReadinessMarker {
     return problems.join();
   }
 
-  /** A conflict makes a release obsolete, but a mark has to be decided again. */
+  /**
+   * A conflict makes a release obsolete. A mark has to be decided again, unless another policy or a
+   * repeated request has written it.
+   */
   private void send(Pod pod, @Nullable String reason) {
     try {
       PodRequests.patchStatus(pod, patch(pod, reason), client);
     } catch (KubernetesClientException e) {
-      if (reason != null && e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+      if (reason == null || e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+        throw e;
+      }
+      if (UrgentRequests.send(client.pods().resource(pod)::get) instanceof Pod current
+          && PodChanges.isReady(current)) {
         throw new KubernetesClientException("the pod has changed since it was read");
       }
-      throw e;
     }
   }
 
@@ -192,11 +198,11 @@ public final class PodReadinessMarker {
   private String patch(Pod pod, @Nullable String reason) {
     boolean ready = reason == null;
     var patch = JsonNodeFactory.instance.objectNode();
-    var metadata = patch.putObject("metadata").put("uid", pod.getMetadata().getUid());
-    if (!PodChanges.isReady(pod)) {
-      // Fails if the kubelet is back and has written since the pod was read.
-      metadata.put("resourceVersion", pod.getMetadata().getResourceVersion());
-    }
+    // A webhook may hold the request until the kubelet is back. Its status must then be kept.
+    patch
+        .putObject("metadata")
+        .put("uid", pod.getMetadata().getUid())
+        .put("resourceVersion", pod.getMetadata().getResourceVersion());
     var condition = patch.putObject("status").putArray("conditions").addObject();
     condition.put("type", PodChanges.READY);
     condition.put("status", ready ? "True" : "False");
