@@ -187,7 +187,8 @@
                 <test>io.kserf.operator.healing.steps.NodeMarksTest</test>
                 <test>io.kserf.operator.healing.traffic.*Test</test>
               </targetTests>
-              <jvmArgs>-XX:+UseSerialGC,-Xmx1g,-Djava.util.logging.config.file=/dev/null,-Dorg.jboss.logging.provider=jdk</jvmArgs>
+              <excludedGroups>every-fault</excludedGroups>
+              <jvmArgs>-XX:+UseSerialGC,-Xmn200m,-Xmx1g,-Djava.util.logging.config.file=/dev/null,-Dorg.jboss.logging.provider=jdk</jvmArgs>
               <parseSurefireConfig>false</parseSurefireConfig>
               <threads>2</threads>
               <outputFormats>HTML,XML</outputFormats>

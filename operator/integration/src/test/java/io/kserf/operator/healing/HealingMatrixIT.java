@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -32,6 +33,7 @@ class HealingMatrixIT {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("every-fault") // Too slow to be repeated for each mutant.
   @Execution(ExecutionMode.SAME_THREAD)
   void noFaultBreaksARule(Fault fault) {
     var seeds = System.getProperty("healing.seeds", fault.ordinal() + "-" + fault.ordinal());
