@@ -197,7 +197,10 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     } finally {
       hasStoodBy.set(true);
     }
-    return UpdateControl.<SerfCluster>noUpdate().rescheduleAfter(settings.resync());
+    // The leader may not have written the credentials yet, and no watch reports when it has.
+    boolean isConnected = connections.reports().answering() > 0;
+    return UpdateControl.<SerfCluster>noUpdate()
+        .rescheduleAfter(isConnected ? settings.resync() : RETRY_SOON);
   }
 
   /**

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @TestMethodOrder(OrderAnnotation.class)
 class LeaderElectionIT {
   private static final Duration SOON = Duration.ofMinutes(5);
+  private static final String CONNECTED = "serf_operator_agents{state=\"answering\"} 1.0";
 
   private final Map<String, PackagedOperator> operators = new HashMap<>();
   private final Set<PackagedOperator> ended = new HashSet<>();
@@ -175,6 +176,9 @@ class LeaderElectionIT {
   @Execution(ExecutionMode.SAME_THREAD)
   void theStandbyReplacesALeaderWhoseMachineIsGone() {
     var killed = awaitLeaderAndStandby();
+    awaitThat(
+        "the standby is connected to the agent",
+        () -> operators.get(other(killed)).get("/metrics").body().contains(CONNECTED));
     forGood(operators.get(killed)).kill();
     long since = System.nanoTime();
     agent.sees(alive(node), alive("vm"), failed("machine-" + killed));
@@ -261,8 +265,7 @@ class LeaderElectionIT {
               assertThat(standby.statusOf("/q/health/ready")).isEqualTo(200);
               assertThat(leader.get("/metrics").body()).contains("serf_operator_leader 1.0");
               assertThat(standby.get("/metrics").body())
-                  .contains(
-                      "serf_operator_leader 0.0", "serf_operator_agents{state=\"answering\"} 1.0");
+                  .contains("serf_operator_leader 0.0", CONNECTED);
             });
   }
 
