@@ -3,6 +3,7 @@ kind: Kustomization
 resources:
   - serfclusters.yaml
   - serfevents.yaml
+  - serffences.yaml
   - serfhandlers.yaml
   - serfhealingpolicies.yaml
   - serfhealings.yaml

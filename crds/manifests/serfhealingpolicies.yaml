@@ -103,7 +103,6 @@ spec:
               evidence:
                 default:
                   minObservers: 2
-                  nodeLease: "Ignore"
                   nodeReady: "Ignore"
                   probePort: 10250
                   addressTags: []
@@ -133,15 +132,6 @@ spec:
                     maximum: 4
                     minimum: 1
                     type: "integer"
-                  nodeLease:
-                    default: "Ignore"
-                    description: "Stale: the node's Lease in namespace kube-node-lease\
-                      \ must be overdue. Ignore: it need not be overdue, but a renewed\
-                      \ Lease still proves that the kubelet is alive. Default: Ignore."
-                    enum:
-                    - "Ignore"
-                    - "Stale"
-                    type: "string"
                   nodeReady:
                     default: "Ignore"
                     description: "NotTrue: the node's condition Ready must be False\
@@ -186,17 +176,18 @@ spec:
                   maxUnhealthy: "20%"
                   maxStartsPerMinute: 60
                   cooldown: "5m"
+                  maxFenced: 1
                 description: "How many nodes may be healed at once. Beyond these limits\
                   \ the operator only reports the failed nodes, in conditions and\
                   \ Events."
                 properties:
                   cooldown:
                     default: "5m"
-                    description: "After a healing that has run a step that cannot\
-                      \ be undone, or that was deleted, such steps wait for this long\
-                      \ on the same node. A job or webhook counts as such a step if\
-                      \ it has after. The steps before them do not wait. Default:\
-                      \ 5m."
+                    description: "After a healing that was deleted, or has run a step\
+                      \ other than a fence that cannot be undone, all steps that cannot\
+                      \ be undone wait for this long on the same node. A job or webhook\
+                      \ counts as such a step if it has after. The steps before them\
+                      \ do not wait. Default: 5m."
                     maxLength: 18
                     type: "string"
                     x-kubernetes-validations:
@@ -204,6 +195,17 @@ spec:
                         \ at most 24h"
                       rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
                         \ && duration(self) <= duration('24h')"
+                  maxFenced:
+                    default: 1
+                    description: "A fence of this policy turns a machine off only\
+                      \ while fewer machines than this are fenced, by all policies\
+                      \ together. A machine counts until its node is back, or for\
+                      \ 15 minutes after it was turned on. Machines that were off\
+                      \ already do not count. Default: 1."
+                    format: "int32"
+                    maximum: 5000
+                    minimum: 1
+                    type: "integer"
                   maxStartsPerMinute:
                     default: 60
                     description: "How many healings may start within one minute. Default:\
@@ -395,13 +397,139 @@ spec:
                         \ until the timeout."
                       type: "object"
                     fence:
-                      description: "Turns the machine off. Only this step counts as\
-                        \ proof that the machine is off. If it fails, all later steps\
-                        \ are skipped."
+                      description: "Turns the machine off, releases its Leases, pods\
+                        \ and volumes, and turns it on again. A SerfFence records\
+                        \ the progress. A machine that is off already is released\
+                        \ without the delay of after, and is not turned on."
                       properties:
+                        allowControlPlane:
+                          description: "Whether a control plane node may be turned\
+                            \ off. The API servers of most control plane nodes must\
+                            \ then be ready without it. Default: false."
+                          type: "boolean"
+                        beforeRelease:
+                          description: "A Job or webhook that runs while the machine\
+                            \ is off, before its pods are released. If it fails or\
+                            \ times out, the pods are released anyway."
+                          properties:
+                            job:
+                              description: "Runs a Job, and waits until it has succeeded."
+                              properties:
+                                template:
+                                  description: "The Job's pod template, as in spec.template\
+                                    \ of a Job. Its containers get the environment\
+                                    \ variables KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS,\
+                                    \ and run on another node. The Jobs of a fence\
+                                    \ do not get KSERF_ADDRESS, because a kubelet\
+                                    \ can forge it."
+                                  properties:
+                                    spec:
+                                      description: "The pod's spec."
+                                      properties:
+                                        containers:
+                                          description: "The pod's containers."
+                                          items:
+                                            properties:
+                                              image:
+                                                description: "The container's image."
+                                                maxLength: 1024
+                                                type: "string"
+                                              name:
+                                                description: "The container's name."
+                                                maxLength: 63
+                                                type: "string"
+                                            required:
+                                            - "image"
+                                            - "name"
+                                            type: "object"
+                                            x-kubernetes-preserve-unknown-fields: true
+                                          maxItems: 16
+                                          minItems: 1
+                                          type: "array"
+                                          x-kubernetes-list-type: "atomic"
+                                        restartPolicy:
+                                          description: "Never or OnFailure."
+                                          maxLength: 16
+                                          type: "string"
+                                      required:
+                                      - "containers"
+                                      type: "object"
+                                      x-kubernetes-preserve-unknown-fields: true
+                                      x-kubernetes-validations:
+                                      - message: "a Job's pod needs restartPolicy:\
+                                          \ set it to Never, or to OnFailure to restart\
+                                          \ failed containers"
+                                        rule: "has(self.restartPolicy) && self.restartPolicy\
+                                          \ in ['Never', 'OnFailure']"
+                                  required:
+                                  - "spec"
+                                  type: "object"
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - "template"
+                              type: "object"
+                            webhook:
+                              description: "Sends the signed event io.kserf.node.off\
+                                \ until the answer is a success."
+                              properties:
+                                secretRef:
+                                  description: "A Secret whose key hmac, of at least\
+                                    \ 32 bytes, signs every request. If the server's\
+                                    \ certificate comes from your own CA, add that\
+                                    \ as ca.crt: it replaces the public CAs."
+                                  properties:
+                                    name:
+                                      description: "The name of the Secret. A SerfHandler\
+                                        \ reads it from its own namespace, and other\
+                                        \ kinds from the namespace of the SerfCluster."
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: "string"
+                                  required:
+                                  - "name"
+                                  type: "object"
+                                url:
+                                  description: "The URL to which the operator POSTs\
+                                    \ a CloudEvent. A 2xx answer means done, except\
+                                    \ 202, which means still in progress. After 202\
+                                    \ or a non-2xx answer the operator sends the request\
+                                    \ again, with the same webhook-id."
+                                  maxLength: 1024
+                                  type: "string"
+                                  x-kubernetes-validations:
+                                  - message: "webhook.url takes https://HOST/PATH:\
+                                      \ without TLS anybody on the path could change\
+                                      \ the request. http is allowed only for the\
+                                      \ operator's own host, such as http://127.0.0.1:8080"
+                                    rule: "isURL(self) && size(url(self).getHostname())\
+                                      \ > 0 && (url(self).getScheme() == 'https' ||\
+                                      \ (url(self).getScheme() == 'http' && url(self).getHostname()\
+                                      \ in ['127.0.0.1', 'localhost', '::1']))"
+                              required:
+                              - "secretRef"
+                              - "url"
+                              type: "object"
+                          type: "object"
+                          x-kubernetes-validations:
+                          - message: "beforeRelease is either a job or a webhook"
+                            rule: "has(self.job) != has(self.webhook)"
+                        leases:
+                          description: "The Leases that are released if the node held\
+                            \ them, as NAMESPACE/NAME, so that new leaders are elected\
+                            \ at once. Default: those of kube-controller-manager and\
+                            \ kube-scheduler."
+                          items:
+                            maxLength: 317
+                            pattern: "^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$"
+                            type: "string"
+                          maxItems: 32
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
                         methods:
-                          description: "The methods, which are tried in this order\
-                            \ until one proves that the machine is off."
+                          description: "The methods, which are tried in turn until\
+                            \ one proves that the machine is off. Without methods,\
+                            \ the SerfFence waits until a user confirms that the machine\
+                            \ is off."
                           items:
                             properties:
                               agent:
@@ -423,6 +551,17 @@ spec:
                                     maxLength: 64
                                     pattern: "^fence_[a-z0-9_]+$"
                                     type: "string"
+                                  nodeSelector:
+                                    additionalProperties:
+                                      type: "string"
+                                    description: "The labels of the nodes on which\
+                                      \ the Jobs run, such as the control plane nodes.\
+                                      \ Choose nodes that you trust: their kubelets\
+                                      \ read the Secrets of all nodes, and report\
+                                      \ whether a machine is off."
+                                    maxProperties: 8
+                                    minProperties: 1
+                                    type: "object"
                                   secretRef:
                                     description: "The node's Secret. Each key is a\
                                       \ parameter of the fence agent, such as ip,\
@@ -445,17 +584,21 @@ spec:
                                     type: "object"
                                 required:
                                 - "name"
+                                - "nodeSelector"
                                 - "secretRef"
                                 type: "object"
                               job:
                                 description: "A Job of your own, which must succeed\
-                                  \ only if the machine is off."
+                                  \ only if the machine is off, and must not start\
+                                  \ to act after the Unix time in KSERF_NOT_AFTER."
                                 properties:
                                   template:
                                     description: "The Job's pod template, as in spec.template\
                                       \ of a Job. Its containers get the environment\
                                       \ variables KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS,\
-                                      \ and run on another node."
+                                      \ and run on another node. The Jobs of a fence\
+                                      \ do not get KSERF_ADDRESS, because a kubelet\
+                                      \ can forge it."
                                     properties:
                                       spec:
                                         description: "The pod's spec."
@@ -502,11 +645,6 @@ spec:
                                 required:
                                 - "template"
                                 type: "object"
-                              manual:
-                                description: "Waits, without a timeout, until a person\
-                                  \ confirms that the machine is off by annotating\
-                                  \ the SerfHealing with kserf.io/off=BOOT_ID."
-                                type: "object"
                               redfish:
                                 description: "The operator itself turns the machine\
                                   \ off through its BMC, and waits until the BMC reports\
@@ -539,8 +677,9 @@ spec:
                                 - "secretRef"
                                 type: "object"
                               webhook:
-                                description: "A webhook of your own, which must respond\
-                                  \ with a success only if the machine is off."
+                                description: "A webhook of your own, which gets the\
+                                  \ event io.kserf.node.fence, and must respond with\
+                                  \ a success only if the machine is off."
                                 properties:
                                   secretRef:
                                     description: "A Secret whose key hmac, of at least\
@@ -582,17 +721,14 @@ spec:
                             type: "object"
                             x-kubernetes-validations:
                             - message: "a method of a fence is exactly one of redfish,\
-                                \ agent, job, webhook and manual: use a separate entry\
-                                \ for each"
+                                \ agent, job and webhook: use a separate entry for\
+                                \ each"
                               rule: "[has(self.redfish), has(self.agent), has(self.job),\
-                                \ has(self.webhook), has(self.manual)].filter(given,\
-                                \ given).size() == 1"
+                                \ has(self.webhook)].filter(given, given).size() ==\
+                                \ 1"
                           maxItems: 4
-                          minItems: 1
                           type: "array"
                           x-kubernetes-list-type: "atomic"
-                      required:
-                      - "methods"
                       type: "object"
                     job:
                       description: "Runs a Job and waits until it has succeeded. The\
@@ -602,7 +738,8 @@ spec:
                           description: "The Job's pod template, as in spec.template\
                             \ of a Job. Its containers get the environment variables\
                             \ KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS, and run\
-                            \ on another node."
+                            \ on another node. The Jobs of a fence do not get KSERF_ADDRESS,\
+                            \ because a kubelet can forge it."
                           properties:
                             spec:
                               description: "The pod's spec."
@@ -650,43 +787,7 @@ spec:
                       type: "object"
                     machine:
                       description: "Deletes the node's Machine of Cluster API, if\
-                        \ a MachineSet will replace it.  Without a fence, it waits\
-                        \ until the node's Lease is overdue."
-                      type: "object"
-                    outOfService:
-                      description: "Releases the node's pods and volumes: adds the\
-                        \ taint node.kubernetes.io/out-of-service, and deletes the\
-                        \ pods that do not tolerate it without waiting for their kubelet.\
-                        \  Without a fence, it waits until the node's Lease is overdue."
-                      properties:
-                        acceptDataLoss:
-                          description: "Must be true if no fence comes before this\
-                            \ step, to accept this risk: if the machine still runs,\
-                            \ two machines may write to the same volume."
-                          type: "boolean"
-                      type: "object"
-                    powerOn:
-                      description: "Turns the machine on again with the redfish or\
-                        \ agent method that fenced it. Must be the last step, and\
-                        \ is skipped if a step since the fence has failed."
-                      type: "object"
-                    releaseLeases:
-                      description: "Releases the listed Leases if the node held them,\
-                        \ so that new leaders are elected at once. Needs a fence before\
-                        \ it."
-                      properties:
-                        leases:
-                          description: "The Leases, as NAMESPACE/NAME, in the order\
-                            \ in which they are released. Default: those of kube-controller-manager\
-                            \ and kube-scheduler."
-                          items:
-                            maxLength: 317
-                            pattern: "^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$"
-                            type: "string"
-                          maxItems: 32
-                          minItems: 1
-                          type: "array"
-                          x-kubernetes-list-type: "atomic"
+                        \ a MachineSet will replace it."
                       type: "object"
                     taint:
                       description: "Adds a taint to the node. By default, the taint\
@@ -721,9 +822,10 @@ spec:
                             rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')"
                       type: "object"
                     timeout:
-                      description: "How long the operator tries the step, or each\
-                        \ method of a fence. After that the step has failed, and the\
-                        \ next one starts. Default: 2m."
+                      description: "How long the operator tries the step. After that\
+                        \ the step has failed, and the next one starts. A fence has\
+                        \ no time limit: its timeout applies to each Job or webhook,\
+                        \ and to the effect of a request to a BMC. Default: 2m."
                       maxLength: 18
                       type: "string"
                       x-kubernetes-validations:
@@ -776,9 +878,8 @@ spec:
                   x-kubernetes-validations:
                   - message: "a step does exactly one thing, such as cordon or taint:\
                       \ use a separate step for each action"
-                    rule: "[has(self.taint), has(self.cordon), has(self.event), has(self.outOfService),\
-                      \ has(self.evict), has(self.job), has(self.webhook), has(self.fence),\
-                      \ has(self.releaseLeases), has(self.powerOn), has(self.machine)].filter(given,\
+                    rule: "[has(self.taint), has(self.cordon), has(self.event), has(self.evict),\
+                      \ has(self.job), has(self.webhook), has(self.fence),  has(self.machine)].filter(given,\
                       \ given).size() == 1"
                 maxItems: 8
                 type: "array"
@@ -853,24 +954,15 @@ spec:
             type: "object"
             x-kubernetes-validations:
             - message: "a step that cannot be undone (a NoExecute taint, evict, fence,\
-                \ outOfService, machine) needs after, unless an earlier step has it:\
-                \ set it to longer than your nodes can pause or disconnect, such as\
-                \ after: 30s"
+                \ machine) needs after, unless an earlier step has it: set it to longer\
+                \ than your nodes can pause or disconnect, such as after: 30s"
               rule: "!self.steps.exists(step, has(step.evict) || has(step.fence) ||\
-                \ has(step.outOfService) || has(step.machine) || (has(step.taint)\
-                \ && has(step.taint.effect) && step.taint.effect == 'NoExecute'))\
-                \ || (self.steps.exists(step, has(step.after)) && self.steps.map(step,\
-                \ has(step.after)).indexOf(true) <= self.steps.map(step, has(step.evict)\
-                \ || has(step.fence) || has(step.outOfService) || has(step.machine)\
+                \ has(step.machine) || (has(step.taint) && has(step.taint.effect)\
+                \ && step.taint.effect == 'NoExecute')) || (self.steps.exists(step,\
+                \ has(step.after)) && self.steps.map(step, has(step.after)).indexOf(true)\
+                \ <= self.steps.map(step, has(step.evict) || has(step.fence) || has(step.machine)\
                 \ || (has(step.taint) && has(step.taint.effect) && step.taint.effect\
                 \ == 'NoExecute')).indexOf(true))"
-            - message: "outOfService can destroy data if the machine still runs: put\
-                \ a step fence before it, or set outOfService.acceptDataLoss: true"
-              rule: "!self.steps.exists(step, has(step.outOfService) && !(has(step.outOfService.acceptDataLoss)\
-                \ && step.outOfService.acceptDataLoss)) || (self.steps.exists(step,\
-                \ has(step.fence)) && self.steps.map(step, has(step.fence)).indexOf(true)\
-                \ < self.steps.map(step, has(step.outOfService) && !(has(step.outOfService.acceptDataLoss)\
-                \ && step.outOfService.acceptDataLoss)).indexOf(true))"
             - message: "a step evict needs a step cordon before it, or a taint NoSchedule\
                 \ or NoExecute: otherwise the pods may be scheduled to the node again"
               rule: "!self.steps.exists(step, has(step.evict)) || (self.steps.exists(step,\
@@ -879,17 +971,9 @@ spec:
                 \ has(step.cordon) || (has(step.taint) && !(has(step.taint.effect)\
                 \ && step.taint.effect == 'PreferNoSchedule'))).indexOf(true) < self.steps.map(step,\
                 \ has(step.evict)).indexOf(true))"
-            - message: "releaseLeases and powerOn need a fence before them: the holder\
-                \ of a Lease keeps working for several seconds after it has lost the\
-                \ Lease"
-              rule: "!self.steps.exists(step, has(step.releaseLeases) || has(step.powerOn))\
-                \ || (self.steps.exists(step, has(step.fence)) && self.steps.map(step,\
-                \ has(step.fence)).indexOf(true) < self.steps.map(step, has(step.releaseLeases)\
-                \ || has(step.powerOn)).indexOf(true))"
-            - message: "powerOn must be the last step, because the other steps rely\
-                \ on the machine being off"
-              rule: "self.steps.map(step, has(step.powerOn)).indexOf(true) in [-1,\
-                \ size(self.steps) - 1]"
+            - message: "a policy has at most one fence: list several methods in it\
+                \ instead"
+              rule: "size(self.steps.filter(step, has(step.fence))) <= 1"
           status:
             default:
               observedGeneration: -1
@@ -1035,11 +1119,10 @@ spec:
                 maxItems: 20
                 type: "array"
                 x-kubernetes-list-type: "atomic"
-              unfenceableNodes:
-                description: "Nodes that a fence method reported as off while they\
-                  \ were running. Their redfish and agent methods fail until a preflight\
-                  \ check no longer finds that, because they would confirm that a\
-                  \ running machine is off."
+              verifiedSecrets:
+                description: "A digest for each Secret of a fence method that has\
+                  \ reported its node as on. Only such a Secret can prove that the\
+                  \ machine is off."
                 items:
                   type: "string"
                 type: "array"

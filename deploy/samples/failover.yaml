@@ -8,13 +8,10 @@ metadata:
 spec:
   clusterRef: {namespace: kserf-system, name: fleet}
   steps:
+    - taint: {}  # keeps new pods away until the node has been back for a minute
     - after: 30s  # longer than your nodes can pause or disconnect, because a node that is silent for this long is turned off
       fence:
         methods:
           - redfish: {secretRef: {name: bmc-$(KSERF_NODE)}}
-          - manual: {}  # if the BMC cannot prove that the machine is off, wait until a person confirms it
       timeout: 1m
-    - releaseLeases: {}
-    - outOfService: {}
-    - powerOn: {}
   mode: Observe

@@ -76,3 +76,28 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "Policy {{ $labels.policy }} could not fence some nodes: see its condition FencingReady"
+        # Only the leading operator has this metric. The range bridges a change of the leader.
+        - alert: KserfMachineStaysOff
+          expr: max by (node) (max_over_time(serf_operator_fence_problem{problem="machine_off"}[1m])) > 0
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: "Kserf has turned node {{ $labels.node }} off, and cannot turn it on yet: run kubectl get serffences --output wide"
+        - alert: KserfFenceWithoutProof
+          expr: max by (node) (max_over_time(serf_operator_fence_problem{problem="no_proof"}[1m])) > 0
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: "No fence method can prove that node {{ $labels.node }} is off: run kubectl get serffences --output wide"
+        - alert: KserfFenceStuck
+          expr: max by (node) (max_over_time(serf_operator_fence_problem{problem="not_released"}[1m])) > 0
+          for: 5m
+          labels: {severity: critical}
+          annotations:
+            summary: "Node {{ $labels.node }} is off, and its pods cannot be released: run kubectl get serffences --output wide"
+        - alert: KserfFenceNeedsUser
+          expr: max by (node) (max_over_time(serf_operator_fence_problem{problem="needs_user"}[1m])) > 0
+          for: 2m
+          labels: {severity: critical}
+          annotations:
+            summary: "The fence of node {{ $labels.node }} waits for a user: run kubectl get serffences --output wide"

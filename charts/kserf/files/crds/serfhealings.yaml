@@ -199,13 +199,121 @@ spec:
                         \ until the timeout."
                       type: "object"
                     fence:
-                      description: "Turns the machine off. Only this step counts as\
-                        \ proof that the machine is off. If it fails, all later steps\
-                        \ are skipped."
+                      description: "Turns the machine off, releases its Leases, pods\
+                        \ and volumes, and turns it on again. A SerfFence records\
+                        \ the progress. A machine that is off already is released\
+                        \ without the delay of after, and is not turned on."
                       properties:
+                        allowControlPlane:
+                          description: "Whether a control plane node may be turned\
+                            \ off. The API servers of most control plane nodes must\
+                            \ then be ready without it. Default: false."
+                          type: "boolean"
+                        beforeRelease:
+                          description: "A Job or webhook that runs while the machine\
+                            \ is off, before its pods are released. If it fails or\
+                            \ times out, the pods are released anyway."
+                          properties:
+                            job:
+                              description: "Runs a Job, and waits until it has succeeded."
+                              properties:
+                                template:
+                                  description: "The Job's pod template, as in spec.template\
+                                    \ of a Job. Its containers get the environment\
+                                    \ variables KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS,\
+                                    \ and run on another node. The Jobs of a fence\
+                                    \ do not get KSERF_ADDRESS, because a kubelet\
+                                    \ can forge it."
+                                  properties:
+                                    spec:
+                                      description: "The pod's spec."
+                                      properties:
+                                        containers:
+                                          description: "The pod's containers."
+                                          items:
+                                            properties:
+                                              image:
+                                                description: "The container's image."
+                                                maxLength: 1024
+                                                type: "string"
+                                              name:
+                                                description: "The container's name."
+                                                maxLength: 63
+                                                type: "string"
+                                            required:
+                                            - "image"
+                                            - "name"
+                                            type: "object"
+                                            x-kubernetes-preserve-unknown-fields: true
+                                          maxItems: 16
+                                          minItems: 1
+                                          type: "array"
+                                          x-kubernetes-list-type: "atomic"
+                                        restartPolicy:
+                                          description: "Never or OnFailure."
+                                          maxLength: 16
+                                          type: "string"
+                                      required:
+                                      - "containers"
+                                      type: "object"
+                                      x-kubernetes-preserve-unknown-fields: true
+                                  required:
+                                  - "spec"
+                                  type: "object"
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - "template"
+                              type: "object"
+                            webhook:
+                              description: "Sends the signed event io.kserf.node.off\
+                                \ until the answer is a success."
+                              properties:
+                                secretRef:
+                                  description: "A Secret whose key hmac, of at least\
+                                    \ 32 bytes, signs every request. If the server's\
+                                    \ certificate comes from your own CA, add that\
+                                    \ as ca.crt: it replaces the public CAs."
+                                  properties:
+                                    name:
+                                      description: "The name of the Secret. A SerfHandler\
+                                        \ reads it from its own namespace, and other\
+                                        \ kinds from the namespace of the SerfCluster."
+                                      maxLength: 253
+                                      minLength: 1
+                                      type: "string"
+                                  required:
+                                  - "name"
+                                  type: "object"
+                                url:
+                                  description: "The URL to which the operator POSTs\
+                                    \ a CloudEvent. A 2xx answer means done, except\
+                                    \ 202, which means still in progress. After 202\
+                                    \ or a non-2xx answer the operator sends the request\
+                                    \ again, with the same webhook-id."
+                                  maxLength: 1024
+                                  type: "string"
+                              required:
+                              - "secretRef"
+                              - "url"
+                              type: "object"
+                          type: "object"
+                        leases:
+                          description: "The Leases that are released if the node held\
+                            \ them, as NAMESPACE/NAME, so that new leaders are elected\
+                            \ at once. Default: those of kube-controller-manager and\
+                            \ kube-scheduler."
+                          items:
+                            maxLength: 317
+                            pattern: "^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$"
+                            type: "string"
+                          maxItems: 32
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
                         methods:
-                          description: "The methods, which are tried in this order\
-                            \ until one proves that the machine is off."
+                          description: "The methods, which are tried in turn until\
+                            \ one proves that the machine is off. Without methods,\
+                            \ the SerfFence waits until a user confirms that the machine\
+                            \ is off."
                           items:
                             properties:
                               agent:
@@ -227,6 +335,17 @@ spec:
                                     maxLength: 64
                                     pattern: "^fence_[a-z0-9_]+$"
                                     type: "string"
+                                  nodeSelector:
+                                    additionalProperties:
+                                      type: "string"
+                                    description: "The labels of the nodes on which\
+                                      \ the Jobs run, such as the control plane nodes.\
+                                      \ Choose nodes that you trust: their kubelets\
+                                      \ read the Secrets of all nodes, and report\
+                                      \ whether a machine is off."
+                                    maxProperties: 8
+                                    minProperties: 1
+                                    type: "object"
                                   secretRef:
                                     description: "The node's Secret. Each key is a\
                                       \ parameter of the fence agent, such as ip,\
@@ -243,17 +362,21 @@ spec:
                                     type: "object"
                                 required:
                                 - "name"
+                                - "nodeSelector"
                                 - "secretRef"
                                 type: "object"
                               job:
                                 description: "A Job of your own, which must succeed\
-                                  \ only if the machine is off."
+                                  \ only if the machine is off, and must not start\
+                                  \ to act after the Unix time in KSERF_NOT_AFTER."
                                 properties:
                                   template:
                                     description: "The Job's pod template, as in spec.template\
                                       \ of a Job. Its containers get the environment\
                                       \ variables KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS,\
-                                      \ and run on another node."
+                                      \ and run on another node. The Jobs of a fence\
+                                      \ do not get KSERF_ADDRESS, because a kubelet\
+                                      \ can forge it."
                                     properties:
                                       spec:
                                         description: "The pod's spec."
@@ -294,11 +417,6 @@ spec:
                                 required:
                                 - "template"
                                 type: "object"
-                              manual:
-                                description: "Waits, without a timeout, until a person\
-                                  \ confirms that the machine is off by annotating\
-                                  \ the SerfHealing with kserf.io/off=BOOT_ID."
-                                type: "object"
                               redfish:
                                 description: "The operator itself turns the machine\
                                   \ off through its BMC, and waits until the BMC reports\
@@ -325,8 +443,9 @@ spec:
                                 - "secretRef"
                                 type: "object"
                               webhook:
-                                description: "A webhook of your own, which must respond\
-                                  \ with a success only if the machine is off."
+                                description: "A webhook of your own, which gets the\
+                                  \ event io.kserf.node.fence, and must respond with\
+                                  \ a success only if the machine is off."
                                 properties:
                                   secretRef:
                                     description: "A Secret whose key hmac, of at least\
@@ -358,11 +477,8 @@ spec:
                                 type: "object"
                             type: "object"
                           maxItems: 4
-                          minItems: 1
                           type: "array"
                           x-kubernetes-list-type: "atomic"
-                      required:
-                      - "methods"
                       type: "object"
                     job:
                       description: "Runs a Job and waits until it has succeeded. The\
@@ -372,7 +488,8 @@ spec:
                           description: "The Job's pod template, as in spec.template\
                             \ of a Job. Its containers get the environment variables\
                             \ KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS, and run\
-                            \ on another node."
+                            \ on another node. The Jobs of a fence do not get KSERF_ADDRESS,\
+                            \ because a kubelet can forge it."
                           properties:
                             spec:
                               description: "The pod's spec."
@@ -415,43 +532,7 @@ spec:
                       type: "object"
                     machine:
                       description: "Deletes the node's Machine of Cluster API, if\
-                        \ a MachineSet will replace it.  Without a fence, it waits\
-                        \ until the node's Lease is overdue."
-                      type: "object"
-                    outOfService:
-                      description: "Releases the node's pods and volumes: adds the\
-                        \ taint node.kubernetes.io/out-of-service, and deletes the\
-                        \ pods that do not tolerate it without waiting for their kubelet.\
-                        \  Without a fence, it waits until the node's Lease is overdue."
-                      properties:
-                        acceptDataLoss:
-                          description: "Must be true if no fence comes before this\
-                            \ step, to accept this risk: if the machine still runs,\
-                            \ two machines may write to the same volume."
-                          type: "boolean"
-                      type: "object"
-                    powerOn:
-                      description: "Turns the machine on again with the redfish or\
-                        \ agent method that fenced it. Must be the last step, and\
-                        \ is skipped if a step since the fence has failed."
-                      type: "object"
-                    releaseLeases:
-                      description: "Releases the listed Leases if the node held them,\
-                        \ so that new leaders are elected at once. Needs a fence before\
-                        \ it."
-                      properties:
-                        leases:
-                          description: "The Leases, as NAMESPACE/NAME, in the order\
-                            \ in which they are released. Default: those of kube-controller-manager\
-                            \ and kube-scheduler."
-                          items:
-                            maxLength: 317
-                            pattern: "^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$"
-                            type: "string"
-                          maxItems: 32
-                          minItems: 1
-                          type: "array"
-                          x-kubernetes-list-type: "atomic"
+                        \ a MachineSet will replace it."
                       type: "object"
                     taint:
                       description: "Adds a taint to the node. By default, the taint\
@@ -477,9 +558,10 @@ spec:
                           type: "string"
                       type: "object"
                     timeout:
-                      description: "How long the operator tries the step, or each\
-                        \ method of a fence. After that the step has failed, and the\
-                        \ next one starts. Default: 2m."
+                      description: "How long the operator tries the step. After that\
+                        \ the step has failed, and the next one starts. A fence has\
+                        \ no time limit: its timeout applies to each Job or webhook,\
+                        \ and to the effect of a request to a BMC. Default: 2m."
                       maxLength: 18
                       type: "string"
                     webhook:
@@ -556,10 +638,10 @@ spec:
                 format: "date-time"
                 type: "string"
               conditions:
-                description: "Ready: all steps have run, or the healing has ended.\
-                  \ Otherwise the message says what the healing waits for. Reconciling:\
-                  \ the operator is still working or waiting. Stalled: the operator\
-                  \ cannot finish until you change something."
+                description: "Ready: all steps have succeeded, or the healing has\
+                  \ ended. Otherwise the message says what the healing waits for.\
+                  \ Reconciling: the operator is still working or waiting. Stalled:\
+                  \ the operator cannot finish until you change something."
                 items:
                   properties:
                     lastTransitionTime:
@@ -641,24 +723,19 @@ spec:
                     detail:
                       description: "The result of the step, or what it waits for."
                       type: "string"
-                    method:
-                      description: "For a fence, the index of the method that is used,\
-                        \ from 0."
-                      format: "int32"
-                      type: "integer"
                     name:
                       description: "The step in a few words."
                       type: "string"
                     startTime:
-                      description: "When the step or its current method started."
+                      description: "When the step started."
                       format: "date-time"
                       type: "string"
                     state:
                       description: "Pending: not started yet. Running: in progress\
                         \ until it succeeds or its timeout is over. Done: succeeded.\
                         \ AlreadyPresent: its effect existed before, and stays. Failed:\
-                        \ not done in time, or skipped. Reverting: being undone. Reverted:\
-                        \ undone. DryRun: not done, because the policy only observes."
+                        \ not done in time. Reverting: being undone. Reverted: undone.\
+                        \ DryRun: not done, because the policy only observes."
                       enum:
                       - "AlreadyPresent"
                       - "Done"

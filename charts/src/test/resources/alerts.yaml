@@ -17,6 +17,10 @@ tests:
       - {series: 'serf_operator_reconcile_seconds_count{kind="serfcluster", outcome="failed"}', values: "0x9 1+1x30"}
       - {series: 'serf_operator_healing_total{result="held", reason="Storm"}', values: "0x9 1x30"}
       - {series: 'serf_operator_fence_preflight_failures{policy="failover"}', values: "0x9 1x30"}
+      - {series: 'serf_operator_fence_problem{node="n0", problem="machine_off"}', values: "1 stale _x8 1x29"}
+      - {series: 'serf_operator_fence_problem{node="n1", problem="no_proof"}', values: "1 stale _x8 1x29"}
+      - {series: 'serf_operator_fence_problem{node="n2", problem="not_released"}', values: "1 stale _x8 1x29"}
+      - {series: 'serf_operator_fence_problem{node="n3", problem="needs_user"}', values: "1 stale _x8 1x29"}
     alert_rule_test:
       - {eval_time: 9m, alertname: SerfMembersFailed}
       - eval_time: 25m
@@ -78,3 +82,27 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, policy: failover}
             exp_annotations: {summary: "Policy failover could not fence some nodes: see its condition FencingReady"}
+      - {eval_time: 10m, alertname: KserfMachineStaysOff}
+      - eval_time: 16m
+        alertname: KserfMachineStaysOff
+        exp_alerts:
+          - exp_labels: {severity: critical, node: n0}
+            exp_annotations: {summary: "Kserf has turned node n0 off, and cannot turn it on yet: run kubectl get serffences --output wide"}
+      - {eval_time: 10m, alertname: KserfFenceWithoutProof}
+      - eval_time: 16m
+        alertname: KserfFenceWithoutProof
+        exp_alerts:
+          - exp_labels: {severity: critical, node: n1}
+            exp_annotations: {summary: "No fence method can prove that node n1 is off: run kubectl get serffences --output wide"}
+      - {eval_time: 10m, alertname: KserfFenceStuck}
+      - eval_time: 16m
+        alertname: KserfFenceStuck
+        exp_alerts:
+          - exp_labels: {severity: critical, node: n2}
+            exp_annotations: {summary: "Node n2 is off, and its pods cannot be released: run kubectl get serffences --output wide"}
+      - {eval_time: 10m, alertname: KserfFenceNeedsUser}
+      - eval_time: 16m
+        alertname: KserfFenceNeedsUser
+        exp_alerts:
+          - exp_labels: {severity: critical, node: n3}
+            exp_annotations: {summary: "The fence of node n3 waits for a user: run kubectl get serffences --output wide"}

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
@@ -74,6 +75,12 @@ public final class KserfClient {
           SerfHealing, KubernetesResourceList<SerfHealing>, Resource<SerfHealing>>
       healings() {
     return client.resources(SerfHealing.class);
+  }
+
+  /** Only the operator creates SerfFences. */
+  public NonNamespaceOperation<SerfFence, KubernetesResourceList<SerfFence>, Resource<SerfFence>>
+      fences() {
+    return client.resources(SerfFence.class);
   }
 
   /** Only the operator writes SerfMemberSlices. */

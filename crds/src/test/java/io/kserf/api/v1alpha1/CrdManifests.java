@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
@@ -41,6 +42,7 @@ final class CrdManifests {
       List.of(
           SerfCluster.class,
           SerfEvent.class,
+          SerfFence.class,
           SerfHandler.class,
           SerfHealing.class,
           SerfHealingPolicy.class,
@@ -52,6 +54,7 @@ final class CrdManifests {
   private static final Set<Class<? extends HasMetadata>> REQUIRED_SPEC =
       Set.of(
           SerfEvent.class,
+          SerfFence.class,
           SerfHandler.class,
           SerfHealing.class,
           SerfHealingPolicy.class,
@@ -135,7 +138,7 @@ final class CrdManifests {
         properties.keySet().retainAll(Set.of("members"));
       }
       withoutRules(properties.get("status"));
-      if (kind == SerfHealing.class) {
+      if (kind == SerfHealing.class || kind == SerfFence.class) {
         // The fields are copies of a policy's, which were validated there.
         properties.get("spec").getProperties().values().forEach(CrdManifests::withoutRules);
       }

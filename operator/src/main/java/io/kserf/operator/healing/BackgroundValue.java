@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * A value whose computation sends requests that may hang in an admission webhook. The value is
  * computed on its own thread, and the previous result is used meanwhile. Thread-safe.
  */
-final class BackgroundValue<T> {
+public final class BackgroundValue<T> {
   private static final Logger LOG = LoggerFactory.getLogger(BackgroundValue.class);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
@@ -29,7 +29,7 @@ final class BackgroundValue<T> {
   /**
    * @param changed is called, on any thread, when the value has changed
    */
-  BackgroundValue(InstantSource clock, Runnable changed) {
+  public BackgroundValue(InstantSource clock, Runnable changed) {
     this.clock = clock;
     this.changed = changed;
   }
@@ -40,7 +40,8 @@ final class BackgroundValue<T> {
    * @param lifetime how long a result is used
    * @return empty until there is a result for this input
    */
-  synchronized Optional<T> get(Object newInput, Supplier<T> task, Function<T, Duration> lifetime) {
+  public synchronized Optional<T> get(
+      Object newInput, Supplier<T> task, Function<T, Duration> lifetime) {
     if (!newInput.equals(input)) {
       input = newInput;
       value = Optional.empty();

@@ -10,7 +10,6 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
-import io.kserf.operator.healing.steps.StepDelays;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,12 +46,12 @@ final class HealingBudget {
    * @param message with the numbers, in one line
    */
   record Blocker(BlockedBy rule, String message) {
-    /** Whether this step has to wait. */
+    static final Blocker OBSERVING =
+        new Blocker(BlockedBy.OBSERVING, "the policy is now in Observe mode");
+
+    /** Whether this step has to wait. A SerfFence applies the cooldown itself. */
     boolean holds(HealingStep step) {
-      if (step.powerOn() != null) {
-        return rule == BlockedBy.EXEMPT; // A machine that stays off would only prolong a storm.
-      }
-      return rule != BlockedBy.COOLDOWN || hasCooldown(step);
+      return rule != BlockedBy.COOLDOWN || (isHarmful(step) && step.fence() == null);
     }
   }
 
@@ -121,28 +120,14 @@ final class HealingBudget {
    * Returns the rule that may hold the next step of a node's healing, if any.
    *
    * @param cooldownStart when the node's last healing that {@link #startsCooldown} ended
-   * @param lastBlocked when a {@link #nodeBlocker} last applied to the node
    */
-  Optional<Blocker> stepBlocker(
-      NodeHealth node, Optional<Instant> cooldownStart, Optional<Instant> lastBlocked) {
+  Optional<Blocker> stepBlocker(NodeHealth node, Optional<Instant> cooldownStart) {
     var cooldown = Durations.parse(limits.cooldown());
-    // A node is most likely to come back just when a storm or a pause ends, so the delay restarts.
-    var delay =
-        StepDelays.ofFirst(HealingBudget::hasCooldown, policy.getSpec().steps())
-            .orElse(Duration.ZERO);
-    return nodeBlocker(node)
-        .or(
-            () ->
-                cooldownStart.flatMap(
-                    at -> cooldown("the node was healed recently", at.plus(cooldown))))
-        .or(
-            () ->
-                lastBlocked.flatMap(
-                    at -> cooldown("healing was blocked until recently", at.plus(delay))));
+    return nodeBlocker(node).or(() -> cooldownStart.flatMap(at -> cooldown(at.plus(cooldown))));
   }
 
   /** Returns the rule that holds all steps of this node, if any. */
-  Optional<Blocker> nodeBlocker(NodeHealth node) {
+  private Optional<Blocker> nodeBlocker(NodeHealth node) {
     if (NodeExemption.isPaused(policy) || NodeExemption.isPaused(node.node())) {
       return blocker(
           BlockedBy.PAUSED, "paused by the annotation " + NodeExemption.PAUSED_ANNOTATION);
@@ -209,32 +194,36 @@ final class HealingBudget {
   }
 
   /**
-   * The cooldown applies to steps that cannot be undone, and to hooks that the user has declared
-   * harmful by giving them a delay.
+   * The cooldown applies, and delays start again after a block, for steps that cannot be undone and
+   * for hooks that the user has declared harmful by giving them a delay.
    */
-  private static boolean hasCooldown(HealingStep step) {
+  static boolean isHarmful(HealingStep step) {
     return step.isIrreversible()
         || (step.after() != null && (step.job() != null || step.webhook() != null));
   }
 
   /**
    * Whether a finished healing starts its node's cooldown. A brief outage does not, because failing
-   * hardware often stumbles before it dies.
+   * hardware often stumbles before it dies. Neither does a fence, which has its own limits.
    */
   static boolean startsCooldown(SerfHealing healing) {
     var status = HealingPlanner.statusOf(healing);
     var steps = healing.getSpec().steps();
     return status.outcome() != HealingOutcome.RECOVERED
         || IntStream.range(0, Math.min(steps.size(), status.steps().size()))
-            .anyMatch(i -> hasCooldown(steps.get(i)) && status.steps().get(i).startTime() != null);
+            .anyMatch(
+                i ->
+                    isHarmful(steps.get(i))
+                        && steps.get(i).fence() == null
+                        && status.steps().get(i).startTime() != null);
   }
 
-  private Optional<Blocker> cooldown(String why, Instant end) {
+  private Optional<Blocker> cooldown(Instant end) {
     return end.isAfter(now)
         ? blocker(
             BlockedBy.COOLDOWN,
-            "%s, so steps that cannot be undone wait until %s"
-                .formatted(why, end.truncatedTo(ChronoUnit.SECONDS)))
+            "the node was healed recently, so steps that cannot be undone wait until %s"
+                .formatted(end.truncatedTo(ChronoUnit.SECONDS)))
         : Optional.empty();
   }
 

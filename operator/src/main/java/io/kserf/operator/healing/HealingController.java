@@ -1,7 +1,6 @@
 package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
@@ -17,7 +16,6 @@ import io.kserf.operator.healing.HealingEffect.FollowNodeChanges;
 import io.kserf.operator.healing.HealingEffect.ListHealings;
 import io.kserf.operator.healing.HealingEffect.ReadNode;
 import io.kserf.operator.healing.HealingEffect.ReadPolicy;
-import io.kserf.operator.healing.HealingEffect.RemoveConfirmation;
 import io.kserf.operator.healing.HealingEffect.Wait;
 import io.kserf.operator.healing.HealingEffect.WriteStatus;
 import io.kserf.operator.healing.HealingPlanner.Action;
@@ -29,7 +27,6 @@ import io.kserf.operator.healing.HealingPlanner.Unknown;
 import io.kserf.operator.healing.HealingPlanner.Verdict;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.steps.NodeMarks;
-import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.watches.SerfClusterLookup;
@@ -55,11 +52,6 @@ final class HealingController {
   private static final Duration ARCHIVE_AFTER = Duration.ofSeconds(6);
 
   private static final Duration SOON = Duration.ofMillis(200);
-
-  private static final StepOutcome DISTRUSTED =
-      new StepOutcome.Completed(
-          StepState.FAILED,
-          "the fence method cannot be trusted, because it reported the machine as off during the preflight check, while the node was running");
 
   private final Supplier<Verdicts> verdicts;
   private final Leadership leadership;
@@ -101,9 +93,7 @@ final class HealingController {
   }
 
   private HealingEffect proceed(SerfHealing healing, Verdict verdict) {
-    if (hasOutdatedConfirmation(healing)) {
-      return new RemoveConfirmation(() -> new Wait(SOON));
-    }
+
     if (HealingPlanner.statusOf(healing).completionTime() instanceof Instant completionTime) {
       var left = Duration.between(clock.instant(), completionTime.plus(ARCHIVE_AFTER));
       return left.isPositive() && left.compareTo(ARCHIVE_AFTER) <= 0
@@ -111,19 +101,6 @@ final class HealingController {
           : new Archive();
     }
     return verdict instanceof Ended ? confirmEnd(healing) : advance(healing, verdict);
-  }
-
-  /**
-   * Whether a person has confirmed a fence that has to be repeated. The machine may have booted
-   * without its kubelet reporting the new boot ID, so the confirmation must not count again.
-   */
-  private static boolean hasOutdatedConfirmation(SerfHealing healing) {
-    return healing.getMetadata().getAnnotations().containsKey(SerfHealing.OFF_ANNOTATION)
-        && HealingPlanner.statusOf(healing).steps().stream()
-            .anyMatch(
-                step ->
-                    (step.state() == StepState.REVERTED && step.method() != null)
-                        || (step.state() == StepState.PENDING && step.detail() != null));
   }
 
   /**
@@ -166,8 +143,7 @@ final class HealingController {
             .map(
                 step ->
                     NodeMarks.of(node).isHeldBy(healing, step)
-                        ? new StepStatus(
-                            step.title(), StepState.DONE, null, clock.instant(), null, null)
+                        ? new StepStatus(step.title(), StepState.DONE, null, clock.instant(), null)
                         : HealingPlanner.pending(step))
             .toList();
     var status = SerfHealingStatusBuilder.builder(SerfHealingStatus.empty()).steps(steps).build();
@@ -252,7 +228,7 @@ final class HealingController {
         new StepRequest(
             healing,
             action.step(),
-            Objects.requireNonNullElse(step.method(), 0),
+            verdict instanceof Diagnosed found && found.node().upSince().isPresent(),
             Objects.requireNonNull(step.operationStartTime()),
             () ->
                 verdict instanceof Diagnosed diagnosed
@@ -260,41 +236,10 @@ final class HealingController {
                     : Instant.EPOCH,
             leadership,
             clock);
-    Function<StepOutcome, HealingEffect> onOutcome =
-        outcome -> cancelIfAbandoned(request, planner(healing).after(action, outcome), then);
-    return action.operation() == Operation.EXECUTE && isDistrusted(request)
-        ? onOutcome.apply(DISTRUSTED)
-        : new Attempt(action.operation(), request, onOutcome);
-  }
-
-  private boolean isDistrusted(StepRequest request) {
-    return request.step().fence() instanceof Fence fence
-        && fence.methods().get(request.method()).method().controlsPower()
-        && verdicts.get().isUnfenceable(request.healing());
-  }
-
-  /**
-   * A Job's deadline runs only while a controller-manager leads, so the Job of a fence method that
-   * has failed could still start much later. The failure is recorded only once that Job is gone.
-   */
-  private static HealingEffect cancelIfAbandoned(
-      StepRequest request, Decision decision, Function<Decision, HealingEffect> then) {
-    var before = request.healing().getStatus().steps().get(request.index());
-    var after = decision.status().steps().get(request.index());
-    boolean isAbandoned =
-        request.step().fence() != null
-            && (after.state() == StepState.FAILED
-                || !Objects.equals(after.method(), before.method()));
-    if (!isAbandoned) {
-      return then.apply(decision);
-    }
     return new Attempt(
-        Operation.CANCEL,
+        action.operation(),
         request,
-        outcome ->
-            outcome instanceof StepOutcome.Retry
-                ? new Wait(Duration.ofSeconds(1))
-                : then.apply(decision));
+        outcome -> then.apply(planner(healing).after(action, outcome)));
   }
 
   private static HealingEffect conclude(SerfHealing healing, Decision decision) {

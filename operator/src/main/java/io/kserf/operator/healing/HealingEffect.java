@@ -30,9 +30,6 @@ sealed interface HealingEffect {
   /** Corrects the record of applied steps and the taints after others have changed the Node. */
   record FollowNodeChanges(Node node, Supplier<HealingEffect> then) implements HealingEffect {}
 
-  /** Removes the annotation with which a person has confirmed that the machine is off. */
-  record RemoveConfirmation(Supplier<HealingEffect> then) implements HealingEffect {}
-
   /** Reads a Node from the API server. */
   record ReadNode(String name, Function<Optional<Node>, HealingEffect> then)
       implements HealingEffect {}

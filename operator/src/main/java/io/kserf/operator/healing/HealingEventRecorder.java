@@ -19,7 +19,6 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.kubernetes.EventRecorder;
 import io.kserf.operator.kubernetes.Json;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -52,9 +51,6 @@ final class HealingEventRecorder {
       if (before.steps().isEmpty()
           || before.steps().get(i).state() != after.steps().get(i).state()) {
         recordStep(healing, after.steps().get(i), client);
-      } else if (!Objects.equals(before.steps().get(i).method(), after.steps().get(i).method())
-          && after.steps().get(i).detail() instanceof String why) {
-        record(healing, spec.node(), "FenceMethodFailed", true, why, client);
       }
     }
     metrics.recordTimes(healing, after, now);

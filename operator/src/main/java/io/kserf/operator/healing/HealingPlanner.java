@@ -2,7 +2,6 @@ package io.kserf.operator.healing;
 
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
-import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
@@ -40,9 +39,10 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A step runs only while recent evidence says that the node is down, no limit forbids it, and
  *       the node has been away for the step's {@code after}.
- *   <li>Every step after a fence needs a fence that has succeeded during the current absence.
- *       Without a fence, a step that releases the node's volumes or its Machine needs an overdue
- *       Lease.
+ *   <li>A step that cannot be undone also needs an overdue Lease, and time under a block does not
+ *       count towards its delay.
+ *   <li>A fence starts at once, because its SerfFence checks these conditions itself. It has no
+ *       timeout, and is due again in each absence.
  *   <li>Steps are undone, the last first, once the node has been back for {@code
  *       recovery.stableFor}. If the node is lost again before that is finished, the undone steps
  *       are due again.
@@ -73,10 +73,15 @@ final class HealingPlanner {
 
   /**
    * @param policy the current spec of the policy
+   * @param waitingSince since when the node has been away without a block; empty if it is not away
    * @param observedAt when the evidence was collected
    */
   record Diagnosed(
-      SerfHealingPolicySpec policy, NodeHealth node, Optional<Blocker> blocker, Instant observedAt)
+      SerfHealingPolicySpec policy,
+      NodeHealth node,
+      Optional<Blocker> blocker,
+      Optional<Instant> waitingSince,
+      Instant observedAt)
       implements Verdict {}
 
   /** The operations on a step. */
@@ -132,18 +137,6 @@ final class HealingPlanner {
     return statusOf(healing).steps().stream().anyMatch(step -> step.state() != StepState.PENDING);
   }
 
-  /** Whether a fence has succeeded since the node last showed a sign of life. */
-  static boolean isFenced(SerfHealing healing, NodeHealth node) {
-    var progress = statusOf(healing).steps();
-    var steps = healing.getSpec().steps();
-    return IntStream.range(0, Math.min(steps.size(), progress.size()))
-        .anyMatch(i -> steps.get(i).fence() != null && isProof(progress.get(i), node));
-  }
-
-  private static boolean isProof(StepStatus fence, NodeHealth node) {
-    return fence.state() == StepState.DONE && startedDuringAbsence(fence, node);
-  }
-
   private static boolean startedDuringAbsence(StepStatus step, NodeHealth node) {
     return node.awaySince()
         .filter(since -> step.startTime() != null && !step.startTime().isBefore(since))
@@ -170,18 +163,7 @@ final class HealingPlanner {
     status.diagnosis(node.diagnosis());
     boolean isPaused =
         verdict.blocker().filter(blocker -> blocker.rule() == BlockedBy.PAUSED).isPresent();
-    boolean isAlive =
-        node.upSince().isPresent()
-            || node.diagnosis() == Diagnosis.AGENT_DOWN
-            || node.diagnosis() == Diagnosis.PARTITIONED;
-    // The Job of a fence keeps running by itself, and must not turn off a machine that is back.
-    var fence =
-        IntStream.range(0, steps.size())
-            .filter(i -> steps.get(i).fence() != null && isUnderWay(progress.get(i)))
-            .findFirst();
-    if (fence.isPresent() && (isAlive || isPaused || verdict.policy().mode() == Mode.OBSERVE)) {
-      return undo(Operation.UNDO, fence.getAsInt());
-    }
+
     if (isPaused) {
       return blocked(verdict.blocker().get());
     }
@@ -191,23 +173,16 @@ final class HealingPlanner {
     if (node.upSince().isPresent()) {
       return recover(node.upSince().get(), verdict.policy().recovery().stableFor());
     }
+    repeatFenceOfEarlierAbsence(node);
     var next = first(HealingPlanner::isToBeDone);
     if (next.isEmpty()) {
-      boolean hasFailures = first(step -> step.state() == StepState.FAILED).isPresent();
-      var conditions =
-          conditions()
-              .setReady(
-                  hasFailures
-                      ? "StepsFailed"
-                      : healing.getSpec().mode() == Mode.OBSERVE ? "Observed" : "Healed",
-                  "all steps have run, and will be undone when the node is back");
-      return new Decision(build(null, conditions), Optional.empty(), RESYNC);
+      return new Decision(build(null, afterLastStep()), Optional.empty(), RESYNC);
     }
     if (node.diagnosis() != Diagnosis.NODE_DOWN) {
       return waitFor("NotDown", node.finding().evidence(), RESYNC);
     }
     if (healing.getSpec().mode() == Mode.ENFORCE && verdict.policy().mode() == Mode.OBSERVE) {
-      return blocked(new Blocker(BlockedBy.OBSERVING, "the policy is now in Observe mode"));
+      return blocked(Blocker.OBSERVING);
     }
     return verdict
         .blocker()
@@ -216,33 +191,46 @@ final class HealingPlanner {
         .orElseGet(() -> advance(next.getAsInt(), verdict));
   }
 
+  /** The fence's taint was removed when the node came back, so the node may have pods again. */
+  private void repeatFenceOfEarlierAbsence(NodeHealth node) {
+    for (int i = 0; i < steps.size(); i++) {
+      var step = progress.get(i);
+      boolean hasEnded = step.state() == StepState.DONE || step.state() == StepState.FAILED;
+      if (steps.get(i).fence() != null
+          && hasEnded
+          && node.diagnosis() == Diagnosis.NODE_DOWN
+          && !startedDuringAbsence(step, node)) {
+        progress.set(i, pending(steps.get(i)));
+      }
+    }
+  }
+
+  private Conditions afterLastStep() {
+    var failed = first(step -> step.state() == StepState.FAILED);
+    if (failed.isPresent()) {
+      var step = progress.get(failed.getAsInt());
+      return conditions()
+          .setNotReady(
+              Problem.permanent(
+                  "StepsFailed", "step %s has failed: %s".formatted(step.name(), step.detail())));
+    }
+    return conditions()
+        .setReady(
+            healing.getSpec().mode() == Mode.OBSERVE ? "Observed" : "Healed",
+            "all steps have run, and will be undone when the node is back");
+  }
+
   private Decision advance(int index, Diagnosed verdict) {
-    var node = verdict.node();
     var step = steps.get(index);
-    var after = StepDelays.of(steps, index);
-    // The delay is compared with the time of the evidence, because the node may have come back
-    // since then.
-    if (!node.isAwayFor(after, verdict.observedAt())) {
-      var left = Duration.between(now, node.awaySince().orElse(now).plus(after));
-      return waitFor(
-          "Waiting",
-          "step %s waits until the node has been down for %d s"
-              .formatted(step.title(), after.toSeconds()),
-          left.isPositive() ? left : POLL_INTERVAL.dividedBy(10));
+    boolean isDryRun = healing.getSpec().mode() == Mode.OBSERVE;
+    var waiting =
+        step.fence() == null || isDryRun ? awaitDelay(index, verdict) : Optional.<Decision>empty();
+    if (waiting.isPresent()) {
+      return waiting.get();
     }
-    if (step.isIrreversible() && !node.finding().isCertain()) {
-      return waitFor(
-          "Waiting",
-          "step %s cannot be undone, so it waits in case the node's answers are only delayed"
-              .formatted(step.title()),
-          POLL_INTERVAL);
-    }
-    if (healing.getSpec().mode() == Mode.OBSERVE) {
-      return skip(index, StepState.DRY_RUN, null);
-    }
-    var unproven = requireFence(index, node);
-    if (unproven.isPresent()) {
-      return unproven.get();
+    if (isDryRun) {
+      progress.set(index, new StepStatus(step.title(), StepState.DRY_RUN, null, now, null));
+      return new Decision(act(Operation.EXECUTE, index).status(), Optional.empty(), AT_ONCE);
     }
     if (!NodeMonitor.isRecent(verdict.observedAt(), now)) {
       return waitFor(
@@ -251,57 +239,34 @@ final class HealingPlanner {
           POLL_INTERVAL);
     }
     if (progress.get(index).state() != StepState.RUNNING || hasTimedOutWhileHeld(index)) {
-      progress.set(
-          index,
-          new StepStatus(
-              step.title(), StepState.RUNNING, null, now, null, step.fence() == null ? null : 0));
+      progress.set(index, new StepStatus(step.title(), StepState.RUNNING, null, now, null));
     }
     return act(Operation.EXECUTE, index);
   }
 
-  /** Returns what to do instead of a step that lacks the proof that the machine is off. */
-  private Optional<Decision> requireFence(int index, NodeHealth node) {
+  private Optional<Decision> awaitDelay(int index, Diagnosed verdict) {
     var step = steps.get(index);
-    var fences =
-        IntStream.range(0, index).filter(i -> steps.get(i).fence() != null).boxed().toList();
-    if (fences.isEmpty() || step.fence() != null) {
-      boolean waits =
-          (step.outOfService() != null || step.machine() != null)
-              && !node.finding().isLeaseOverdue();
-      var why = "step %s has no fence before it, and waits until the node's Lease is overdue";
-      return waits
-          ? Optional.of(waitFor("Waiting", why.formatted(step.title()), POLL_INTERVAL))
-          : Optional.empty();
-    }
-    var done = fences.stream().filter(i -> progress.get(i).state() == StepState.DONE).toList();
-    if (done.isEmpty()) {
+    var after = StepDelays.of(steps, index);
+    var start = HealingBudget.isHarmful(step) ? verdict.waitingSince() : verdict.node().awaySince();
+    // The delay is compared with the time of the evidence, because the node may have come back
+    // since then.
+    if (start.filter(it -> !verdict.observedAt().isBefore(it.plus(after))).isEmpty()) {
+      var left = Duration.between(now, start.orElse(now).plus(after));
+      var why =
+          "step %s waits until the node has been down for %d s"
+              .formatted(step.title(), after.toSeconds());
       return Optional.of(
-          skip(index, StepState.FAILED, "skipped, because no fence has turned the machine off"));
+          waitFor("Waiting", why, left.isPositive() ? left : POLL_INTERVAL.dividedBy(10)));
     }
-    // While the healing was blocked, a user may have turned on a machine that is still cut off.
-    boolean isProven =
-        statusOf(healing).blockedBy() == null
-            && done.stream().anyMatch(i -> isProof(progress.get(i), node));
-    if (step.powerOn() == null && !isProven) {
-      var why = "the fence is repeated, because the machine may have been turned on since";
-      return Optional.of(skip(done.getFirst(), StepState.PENDING, why));
-    }
-    // A machine that boots before its pods and volumes are released would start them again.
-    boolean isReleased =
-        progress.subList(done.getLast(), index).stream()
-            .noneMatch(other -> other.state() == StepState.FAILED);
-    return step.powerOn() == null || isReleased
-        ? Optional.empty()
-        : Optional.of(
-            skip(
-                index,
-                StepState.FAILED,
-                "the machine stays off, because an earlier step has failed"));
+    var why = "step %s cannot be undone, so it waits until the node's Lease is overdue";
+    return step.isIrreversible() && !verdict.node().finding().isLeaseOverdue()
+        ? Optional.of(waitFor("Waiting", why.formatted(step.title()), POLL_INTERVAL))
+        : Optional.empty();
   }
 
   /**
    * The irreversible steps can safely be repeated. Such a step starts again if its timeout passed
-   * while a limit, missing evidence or a repeated fence was holding it.
+   * while a limit or missing evidence was holding it.
    */
   private boolean hasTimedOutWhileHeld(int index) {
     var step = steps.get(index);
@@ -314,7 +279,7 @@ final class HealingPlanner {
             .filter(ready -> ready.reason().equals(RUNNING))
             .filter(_ -> step.title().equals(statusOf(healing).currentStep()))
             .isEmpty();
-    return wasHeld && !now.isBefore(deadline) && step.isIrreversible();
+    return wasHeld && !now.isBefore(deadline) && step.isIrreversible() && step.fence() == null;
   }
 
   private Decision recover(Instant upSince, String stableFor) {
@@ -344,9 +309,7 @@ final class HealingPlanner {
     var step = progress.get(index);
     if (step.state() != StepState.REVERTING) {
       progress.set(
-          index,
-          new StepStatus(
-              step.name(), StepState.REVERTING, null, step.startTime(), now, step.method()));
+          index, new StepStatus(step.name(), StepState.REVERTING, null, step.startTime(), now));
     }
     return act(operation, index);
   }
@@ -365,25 +328,12 @@ final class HealingPlanner {
         outcome instanceof StepOutcome.Completed completed ? completed.state() : step.state();
     if (state == step.state()
         && !(outcome instanceof StepOutcome.Postponed)
+        && steps.get(index).fence() == null
         && elapsed.compareTo(timeout) >= 0) {
       state = state == StepState.REVERTING ? StepState.REVERTED : StepState.FAILED;
       detail = "timed out after %d s: %s".formatted(timeout.toSeconds(), detail);
     }
-    if (state == StepState.FAILED
-        && steps.get(index).fence() instanceof Fence fence
-        && step.method() instanceof Integer method
-        && method + 1 < fence.methods().size()) {
-      progress.set(
-          index,
-          new StepStatus(
-              step.name(),
-              StepState.RUNNING,
-              "method %d failed: %s".formatted(method + 1, detail),
-              now,
-              null,
-              method + 1));
-      return new Decision(act(action.operation(), index).status(), Optional.empty(), AT_ONCE);
-    }
+
     progress.set(
         index,
         new StepStatus(
@@ -391,8 +341,7 @@ final class HealingPlanner {
             state,
             detail.isEmpty() ? null : detail,
             step.startTime(),
-            step.undoTime(),
-            step.method()));
+            step.undoTime()));
     long pause = outcome.pauseAfter(elapsed).toMillis();
     var untilTimeout = timeout.minus(elapsed);
     return new Decision(
@@ -406,8 +355,7 @@ final class HealingPlanner {
 
   /** Withdraws the start of the first step, because another control plane node is being healed. */
   Decision yieldTo(Blocker blocker, Duration pause) {
-    progress.replaceAll(
-        step -> new StepStatus(step.name(), StepState.PENDING, null, null, null, null));
+    progress.replaceAll(step -> new StepStatus(step.name(), StepState.PENDING, null, null, null));
     return new Decision(blocked(blocker).status(), Optional.empty(), pause);
   }
 
@@ -421,13 +369,6 @@ final class HealingPlanner {
         build(step.name(), conditions().setNotReady(problem)),
         Optional.of(new Action(operation, index)),
         AT_ONCE);
-  }
-
-  private Decision skip(int index, StepState state, @Nullable String why) {
-    var name = progress.get(index).name();
-    var startTime = state == StepState.PENDING ? null : now;
-    progress.set(index, new StepStatus(name, state, why, startTime, null, null));
-    return new Decision(act(Operation.EXECUTE, index).status(), Optional.empty(), AT_ONCE);
   }
 
   private Decision blocked(Blocker blocker) {
@@ -476,7 +417,7 @@ final class HealingPlanner {
   }
 
   static StepStatus pending(HealingStep step) {
-    return new StepStatus(step.title(), StepState.PENDING, null, null, null, null);
+    return new StepStatus(step.title(), StepState.PENDING, null, null, null);
   }
 
   private static boolean isUnderWay(StepStatus step) {

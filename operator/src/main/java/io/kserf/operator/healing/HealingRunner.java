@@ -12,6 +12,7 @@ import io.javaoperatorsdk.operator.processing.event.source.controller.Controller
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.ManagedInformerEventSource;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
@@ -20,7 +21,8 @@ import io.kserf.operator.apiserver.RequestTimeout;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.config.OperatorSettings;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
-import io.kserf.operator.healing.steps.StepExecutors;
+import io.kserf.operator.healing.fence.FenceEvidence;
+import io.kserf.operator.healing.fence.FenceExecutor;
 import io.kserf.operator.healing.traffic.NodeConditionWriter;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.healing.traffic.PodReadinessMarker;
@@ -40,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -64,6 +67,7 @@ public final class HealingRunner {
   private final Leadership leadership;
   private final Clock clock;
   private final AtomicBoolean isPassRequested = new AtomicBoolean();
+  private final List<Consumer<ResourceID>> verdictListeners = new CopyOnWriteArrayList<>();
   private final Map<String, PolicyEffects> effectsByUid = new ConcurrentHashMap<>();
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
@@ -73,7 +77,7 @@ public final class HealingRunner {
 
   private volatile HealingCore.Pass lastPass = HealingCore.Pass.NONE;
   private volatile boolean ledInLastPass;
-  private volatile Consumer<ResourceID> verdictListener = _ -> {};
+
   private volatile Runnable pass = () -> {};
 
   public HealingRunner(
@@ -101,11 +105,12 @@ public final class HealingRunner {
   }
 
   /** Returns the clock that all of healing uses. */
-  Clock clock() {
+  public Clock clock() {
     return clock;
   }
 
-  boolean manages(NamespacedClusterRef cluster) {
+  /** Whether this operator manages the healings and fences of a SerfCluster. */
+  public boolean manages(NamespacedClusterRef cluster) {
     return settings.namespaces().isEmpty() || settings.namespaces().contains(cluster.namespace());
   }
 
@@ -113,9 +118,14 @@ public final class HealingRunner {
     return lastPass.verdicts();
   }
 
-  /** Sets the only listener for healings whose verdict has changed. It must not block. */
-  void onVerdictChange(Consumer<ResourceID> listener) {
-    verdictListener = listener;
+  /** Returns the latest evidence about the node of a fence; empty if its policy has none. */
+  public Optional<FenceEvidence> evidenceFor(SerfFence fence) {
+    return verdicts().of(fence);
+  }
+
+  /** Adds a listener for healings whose verdict has changed. It must not block. */
+  public void onVerdictChange(Consumer<ResourceID> listener) {
+    verdictListeners.add(listener);
   }
 
   /**
@@ -228,7 +238,7 @@ public final class HealingRunner {
               leadership,
               leases,
               new PodReadinessMarker(patientClient, this::isControlPlane, clock),
-              new StepExecutors(settings.agentImage()),
+              new FenceExecutor(settings.agentImage()),
               new HealingEventRecorder(settings.instance()));
     }
 
@@ -294,7 +304,7 @@ public final class HealingRunner {
       watchedHealings.stream()
           .filter(healing -> verdicts().differ(earlier, healing))
           .map(ResourceID::fromResource)
-          .forEach(verdictListener);
+          .forEach(healing -> verdictListeners.forEach(listener -> listener.accept(healing)));
       if (leads) {
         watchedPolicies.stream().map(ResourceID::fromResource).forEach(this::reconcile);
       }

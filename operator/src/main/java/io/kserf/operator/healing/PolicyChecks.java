@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
-import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.operator.apiserver.RequestTimeout;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.steps.NodeMarks;
@@ -17,6 +16,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks the prerequisites of one policy: its SerfCluster, the operator's permissions, and the
@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 final class PolicyChecks {
   private final KubernetesClient client;
-  private final Clock clock;
+
   private final BackgroundValue<Optional<Problem>> cluster;
   private final BackgroundValue<List<String>> missingPermissions;
   private final BackgroundValue<List<String>> missingForEndpoints;
@@ -36,7 +36,7 @@ final class PolicyChecks {
    */
   PolicyChecks(KubernetesClient client, Clock clock, Runnable changed) {
     this.client = client;
-    this.clock = clock;
+
     cluster = new BackgroundValue<>(clock, changed);
     missingPermissions = new BackgroundValue<>(clock, changed);
     missingForEndpoints = new BackgroundValue<>(clock, changed);
@@ -93,14 +93,9 @@ final class PolicyChecks {
   Optional<List<String>> stepProblems(SerfHealingPolicy policy) {
     return stepProblems.get(
         policy.getSpec().steps(),
-        () -> {
-          var example =
-              PolicyController.healingOf(
-                  policy, "preflight", new SerfHealingSpec.ObjectRef("node", ""), clock.instant());
-          example.getMetadata().setUid(policy.getMetadata().getUid());
-          return PreflightCheck.problems(
-              example, RequestTimeout.withTimeout(client, RequestTimeout.LONGEST));
-        },
+        () ->
+            PreflightCheck.problems(
+                policy, RequestTimeout.withTimeout(client, RequestTimeout.LONGEST)),
         _ -> Duration.ofMinutes(1));
   }
 
@@ -120,7 +115,9 @@ final class PolicyChecks {
       SerfHealingPolicySpec spec, SerfCluster cluster) {
     var tolerations = cluster.getSpec().nodes().tolerations();
     return spec.steps().stream()
-        .flatMap(step -> NodeMarks.taintOf(step).stream())
+        .flatMap(
+            step ->
+                Stream.ofNullable(step.fence() != null ? NodeMarks.OUT_OF_SERVICE : step.taint()))
         .filter(
             taint ->
                 !TolerationMatcher.tolerates(

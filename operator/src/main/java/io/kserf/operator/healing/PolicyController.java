@@ -2,6 +2,7 @@ package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
@@ -80,6 +81,9 @@ final class PolicyController {
   /** After a refusal, no healing is created for this long. */
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
+  /** The nodes of a storm return one after another, so a storm blocks for this much longer. */
+  private static final Duration STORM_COOLDOWN = Duration.ofSeconds(30);
+
   private static final Duration DELETION_INTERVAL = Duration.ofMinutes(1);
 
   private final Effects effects;
@@ -94,8 +98,8 @@ final class PolicyController {
   /** When the cooldown of each node started, by the node's UID. */
   private final Map<String, Instant> cooldownStarts = new HashMap<>();
 
-  /** When a storm, a pause or the like last held each suspect node, by the node's UID. */
-  private final Map<String, Instant> lastBlocked = new HashMap<>();
+  /** When the last block of each suspect node ended, or is to end, by the node's UID. */
+  private final Map<String, Instant> blockedUntil = new HashMap<>();
 
   private Collection<SerfHealing> previouslyActive = List.of();
   private List<String> drained = List.of();
@@ -242,9 +246,14 @@ final class PolicyController {
             .filter(it -> DrainNotifier.isDrained(it.node()))
             .map(NodeHealth::name)
             .toList();
+    boolean isNewMode = lastMode != null && lastMode != spec.mode();
     trackCooldowns(spec, own, now);
     previouslyActive = activeByNode(policy, watched).values();
-    markPods(policy, findings, active);
+    podReadiness.update(
+        policy,
+        examined,
+        findings.lostElsewhere(),
+        name -> leadership.leads() || leadership.nodeOfOtherLeader().equals(Optional.of(name)));
     deleteExpired(policy, watched, now);
     var budget = new HealingBudget(policy, findings.byName().size(), examined, all, now);
     var verdicts = new HashMap<String, HealingPlanner.Diagnosed>();
@@ -256,16 +265,22 @@ final class PolicyController {
             .filter(node -> isSuspect(node) || healed.contains(node.uid()))
             .sorted(Comparator.comparing(node -> node.awaySince().orElse(now)))
             .toList();
-    lastBlocked
+    blockedUntil
         .keySet()
         .retainAll(relevant.stream().map(NodeHealth::uid).collect(Collectors.toSet()));
     for (var node : relevant) {
-      budget.nodeBlocker(node).ifPresent(_ -> lastBlocked.put(node.uid(), now));
-      var cooldownStart = Optional.ofNullable(cooldownStarts.get(node.uid()));
       var stepBlocker =
-          budget.stepBlocker(node, cooldownStart, Optional.ofNullable(lastBlocked.get(node.uid())));
-      var confirmedAt = findings.confirmedAt(node);
-      verdicts.put(node.uid(), new HealingPlanner.Diagnosed(spec, node, stepBlocker, confirmedAt));
+          budget.stepBlocker(node, Optional.ofNullable(cooldownStarts.get(node.uid())));
+      stepBlocker
+          .map(Blocker::rule)
+          .or(() -> Optional.of(BlockedBy.OBSERVING).filter(_ -> isNewMode))
+          .ifPresent(rule -> block(node, rule, now));
+      var waitingSince =
+          node.awaySince().map(since -> later(since, blockedUntil.getOrDefault(node.uid(), since)));
+      verdicts.put(
+          node.uid(),
+          new HealingPlanner.Diagnosed(
+              spec, node, stepBlocker, waitingSince, findings.confirmedAt(node)));
       if (active.containsKey(node.uid()) || !isSuspect(node)) {
         continue;
       }
@@ -277,6 +292,7 @@ final class PolicyController {
         budget.add(healing);
         active.put(node.uid(), healing);
       } else {
+        blocker.ifPresent(it -> block(node, it.rule(), now));
         waiting.put(node, blocker);
       }
     }
@@ -302,22 +318,15 @@ final class PolicyController {
         : progress.stream().anyMatch(HealingPlanner::isToBeDone);
   }
 
-  private void markPods(
-      SerfHealingPolicy policy, Findings findings, Map<String, SerfHealing> active) {
-    var fenced =
-        findings.examined().stream()
-            .filter(
-                node ->
-                    active.get(node.uid()) instanceof SerfHealing healing
-                        && HealingPlanner.isFenced(healing, node))
-            .map(NodeHealth::uid)
-            .collect(Collectors.toSet());
-    podReadiness.update(
-        policy,
-        findings.examined(),
-        findings.lostElsewhere(),
-        fenced,
-        name -> leadership.leads() || leadership.nodeOfOtherLeader().equals(Optional.of(name)));
+  /** A node is most likely to come back just when a block ends, so its delay starts again. */
+  private void block(NodeHealth node, BlockedBy rule, Instant now) {
+    boolean isStorm = rule == BlockedBy.STORM || rule == BlockedBy.ZONE_LIMIT;
+    blockedUntil.merge(
+        node.uid(), isStorm ? now.plus(STORM_COOLDOWN) : now, PolicyController::later);
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
   }
 
   /** A leader that has been replaced would create a second healing for the node. */
@@ -378,9 +387,7 @@ final class PolicyController {
         .forEach(
             healing ->
                 cooldownStarts.merge(
-                    healing.getSpec().node().uid(),
-                    endOf(healing, now),
-                    (one, other) -> one.isAfter(other) ? one : other));
+                    healing.getSpec().node().uid(), endOf(healing, now), PolicyController::later));
     cooldownStarts.values().removeIf(at -> at.plus(Duration.ofDays(1)).isBefore(now));
   }
 

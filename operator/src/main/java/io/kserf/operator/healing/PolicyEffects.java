@@ -23,8 +23,9 @@ import io.kserf.operator.healing.connections.ConnectionResets;
 import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
+import io.kserf.operator.healing.fence.FenceExecutor;
+import io.kserf.operator.healing.fence.FencePreflight;
 import io.kserf.operator.healing.steps.DrainNotifier;
-import io.kserf.operator.healing.steps.StepExecutors;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.healing.traffic.PodReadinessMarker;
@@ -82,7 +83,7 @@ final class PolicyEffects implements PolicyController.Effects {
       Leadership leadership,
       NodeLeaseWatch leases,
       PodReadinessMarker pods,
-      StepExecutors executors,
+      FenceExecutor fences,
       HealingEventRecorder events) {}
 
   PolicyEffects(SerfHealingPolicy policy, Shared shared, Runnable onClose) {
@@ -96,7 +97,7 @@ final class PolicyEffects implements PolicyController.Effects {
     checks = new PolicyChecks(client, clock, runner::requestPass);
     fences =
         new FencePreflight(
-            shared.executors(), client, shared.leadership(), clock, runner::requestPass);
+            shared.fences(), client, shared.leadership(), clock, runner::requestPass);
     resets =
         new ConnectionResets(
             client,

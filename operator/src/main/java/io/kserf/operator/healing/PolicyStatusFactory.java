@@ -14,6 +14,7 @@ import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot;
+import io.kserf.operator.healing.fence.FencePreflight;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -36,12 +37,12 @@ final class PolicyStatusFactory {
   private final SerfHealingPolicyStatus previous;
   private final Instant now;
   private final Conditions conditions;
-  private List<String> unfenceableNodes;
+  private List<String> verifiedSecrets;
 
   PolicyStatusFactory(SerfHealingPolicy policy, Instant now) {
     this.policy = policy;
     this.previous = statusOf(policy);
-    unfenceableNodes = previous.unfenceableNodes();
+    verifiedSecrets = previous.verifiedSecrets();
     this.now = now.truncatedTo(ChronoUnit.SECONDS);
     conditions =
         new Conditions(previous.conditions(), policy.getMetadata().getGeneration(), this.now);
@@ -72,19 +73,14 @@ final class PolicyStatusFactory {
   PolicyStatusFactory fencing(Optional<FencePreflight.Summary> preflight) {
     preflight.ifPresent(
         summary -> {
-          unfenceableNodes = summary.unfenceable();
+          verifiedSecrets = summary.verifiedSecrets();
           if (!summary.failures().isEmpty()) {
             conditions.setFalse(
                 FENCING_READY, "PreflightFailed", Listing.ofFirst(3, summary.failures(), "; "));
           } else if (summary.pending() > 0) {
             conditions.setUnknown(
                 FENCING_READY, "Checking", "the power states of the nodes are being read");
-          } else if (!unfenceableNodes.isEmpty()) {
-            conditions.setFalse(
-                FENCING_READY,
-                "PreflightFailed",
-                "a method reported these nodes as off while they were running, and has not passed a check since: "
-                    + Listing.ofFirst(3, unfenceableNodes, ", "));
+
           } else if (summary.nodes() == 0) {
             conditions.setFalse(
                 FENCING_READY,
@@ -186,7 +182,7 @@ final class PolicyStatusFactory {
         pending,
         drainedNodes,
         result.markedNodes(),
-        unfenceableNodes,
+        verifiedSecrets,
         conditions.list());
   }
 

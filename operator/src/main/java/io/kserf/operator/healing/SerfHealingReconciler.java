@@ -1,6 +1,5 @@
 package io.kserf.operator.healing;
 
-import com.fasterxml.jackson.databind.node.NullNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -28,7 +27,6 @@ import io.kserf.operator.healing.HealingEffect.FollowNodeChanges;
 import io.kserf.operator.healing.HealingEffect.ListHealings;
 import io.kserf.operator.healing.HealingEffect.ReadNode;
 import io.kserf.operator.healing.HealingEffect.ReadPolicy;
-import io.kserf.operator.healing.HealingEffect.RemoveConfirmation;
 import io.kserf.operator.healing.HealingEffect.Wait;
 import io.kserf.operator.healing.HealingEffect.WriteStatus;
 import io.kserf.operator.healing.steps.NodeMarkExecutor;
@@ -69,14 +67,14 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
   private final Leadership leadership;
   private final Clock clock;
   private final StatusPatcher<SerfHealing, SerfHealingStatus> statusPatcher;
-  private final StepExecutors executors;
+  private final StepExecutors executors = new StepExecutors();
   private final HealingEventRecorder eventRecorder;
 
   public SerfHealingReconciler(
       OperatorSettings settings, HealingRunner runner, Leadership leadership) {
     this.leadership = leadership;
     this.runner = runner;
-    executors = new StepExecutors(settings.agentImage());
+
     clock = runner.clock();
     statusPatcher = new StatusPatcher<>(SerfHealing::new, clock).urgent();
     eventRecorder = new HealingEventRecorder(settings.instance());
@@ -137,11 +135,7 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
           new NodeMarkExecutor(client).followChanges(healing, node, clock.instant());
           effect = then.get();
         }
-        case RemoveConfirmation(var then) -> {
-          var removal = Map.of(SerfHealing.OFF_ANNOTATION, NullNode.instance);
-          patchMetadata(healing, Map.of("annotations", removal), client);
-          effect = then.get();
-        }
+
         case ReadNode(var name, var then) ->
             effect = then.apply(Optional.ofNullable(client.nodes().withName(name).get()));
         case ReadPolicy(var name, var then) -> {
@@ -188,14 +182,8 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
         healing.getFinalizers().stream()
             .filter(name -> !name.equals(PolicyController.FINALIZER))
             .toList();
-    patchMetadata(
-        healing,
-        Map.of("labels", Map.of(SerfHealing.FINISHED_LABEL, "true"), "finalizers", finalizers),
-        client);
-  }
-
-  private static void patchMetadata(
-      SerfHealing healing, Map<String, ?> metadata, KubernetesClient client) {
+    var metadata =
+        Map.of("labels", Map.of(SerfHealing.FINISHED_LABEL, "true"), "finalizers", finalizers);
     client
         .resource(healing)
         .patch(PatchContext.of(PatchType.JSON_MERGE), Json.write(Map.of("metadata", metadata)));

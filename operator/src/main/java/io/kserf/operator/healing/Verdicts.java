@@ -1,8 +1,12 @@
 package io.kserf.operator.healing;
 
+import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.operator.healing.HealingBudget.Blocker;
 import io.kserf.operator.healing.HealingPlanner.Diagnosed;
 import io.kserf.operator.healing.HealingPlanner.Ended;
@@ -10,6 +14,7 @@ import io.kserf.operator.healing.HealingPlanner.Unknown;
 import io.kserf.operator.healing.HealingPlanner.Verdict;
 import io.kserf.operator.healing.PolicyController.Report;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.fence.FenceEvidence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -53,24 +58,45 @@ record Verdicts(Map<String, Report> reports) {
   }
 
   private static Object essence(Verdict verdict) {
-    return verdict instanceof Diagnosed(var policy, var health, var blocker, _)
+    return verdict instanceof Diagnosed(var policy, var health, var blocker, var waitingSince, _)
         ? List.of(
             policy,
             blocker,
             health.diagnosis(),
-            health.finding().isCertain(),
             health.finding().isLeaseOverdue(),
             health.awaySince(),
+            waitingSince.filter(_ -> blocker.isEmpty()),
             health.upSince(),
             health.node().getSpec())
         : verdict;
   }
 
-  /** Whether the policy's status lists the healing's node in {@code unfenceableNodes}. */
-  boolean isUnfenceable(SerfHealing healing) {
-    return reportFor(healing).stream()
-        .flatMap(it -> PolicyStatusFactory.statusOf(it.policy()).unfenceableNodes().stream())
-        .anyMatch(healing.getSpec().node().name()::equals);
+  /** Returns what a fence needs to know about its node; empty if its policy has no diagnosis. */
+  Optional<FenceEvidence> of(SerfFence fence) {
+    var spec = fence.getSpec();
+    return Optional.ofNullable(reports.get(spec.policy().uid()))
+        .filter(report -> !report.policy().isMarkedForDeletion())
+        .flatMap(
+            report ->
+                report
+                    .result()
+                    .map(result -> result.verdicts().get(spec.node().uid()))
+                    .map(verdict -> evidenceOf(verdict, report.policy())));
+  }
+
+  private static FenceEvidence evidenceOf(Diagnosed verdict, SerfHealingPolicy policy) {
+    var blocker =
+        verdict.policy().mode() == SerfHealingPolicySpec.Mode.OBSERVE
+            ? Optional.of(Blocker.OBSERVING)
+            : verdict.blocker();
+    return new FenceEvidence(
+        verdict.node(),
+        verdict.observedAt(),
+        verdict.waitingSince(),
+        blocker.map(Blocker::message),
+        blocker.filter(it -> it.rule() != BlockedBy.COOLDOWN).isEmpty(),
+        verdict.policy().limits().maxFenced(),
+        PolicyStatusFactory.statusOf(policy).verifiedSecrets());
   }
 
   /**

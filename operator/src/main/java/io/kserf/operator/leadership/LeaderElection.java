@@ -166,6 +166,11 @@ public final class LeaderElection implements Leadership {
     return nodeOfOtherLeader;
   }
 
+  @Override
+  public Optional<String> node() {
+    return Optional.of(self.node()).filter(node -> !node.isEmpty());
+  }
+
   /** The pause before the next {@link #poll}. */
   public Duration pollInterval() {
     return isExclusive() ? timing.renewInterval() : timing.renewInterval().dividedBy(2);

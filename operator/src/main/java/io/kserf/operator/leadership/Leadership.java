@@ -43,6 +43,11 @@ public interface Leadership {
    */
   boolean isExclusive();
 
+  /** The node on which this operator runs; empty if that is not known. */
+  default Optional<String> node() {
+    return Optional.empty();
+  }
+
   /** The node of the operator that holds the Lease; empty if that is this operator, or unknown. */
   Optional<String> nodeOfOtherLeader();
 }

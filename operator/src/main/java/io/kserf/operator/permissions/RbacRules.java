@@ -115,7 +115,12 @@ final class RbacRules {
         new RbacRule(
             "Users with role view may read the custom resources.",
             KSERF,
-            plus(USER_KINDS, "serfmemberslices", "serfhealingpolicies", "serfhealings"),
+            plus(
+                USER_KINDS,
+                "serfmemberslices",
+                "serfhealingpolicies",
+                "serfhealings",
+                "serffences"),
             READ));
   }
 
@@ -145,7 +150,11 @@ final class RbacRules {
             "",
             List.of("namespaces"),
             "get"),
-        new RbacRule("Read the healing policies.", KSERF, List.of("serfhealingpolicies"), READ),
+        new RbacRule(
+            "Read the healing policies and the fences.",
+            KSERF,
+            List.of("serfhealingpolicies", "serffences"),
+            READ),
         new RbacRule(
             "Manage a SerfHealing for each node that is down, also in mode Observe.",
             KSERF,
@@ -186,19 +195,17 @@ final class RbacRules {
   static List<RbacRule> healing(HealingStep.Action action) {
     return switch (action) {
       case HealingStep.Eviction _ -> healingByEviction();
-      case HealingStep.OutOfService _ -> healingByOutOfService();
+
       case HealingJob _ -> healingByJobs();
       case HealingStep.Machine _ -> healingByMachines();
-      case HealingStep.ReleaseLeases _ -> healingByLeases();
+
       case Fence fence ->
-          fence.methods().stream()
-                  .anyMatch(choice -> choice.job() != null || choice.agent() != null)
-              ? healingByJobs()
-              : List.of();
+          fence.runsJobs()
+              ? Stream.concat(healingByFences().stream(), healingByJobs().stream()).toList()
+              : healingByFences();
       case HealingStep.NodeTaint _,
           HealingStep.Cordon _,
           HealingStep.UserEventStep _,
-          HealingStep.PowerOn _,
           HealingWebhook _ ->
           List.of();
     };
@@ -251,31 +258,37 @@ final class RbacRules {
             "create"));
   }
 
-  static List<RbacRule> healingByOutOfService() {
+  static List<RbacRule> healingByFences() {
     return List.of(
         RbacRule.to(
-            "Step outOfService: delete the pods of a machine that is off, without waiting"
-                + " for its kubelet.",
+            "Step fence: manage a SerfFence for each node that is to be turned off.",
+            KSERF,
+            List.of("serffences"),
+            "create",
+            "patch",
+            "delete"),
+        RbacRule.to("Step fence: write its status.", KSERF, List.of("serffences/status"), "patch"),
+        RbacRule.to(
+            "Step fence: find the API servers before a control plane node is turned off.",
+            "discovery.k8s.io",
+            List.of("endpointslices"),
+            "get"),
+        RbacRule.to(
+            "Step fence: release the listed Leases that the node held.",
+            "coordination.k8s.io",
+            List.of("leases"),
+            "get",
+            "patch"),
+        RbacRule.to(
+            "Step fence: delete the pods of a machine that is off, without waiting for its kubelet.",
             "",
             List.of("pods"),
             "list",
             "delete"),
         RbacRule.to(
-            "Step outOfService: mark these pods failed, so that they are replaced.",
+            "Step fence: mark these pods failed, so that they are replaced.",
             "",
             List.of("pods/status"),
-            "patch"));
-  }
-
-  static List<RbacRule> healingByLeases() {
-    return List.of(
-        RbacRule.to(
-            "Step releaseLeases: find the pods of a fenced node.", "", List.of("pods"), "list"),
-        RbacRule.to(
-            "Step releaseLeases: release the listed Leases that the node held.",
-            "coordination.k8s.io",
-            List.of("leases"),
-            "get",
             "patch"));
   }
 
@@ -317,7 +330,7 @@ final class RbacRules {
             List.of("machinesets", "clusters"),
             "get"),
         RbacRule.to(
-            "Step machine after outOfService: check whether volumes are still attached to"
+            "Step machine after a fence: check whether volumes are still attached to"
                 + " the node.",
             "storage.k8s.io",
             List.of("volumeattachments"),

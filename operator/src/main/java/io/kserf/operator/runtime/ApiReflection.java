@@ -2,6 +2,7 @@ package io.kserf.operator.runtime;
 
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
@@ -22,6 +23,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
       SerfHealingPolicy.class,
       SerfMemberSlice.class,
       SerfEvent.class,
+      SerfFence.class,
       SerfQuery.class,
       SerfService.class
     },

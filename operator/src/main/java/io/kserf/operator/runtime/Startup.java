@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
@@ -48,6 +49,7 @@ final class Startup {
       List.of(
           SerfCluster.class,
           SerfEvent.class,
+          SerfFence.class,
           SerfHandler.class,
           SerfHealing.class,
           SerfHealingPolicy.class,

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Listable;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.apiserver.ApiServerErrors;
@@ -70,6 +71,10 @@ final class UninstallCheck {
             .filter(healing -> manages(healing.getSpec().clusterRef().namespace()));
     // Garbage collection may delete the healings of a policy first.
     addCommand(commands, "--ignore-not-found serfhealings", healings);
+    var fences =
+        list(client.resources(SerfFence.class))
+            .filter(fence -> manages(fence.getSpec().clusterRef().namespace()));
+    addCommand(commands, "--ignore-not-found serffences", fences);
     var all = client.resources(SerfCluster.class);
     var clusters =
         namespaces.isEmpty()

@@ -13,40 +13,36 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatusBuilder;
 import io.kserf.operator.conditions.Problem;
-import io.kserf.operator.healing.steps.StepExecutors;
-import io.kserf.operator.healing.steps.StubBmc;
+import io.kserf.operator.healing.fence.FenceExecutor;
+import io.kserf.operator.healing.fence.FencePreflight;
+import io.kserf.operator.healing.fence.StubBmc;
 import io.kserf.operator.leadership.Leadership;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
 
 class FencePreflightTest {
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
-  /** In Observe mode only the redfish method is checked, and it passes. */
-  @ParameterizedTest
-  @Timeout(30)
-  @CsvSource(
-      delimiter = '|',
-      value = {"{manual: {}} | false", "{agent: {name: fence_a, secretRef: {name: a}}} | true"})
-  void aNodeStaysUnfenceableUntilEveryMethodHasPassed(String secondMethod, boolean stays)
-      throws IOException {
-    var policy =
-        Healings.policy(
-            "mode: Observe\nsteps: [{after: 0s, fence: {methods: [{redfish: {secretRef: {name: bmc}}}, %s]}}]"
-                .formatted(secondMethod));
-    rememberAsUnfenceable(policy, "n1");
+  private final SerfHealingPolicy policy =
+      Healings.policy(
+          "mode: Observe\nsteps: [{after: 0s, fence: {methods: [{redfish: {secretRef: {name: bmc}}}]}}]");
+  private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+
+  @Test
+  void aSecretIsVerifiedByOnAndNoLongerAfterOffWhileItsNodeRuns() throws IOException {
     var nodes = List.of(Healings.alive("n1", Instant.EPOCH));
     try (var bmc = new StubBmc("localhost")) {
       bmc.uuids.put("n1", "");
@@ -55,27 +51,30 @@ class FencePreflightTest {
       config.setMasterUrl("http://127.0.0.1:" + api.getAddress().getPort());
       try (var client = new KubernetesClientBuilder().withConfig(config).build();
           var preflight = preflight(client)) {
-        await()
-            .atMost(Duration.ofSeconds(30))
-            .until(() -> preflight.check(policy, nodes).orElseThrow().pending() == 0);
+        Callable<FencePreflight.Summary> check = () -> preflight.check(policy, nodes).orElseThrow();
+        var passed = await().atMost(Duration.ofSeconds(30)).until(check, it -> it.pending() == 0);
+        assertThat(passed.verifiedSecrets()).hasSize(1);
+        policy.setStatus(
+            SerfHealingPolicyStatusBuilder.builder()
+                .verifiedSecrets(passed.verifiedSecrets())
+                .build());
 
-        var summary = preflight.check(policy, nodes).orElseThrow();
-        assertThat(summary.failures()).isEmpty();
-        assertThat(summary.unfenceable().contains("n1")).isEqualTo(stays);
+        bmc.power.put("n1", "Off");
+        now.set(Instant.EPOCH.plusSeconds(601));
+        var failed =
+            await().atMost(Duration.ofSeconds(30)).until(check, it -> !it.failures().isEmpty());
+        assertThat(failed.verifiedSecrets()).as("the node may just have failed").hasSize(1);
+
+        now.set(Instant.EPOCH.plusSeconds(620));
+        assertThat(preflight.check(policy, nodes).orElseThrow().verifiedSecrets()).isEmpty();
       } finally {
         api.stop(0);
       }
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"other, NoRunningNodes", "n1, PreflightFailed"})
-  void fencingIsNotReadyWithoutARunningNodeOrWithAnUnfenceableNode(
-      String unfenceable, String reason) {
-    var policy =
-        Healings.policy(
-            "steps: [{after: 0s, fence: {methods: [{redfish: {secretRef: {name: a}}}]}}]");
-    rememberAsUnfenceable(policy, unfenceable);
+  @Test
+  void fencingIsNotReadyWithoutARunningNode() {
     var nodes = List.of(Healings.lost("n1", Diagnosis.NODE_DOWN, Instant.EPOCH));
     try (var client = new KubernetesClientBuilder().withConfig(Config.empty()).build();
         var preflight = preflight(client)) {
@@ -86,19 +85,17 @@ class FencePreflightTest {
 
       assertThat(status.condition("FencingReady").orElseThrow())
           .returns(Condition.Status.FALSE, Condition::status)
-          .returns(reason, Condition::reason);
+          .returns("NoRunningNodes", Condition::reason);
     }
   }
 
-  private static void rememberAsUnfenceable(SerfHealingPolicy policy, String node) {
-    policy.setStatus(
-        JSON.convertValue(
-            Map.of("unfenceableNodes", List.of(node)), SerfHealingPolicyStatus.class));
-  }
-
-  private static FencePreflight preflight(KubernetesClient client) {
+  private FencePreflight preflight(KubernetesClient client) {
     return new FencePreflight(
-        new StepExecutors("kserf"), client, Leadership.SOLE, Clock.systemUTC(), () -> {});
+        new FenceExecutor("kserf"),
+        client,
+        Leadership.SOLE,
+        ((InstantSource) now::get).withZone(ZoneOffset.UTC),
+        () -> {});
   }
 
   private static HttpServer serveSecret(Map<String, String> texts) throws IOException {
@@ -106,12 +103,20 @@ class FencePreflightTest {
     data.put("system", "n1");
     data.replaceAll((_, text) -> Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
     var secret =
-        new SecretBuilder().withNewMetadata().withResourceVersion("1").endMetadata().withData(data);
-    var body = JSON.asJson(secret.build()).getBytes(UTF_8);
+        new SecretBuilder()
+            .withNewMetadata()
+            .withName("bmc")
+            .withResourceVersion("1")
+            .endMetadata()
+            .withData(data);
+    var node = Healings.alive("n1", Instant.EPOCH).node();
     var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.createContext(
-        "/api/v1/namespaces/ns/secrets/bmc",
+        "/api/v1/",
         exchange -> {
+          var object =
+              exchange.getRequestURI().getPath().endsWith("/nodes/n1") ? node : secret.build();
+          var body = JSON.asJson(object).getBytes(UTF_8);
           try (exchange) {
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);

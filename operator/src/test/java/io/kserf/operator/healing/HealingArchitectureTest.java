@@ -17,7 +17,8 @@ import java.time.Instant;
 class HealingArchitectureTest {
   private static final String CORE =
       ".*\\.(diagnosis\\.\\w+|Healing(Core|Controller|Effect|Planner|Budget)|Policy(Controller|StatusFactory)"
-          + "|Verdicts|Pod(Readiness|Changes)|LastEndpoints|Node(Conditions|Marks)|Step(Delays|Outcome))(\\$.*)?";
+          + "|Verdicts|Pod(Readiness|Changes)|LastEndpoints|Node(Conditions|Marks)|Step(Delays|Outcome)"
+          + "|Fence(s|Controller|Effect|Evidence|Gate|Methods|Pass|Step)|PowerResult|VerifiedSecrets)(\\$.*)?";
 
   @ArchTest
   static final ArchRule theCoreUsesNoClientThreadOrSystemClock =

@@ -102,16 +102,12 @@ class HealingBudgetTest {
             .getSpec()
             .steps();
 
-    var cooldown =
-        budget
-            .stepBlocker(down, Optional.of(NOW.minusSeconds(299)), Optional.empty())
-            .orElseThrow();
+    var cooldown = budget.stepBlocker(down, Optional.of(NOW.minusSeconds(299))).orElseThrow();
     assertThat(cooldown.message()).endsWith("until 2026-01-01T12:00:01Z");
     assertThat(steps)
         .map(cooldown::holds)
         .containsExactly(false, false, false, true, true, true, false);
-    assertThat(budget.stepBlocker(down, Optional.of(NOW.minusSeconds(300)), Optional.empty()))
-        .isEmpty();
+    assertThat(budget.stepBlocker(down, Optional.of(NOW.minusSeconds(300)))).isEmpty();
   }
 
   @Test

@@ -37,7 +37,7 @@ class HealingMetricsTest {
   private void advanceTo(StepState state) {
     var status =
         SerfHealingStatusBuilder.builder()
-            .steps(List.of(new StepStatus("cordon", state, null, FAILED, null, null)))
+            .steps(List.of(new StepStatus("cordon", state, null, FAILED, null)))
             .build();
     metrics.recordTimes(healing, status, FAILED.plusSeconds(7));
     healing.setStatus(status);

@@ -2,6 +2,7 @@ package io.kserf.operator.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
@@ -15,7 +16,6 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.steps.StepOutcome;
-import io.kserf.operator.healing.steps.StepRequest;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,10 +30,8 @@ class HealingPlannerTest {
   private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
   private static final String CORDON_THEN_EVICT =
       "steps: [{cordon: {}}, {after: 30s, evict: {}}, {event: {name: lost}}]";
-  private static final String HOOK =
-      "{webhook: {url: 'https://example.org', secretRef: {name: s}}}";
   private static final String FENCE =
-      "steps: [{after: 0s, fence: {methods: [%s, %s]}}, {outOfService: {}}]".formatted(HOOK, HOOK);
+      "steps: [{after: 30s, fence: {}, timeout: 10s}, {event: {name: lost}}]";
 
   private SerfHealingPolicy policy = Healings.policy(CORDON_THEN_EVICT);
   private SerfHealing healing = Healings.of(policy, "n1", START);
@@ -48,17 +46,17 @@ class HealingPlannerTest {
   }
 
   private Verdict diagnosed(NodeHealth node) {
-    return new Diagnosed(policy.getSpec(), node, Optional.empty(), now);
+    return new Diagnosed(policy.getSpec(), node, Optional.empty(), node.awaySince(), now);
   }
 
   private Verdict downSince(Instant since) {
     return diagnosed(Healings.lost("n1", Diagnosis.NODE_DOWN, since));
   }
 
-  private Verdict down(boolean isCertain, boolean isLeaseOverdue) {
+  private Verdict downWithRecentLease() {
     return diagnosed(
         NodeHealthBuilder.builder(Healings.lost("n1", Diagnosis.NODE_DOWN, START))
-            .finding(new Finding(Diagnosis.NODE_DOWN, "", true, isCertain, isLeaseOverdue))
+            .finding(new Finding(Diagnosis.NODE_DOWN, "", true, false))
             .build());
   }
 
@@ -141,10 +139,10 @@ class HealingPlannerTest {
   }
 
   @Test
-  void aStepThatCannotBeUndoneWaitsWhileAnswersMayOnlyBeLate() {
+  void aStepThatCannotBeUndoneWaitsForAnOverdueLease() {
     now = START.plusSeconds(60);
 
-    assertThat(run(down(false, false))).containsExactly("EXECUTE cordon");
+    assertThat(run(downWithRecentLease())).containsExactly("EXECUTE cordon");
   }
 
   @Test
@@ -159,6 +157,7 @@ class HealingPlannerTest {
                     policy.getSpec(),
                     Healings.lost("n1", Diagnosis.NODE_DOWN, START),
                     Optional.of(storm),
+                    Optional.of(START),
                     now)))
         .isEmpty();
     assertThat(healing.getStatus().blockedBy()).isEqualTo(BlockedBy.STORM);
@@ -214,163 +213,44 @@ class HealingPlannerTest {
     now = START.plusSeconds(10);
     run(downSince(START));
     assertThat(states()).containsExactly(StepState.FAILED, StepState.DONE);
+    assertThat(healing.getStatus().condition("Ready").orElseThrow())
+        .returns(Condition.Status.FALSE, Condition::status)
+        .returns("StepsFailed", Condition::reason);
   }
 
   @Test
-  void volumesAreReleasedAfterAnyMethodOfTheFenceHasSucceeded() {
+  void timeUnderABlockDoesNotCountForAStepThatCannotBeUndone() {
+    var node = Healings.lost("n1", Diagnosis.NODE_DOWN, START);
+    var blockEnd = Optional.of(START.plusSeconds(100));
+    now = START.plusSeconds(129);
+    assertThat(run(new Diagnosed(policy.getSpec(), node, Optional.empty(), blockEnd, now)))
+        .containsExactly("EXECUTE cordon");
+    now = START.plusSeconds(130);
+    assertThat(run(new Diagnosed(policy.getSpec(), node, Optional.empty(), blockEnd, now)))
+        .contains("EXECUTE evict");
+  }
+
+  @Test
+  void aFenceStartsAtOnceAndHasNoTimeout() {
     use(FENCE);
-    outcomes.add(StepOutcome.completed(StepState.FAILED));
-
-    assertThat(run(downSince(START)))
-        .containsExactly("EXECUTE fence", "EXECUTE fence", "EXECUTE outOfService");
-  }
-
-  @Test
-  void volumesAreNotReleasedIfTheFenceHasFailed() {
-    use(FENCE);
-    outcomes.addAll(Collections.nCopies(2, StepOutcome.completed(StepState.FAILED)));
-
-    assertThat(run(down(true, true))).containsExactly("EXECUTE fence", "EXECUTE fence");
-    assertThat(states()).containsExactly(StepState.FAILED, StepState.FAILED);
-  }
-
-  @Test
-  void everyStepAfterAFailedFenceIsSkipped() {
-    use(
-        "steps: [{after: 0s, fence: {methods: [%1$s]}}, {releaseLeases: {}}, %1$s, {powerOn: {}}]"
-            .formatted(HOOK));
-    outcomes.add(StepOutcome.completed(StepState.FAILED));
-
-    assertThat(run(down(true, true))).containsExactly("EXECUTE fence");
-    assertThat(states()).containsOnly(StepState.FAILED);
-  }
-
-  @Test
-  void aMachineIsTurnedOnOnlyIfEverythingWasReleased() {
-    var spec =
-        "steps: [{after: 0s, fence: {methods: [%s]}}, {outOfService: {}}, {powerOn: {}}]"
-            .formatted(HOOK);
-    use(spec);
-    assertThat(run(downSince(START))).endsWith("EXECUTE outOfService", "EXECUTE powerOn");
-
-    use(spec);
-    outcomes.addAll(
-        List.of(StepOutcome.completed(StepState.DONE), StepOutcome.completed(StepState.FAILED)));
-    assertThat(run(downSince(START))).endsWith("EXECUTE outOfService");
-  }
-
-  @Test
-  void aReleasedMachineIsTurnedOnDuringAStormAndIsNotFencedAgainForThat() {
-    use("steps: [{after: 0s, fence: {methods: [%s]}}, {powerOn: {}}]".formatted(HOOK));
-    outcomes.addAll(
-        List.of(StepOutcome.completed(StepState.DONE), new StepOutcome.Running("waiting")));
-    run(downSince(START));
-    now = START.plusSeconds(20);
-    var storm = Optional.of(new HealingBudget.Blocker(BlockedBy.STORM, ""));
-
-    assertThat(
-            run(
-                new Diagnosed(
-                    policy.getSpec(), Healings.lost("n1", Diagnosis.NODE_DOWN, now), storm, now)))
-        .containsExactly("EXECUTE powerOn");
-  }
-
-  @Test
-  void aFenceIsRepeatedIfTheNodeHasShownASignOfLifeSince() {
-    use(FENCE);
-    outcomes.addAll(
-        List.of(StepOutcome.completed(StepState.DONE), new StepOutcome.Retry("refused")));
-    run(downSince(START));
-    now = START.plusSeconds(20);
-
-    assertThat(run(downSince(now))).containsExactly("EXECUTE fence", "EXECUTE outOfService");
-  }
-
-  /**
-   * A user may have turned the machine on meanwhile, which shows no sign of life if it is cut off.
-   */
-  @Test
-  void aFenceIsRepeatedAfterAPauseOrALimitHasHeldTheRelease() {
-    for (var rule : List.of(BlockedBy.PAUSED, BlockedBy.STORM)) {
-      now = START;
-      use(FENCE);
-      outcomes.addAll(List.of(StepOutcome.completed(StepState.DONE), StepRequest.OUTDATED));
-      run(downSince(START));
-      var blocker = Optional.of(new HealingBudget.Blocker(rule, ""));
-      run(
-          new Diagnosed(
-              policy.getSpec(), Healings.lost("n1", Diagnosis.NODE_DOWN, START), blocker, now));
-      now = START.plusSeconds(3600);
-
-      assertThat(run(downSince(START))).containsExactly("EXECUTE fence", "EXECUTE outOfService");
-    }
-  }
-
-  @Test
-  void aReleaseThatWasInterruptedBeyondItsTimeoutStartsAgainSoThatTheMachineIsTurnedOn() {
-    use(
-        "steps: [{after: 0s, fence: {methods: [%s]}}, {outOfService: {}}, {powerOn: {}}]"
-            .formatted(HOOK));
-    var attempts =
-        List.of(
-            StepOutcome.completed(StepState.DONE),
-            new StepOutcome.Running("pods are being deleted"));
-    outcomes.addAll(attempts);
-    run(downSince(START));
-
-    // A new operator counts the absence from its own start.
-    now = START.plusSeconds(600);
-    outcomes.addAll(attempts);
-    run(downSince(now));
-
-    assertThat(run(downSince(now))).containsExactly("EXECUTE outOfService", "EXECUTE powerOn");
-  }
-
-  @Test
-  void aRunningFenceIsStoppedAsSoonAsTheNodeIsBack() {
-    use(FENCE);
-    outcomes.add(new StepOutcome.Running("waiting"));
-    run(downSince(START));
-
-    assertThat(run(diagnosed(Healings.alive("n1", now)))).containsExactly("UNDO fence");
-  }
-
-  @Test
-  void aRunningFenceIsStoppedIfTheMachineAnswersOrAUserPauses() {
-    var paused = Optional.of(new HealingBudget.Blocker(BlockedBy.PAUSED, ""));
-    for (var verdict :
-        List.of(
-            diagnosed(Healings.lost("n1", Diagnosis.AGENT_DOWN, START)),
-            new Diagnosed(
-                policy.getSpec(), Healings.lost("n1", Diagnosis.NODE_DOWN, START), paused, now))) {
-      use(FENCE);
-      outcomes.add(new StepOutcome.Running("waiting"));
-      run(downSince(START));
-
-      assertThat(run(verdict)).containsExactly("UNDO fence");
-    }
-  }
-
-  @Test
-  void aFenceThatWasHeldBeyondItsTimeoutStartsAgain() {
-    use(FENCE);
-    outcomes.addAll(Collections.nCopies(2, new StepOutcome.Running("waiting")));
-    run(downSince(START));
-    run(new HealingPlanner.Unknown());
+    outcomes.addAll(Collections.nCopies(2, new StepOutcome.Retry("refused")));
+    assertThat(run(downWithRecentLease())).containsExactly("EXECUTE fence");
     now = START.plusSeconds(600);
     run(downSince(START));
 
-    assertThat(healing.getStatus().steps().getFirst())
-        .returns(StepState.RUNNING, StepStatus::state)
-        .returns(0, StepStatus::method);
+    assertThat(states()).containsExactly(StepState.RUNNING, StepState.PENDING);
   }
 
   @Test
-  void aWebhookIsNoFenceSoVolumesWaitForTheLease() {
-    use("steps: [%s, {after: 0s, outOfService: {acceptDataLoss: true}}]".formatted(HOOK));
+  void aFenceIsDueAgainInTheNextAbsenceAndStartsNoCooldown() {
+    use(FENCE);
+    run(downSince(START));
+    now = START.plusSeconds(20);
+    assertThat(run(downSince(now))).containsExactly("EXECUTE fence");
 
-    assertThat(run(down(true, false))).doesNotContain("EXECUTE outOfService");
-    assertThat(run(down(true, true))).containsExactly("EXECUTE outOfService");
+    now = START.plusSeconds(100);
+    run(diagnosed(Healings.alive("n1", START.plusSeconds(25))));
+    assertThat(HealingBudget.startsCooldown(healing)).isFalse();
   }
 
   @Test

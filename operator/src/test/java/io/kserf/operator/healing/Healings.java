@@ -54,8 +54,7 @@ public final class Healings {
     boolean isDown = diagnosis == Diagnosis.NODE_DOWN;
     var isUnreachable = diagnosis == Diagnosis.UNREACHABLE;
     var finding =
-        new NodeHealthEvaluator.Finding(
-            diagnosis, "evidence", isDown || isUnreachable, isDown, false);
+        new NodeHealthEvaluator.Finding(diagnosis, "evidence", isDown || isUnreachable, isDown);
     return new NodeHealth(
         node(name),
         "10.0.0.1",

@@ -150,9 +150,8 @@ final class RbacManifests {
                 RbacRules.podReadiness(),
                 RbacRules.endpointReadiness(),
                 RbacRules.connectionResets(),
-                RbacRules.healingByLeases(),
                 RbacRules.healingByEviction(),
-                RbacRules.healingByOutOfService(),
+                RbacRules.healingByFences(),
                 RbacRules.healingByJobs(),
                 RbacRules.healingByMachines()),
         binding("ClusterRole", "kserf-healing", null));

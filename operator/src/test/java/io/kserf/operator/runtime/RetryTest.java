@@ -26,7 +26,7 @@ class RetryTest {
             .toList();
 
     assertThat(reconcilers)
-        .hasSize(7)
+        .hasSize(8)
         .allSatisfy(
             type -> {
               var retry = type.getAnnotationOfType(GradualRetry.class);

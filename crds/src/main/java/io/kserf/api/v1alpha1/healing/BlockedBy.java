@@ -28,7 +28,7 @@ public enum BlockedBy {
   @JsonProperty("StartRate")
   START_RATE,
 
-  /** {@code limits.cooldown}, or the delay that starts again when another rule stops blocking. */
+  /** {@code limits.cooldown}. */
   @JsonProperty("Cooldown")
   COOLDOWN,
 

@@ -10,20 +10,44 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a machine off, and proves that it is off. */
+/** Turns a machine off, releases what it held, and turns it on again. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Fence(
     @JsonPropertyDescription(
-            "The methods, which are tried in this order until one proves that the machine is off.")
-        @Required
-        @Size(min = 1, max = 4)
-        List<Choice> methods)
+            "The methods, which are tried in turn until one proves that the machine is off. Without methods, the SerfFence waits until a user confirms that the machine is off.")
+        @Size(max = 4)
+        List<Choice> methods,
+    @JsonPropertyDescription(
+            "The Leases that are released if the node held them, as NAMESPACE/NAME, so that new leaders are elected at once. Default: those of kube-controller-manager and kube-scheduler.")
+        @Size(max = 32)
+        List<@Size(max = 317) @Pattern("^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$") String> leases,
+    @JsonPropertyDescription(
+            "A Job or webhook that runs while the machine is off, before its pods are released. If it fails or times out, the pods are released anyway.")
+        @Nullable Hook beforeRelease,
+    @JsonPropertyDescription(
+            "Whether a control plane node may be turned off. The API servers of most control plane nodes must then be ready without it. Default: false.")
+        Boolean allowControlPlane)
     implements HealingStep.Action {
   public Fence {
     methods = ImmutableCopies.of(methods);
+    // With a default in the CRD, every kubectl apply would report a change of the list of steps.
+    leases =
+        leases == null
+            ? List.of("kube-system/kube-controller-manager", "kube-system/kube-scheduler")
+            : List.copyOf(leases);
+    allowControlPlane = Objects.requireNonNullElse(allowControlPlane, false);
+  }
+
+  /** Whether a method or the hook runs a Job. */
+  public boolean runsJobs() {
+    return (beforeRelease != null && beforeRelease.job() != null)
+        || methods.stream().anyMatch(choice -> choice.job() != null || choice.agent() != null);
   }
 
   @Override
@@ -32,21 +56,34 @@ public record Fence(
   }
 
   /** One way to turn a machine off. */
-  public sealed interface Method permits Redfish, Agent, Manual, HealingJob, HealingWebhook {
-    /** Whether the method can also read the power state and turn the machine on. */
-    default boolean controlsPower() {
-      return this instanceof Redfish || this instanceof Agent;
-    }
+  public sealed interface Method permits Device, HealingJob, HealingWebhook {}
+
+  /** A method that can also read the power state and turn the machine on. */
+  public sealed interface Device extends Method permits Redfish, Agent {
+    NodeSecretRef secretRef();
   }
+
+  /** A Job or a webhook. Exactly one field is set. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @ValidationRule(
+      value = "has(self.job) != has(self.webhook)",
+      message = "beforeRelease is either a job or a webhook")
+  public record Hook(
+      @JsonPropertyDescription("Runs a Job, and waits until it has succeeded.")
+          @Nullable HealingJob job,
+      @JsonPropertyDescription(
+              "Sends the signed event io.kserf.node.off until the answer is a success.")
+          @Nullable HealingWebhook webhook) {}
 
   /** An entry of {@link #methods}. Exactly one field is set. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
   @ValidationRule(
       value =
-          "[has(self.redfish), has(self.agent), has(self.job), has(self.webhook), has(self.manual)].filter(given, given).size() == 1",
+          "[has(self.redfish), has(self.agent), has(self.job), has(self.webhook)].filter(given, given).size() == 1",
       message =
-          "a method of a fence is exactly one of redfish, agent, job, webhook and manual: use a separate entry for each")
+          "a method of a fence is exactly one of redfish, agent, job and webhook: use a separate entry for each")
   public record Choice(
       @JsonPropertyDescription(
               "The operator itself turns the machine off through its BMC, and waits until the BMC reports PowerState Off.")
@@ -54,18 +91,16 @@ public record Fence(
       @JsonPropertyDescription(
               "A Job runs one of the ClusterLabs fence agents, for IPMI, power distribution units, hypervisors or clouds.")
           @Nullable Agent agent,
-      @JsonPropertyDescription("A Job of your own, which must succeed only if the machine is off.")
+      @JsonPropertyDescription(
+              "A Job of your own, which must succeed only if the machine is off, and must not start to act after the Unix time in KSERF_NOT_AFTER.")
           @Nullable HealingJob job,
       @JsonPropertyDescription(
-              "A webhook of your own, which must respond with a success only if the machine is off.")
-          @Nullable HealingWebhook webhook,
-      @JsonPropertyDescription(
-              "Waits, without a timeout, until a person confirms that the machine is off by annotating the SerfHealing with kserf.io/off=BOOT_ID.")
-          @Nullable Manual manual) {
+              "A webhook of your own, which gets the event io.kserf.node.fence, and must respond with a success only if the machine is off.")
+          @Nullable HealingWebhook webhook) {
     /** Returns the field that is set. */
     @JsonIgnore
     public Method method() {
-      return Stream.<@Nullable Method>of(redfish, agent, job, webhook, manual)
+      return Stream.<@Nullable Method>of(redfish, agent, job, webhook)
           .flatMap(Stream::ofNullable)
           .findFirst()
           .orElseThrow(() -> new IllegalStateException("admission accepted an empty method"));
@@ -79,7 +114,7 @@ public record Fence(
               "The node's Secret, with the keys url, username and password. Optional keys: tls.crt pins the BMC's certificate, ca.crt replaces the public CAs, system names the Redfish system instead of finding it by its UUID, and uuid replaces the Node's systemUUID.")
           @Required
           NodeSecretRef secretRef)
-      implements Method {}
+      implements Device {}
 
   /** A fence agent of the ClusterLabs project. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -97,12 +132,17 @@ public record Fence(
       @JsonPropertyDescription(
               "The image with the fence agents. Default: kserf-fence-agents, from the registry and with the tag of the operator's default agent image.")
           @Size(min = 1, max = 1024)
-          @Nullable String image)
-      implements Method {}
-
-  /** A person's confirmation. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Manual() implements Method {}
+          @Nullable String image,
+      @JsonPropertyDescription(
+              "The labels of the nodes on which the Jobs run, such as the control plane nodes. Choose nodes that you trust: their kubelets read the Secrets of all nodes, and report whether a machine is off.")
+          @Required
+          @Size(min = 1, max = 8)
+          Map<String, String> nodeSelector)
+      implements Device {
+    public Agent {
+      nodeSelector = ImmutableCopies.of(nodeSelector);
+    }
+  }
 
   /** A Secret that exists once for each node, in the namespace of the SerfCluster. */
   @JsonIgnoreProperties(ignoreUnknown = true)

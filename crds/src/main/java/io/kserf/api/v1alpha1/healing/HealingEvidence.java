@@ -30,12 +30,6 @@ public record HealingEvidence(
         @Max(4)
         Integer minObservers,
     @JsonPropertyDescription(
-            "Stale: the node's Lease in namespace kube-node-lease must be overdue."
-                + " Ignore: it need not be overdue, but a renewed Lease still proves that the"
-                + " kubelet is alive. Default: Ignore.")
-        @Default("Ignore")
-        Lease nodeLease,
-    @JsonPropertyDescription(
             "NotTrue: the node's condition Ready must be False or Unknown, which"
                 + " Kubernetes sets about 50 s after the kubelet has failed. Ignore: the"
                 + " condition does not matter. Default: Ignore.")
@@ -66,23 +60,15 @@ public record HealingEvidence(
   private static final int KUBELET_PORT = 10250;
 
   public static final HealingEvidence DEFAULT =
-      new HealingEvidence(2, Lease.IGNORE, Ready.IGNORE, KUBELET_PORT, List.of(), "5m");
+      new HealingEvidence(2, Ready.IGNORE, KUBELET_PORT, List.of(), "5m");
 
   public HealingEvidence {
     minObservers = Objects.requireNonNullElse(minObservers, 2);
-    nodeLease = Objects.requireNonNullElse(nodeLease, Lease.IGNORE);
+
     nodeReady = Objects.requireNonNullElse(nodeReady, Ready.IGNORE);
     probePort = Objects.requireNonNullElse(probePort, KUBELET_PORT);
     addressTags = addressTags == null ? List.of() : List.copyOf(addressTags);
     rebootTimeout = Objects.requireNonNullElse(rebootTimeout, "5m");
-  }
-
-  /** What the node's Lease must show. */
-  public enum Lease {
-    @JsonProperty("Stale")
-    STALE,
-    @JsonProperty("Ignore")
-    IGNORE
   }
 
   /** What the node's condition Ready must show. */

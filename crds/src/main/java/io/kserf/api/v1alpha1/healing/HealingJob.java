@@ -23,7 +23,7 @@ public record HealingJob(
     @JsonPropertyDescription(
             "The Job's pod template, as in spec.template of a Job. Its containers get the"
                 + " environment variables KSERF_NODE, KSERF_MEMBER and KSERF_ADDRESS, and run on"
-                + " another node.")
+                + " another node. The Jobs of a fence do not get KSERF_ADDRESS, because a kubelet can forge it.")
         @Required
         @SchemaFrom(type = Template.class)
         @JsonDeserialize(converter = TemplateReader.class)

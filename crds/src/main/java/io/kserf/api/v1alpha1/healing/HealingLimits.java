@@ -42,20 +42,27 @@ public record HealingLimits(
         @Max(5000)
         Integer maxStartsPerMinute,
     @JsonPropertyDescription(
-            "After a healing that has run a step that cannot be undone, or that was deleted, such steps wait for this long on the same node. A job or webhook counts as such a step if it has after. The steps before them do not wait. Default: 5m.")
+            "After a healing that was deleted, or has run a step other than a fence that cannot be undone, all steps that cannot be undone wait for this long on the same node. A job or webhook counts as such a step if it has after. The steps before them do not wait. Default: 5m.")
         @Default("5m")
         @Size(max = 18)
         @ValidationRule(
             value = CelRules.IS_DURATION + " && duration(self) <= duration('24h')",
             message = "limits.cooldown takes a duration such as 30s or 5m, at most 24h")
-        String cooldown) {
+        String cooldown,
+    @JsonPropertyDescription(
+            "A fence of this policy turns a machine off only while fewer machines than this are fenced, by all policies together. A machine counts until its node is back, or for 15 minutes after it was turned on. Machines that were off already do not count. Default: 1.")
+        @Default("1")
+        @Min(1)
+        @Max(5000)
+        Integer maxFenced) {
 
   public static final HealingLimits DEFAULT =
-      new HealingLimits(new IntOrString("20%"), null, 60, "5m");
+      new HealingLimits(new IntOrString("20%"), null, 60, "5m", 1);
 
   public HealingLimits {
     maxUnhealthy = Objects.requireNonNullElse(maxUnhealthy, new IntOrString("20%"));
     maxStartsPerMinute = Objects.requireNonNullElse(maxStartsPerMinute, 60);
     cooldown = Objects.requireNonNullElse(cooldown, "5m");
+    maxFenced = Objects.requireNonNullElse(maxFenced, 1);
   }
 }

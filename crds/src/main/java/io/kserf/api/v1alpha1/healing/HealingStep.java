@@ -4,14 +4,12 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.kserf.api.v1alpha1.common.CelRules;
 import io.kserf.api.v1alpha1.common.Toleration;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value =
         "[has(self.taint), has(self.cordon), has(self.event),"
-            + " has(self.outOfService), has(self.evict), has(self.job),"
-            + " has(self.webhook), has(self.fence), has(self.releaseLeases), has(self.powerOn), has(self.machine)]"
+            + " has(self.evict), has(self.job),"
+            + " has(self.webhook), has(self.fence),  has(self.machine)]"
             + ".filter(given, given).size() == 1",
     message =
         "a step does exactly one thing, such as cordon or taint: use a separate step for each action")
@@ -46,11 +44,6 @@ public record HealingStep(
     @JsonPropertyDescription("Sends a user event to the cluster, with a SerfEvent.")
         @Nullable UserEventStep event,
     @JsonPropertyDescription(
-            "Releases the node's pods and volumes: adds the taint"
-                + " node.kubernetes.io/out-of-service, and deletes the pods that do not tolerate"
-                + " it without waiting for their kubelet.  Without a fence, it waits until the node's Lease is overdue.")
-        @Nullable OutOfService outOfService,
-    @JsonPropertyDescription(
             "Evicts the node's pods, as kubectl drain does: within their"
                 + " PodDisruptionBudgets, and without pods of DaemonSets. If a budget forbids an"
                 + " eviction, the operator tries again until the timeout.")
@@ -64,21 +57,13 @@ public record HealingStep(
                 + " back, another request reports that.")
         @Nullable HealingWebhook webhook,
     @JsonPropertyDescription(
-            "Turns the machine off. Only this step counts as proof that the machine is off. If it fails, all later steps are skipped.")
+            "Turns the machine off, releases its Leases, pods and volumes, and turns it on again. A SerfFence records the progress. A machine that is off already is released without the delay of after, and is not turned on.")
         @Nullable Fence fence,
     @JsonPropertyDescription(
-            "Releases the listed Leases if the node held them, so that new leaders are elected at once. Needs a fence before it.")
-        @Nullable ReleaseLeases releaseLeases,
-    @JsonPropertyDescription(
-            "Turns the machine on again with the redfish or agent method that fenced it. Must be the last step, and is skipped if a step since the fence has failed.")
-        @Nullable PowerOn powerOn,
-    @JsonPropertyDescription(
-            "Deletes the node's Machine of Cluster API, if a MachineSet will replace it."
-                + "  Without a fence, it waits until the node's Lease is overdue.")
+            "Deletes the node's Machine of Cluster API, if a MachineSet will replace it.")
         @Nullable Machine machine,
     @JsonPropertyDescription(
-            "How long the operator tries the step, or each method of a fence. After that the step has failed, and"
-                + " the next one starts. Default: 2m.")
+            "How long the operator tries the step. After that the step has failed, and the next one starts. A fence has no time limit: its timeout applies to each Job or webhook, and to the effect of a request to a BMC. Default: 2m.")
         @Size(max = 18)
         @ValidationRule(
             value =
@@ -99,13 +84,12 @@ public record HealingStep(
       case NodeTaint taint -> step.taint(taint).build();
       case Cordon cordon -> step.cordon(cordon).build();
       case UserEventStep event -> step.event(event).build();
-      case OutOfService outOfService -> step.outOfService(outOfService).build();
+
       case Eviction eviction -> step.evict(eviction).build();
       case HealingJob job -> step.job(job).build();
       case HealingWebhook webhook -> step.webhook(webhook).build();
       case Fence fence -> step.fence(fence).build();
-      case ReleaseLeases release -> step.releaseLeases(release).build();
-      case PowerOn powerOn -> step.powerOn(powerOn).build();
+
       case Machine machine -> step.machine(machine).build();
     };
   }
@@ -113,18 +97,7 @@ public record HealingStep(
   /** Returns the action field that is set. */
   @JsonIgnore
   public Action action() {
-    return Stream.<@Nullable Action>of(
-            taint,
-            cordon,
-            event,
-            outOfService,
-            evict,
-            job,
-            webhook,
-            fence,
-            releaseLeases,
-            powerOn,
-            machine)
+    return Stream.<@Nullable Action>of(taint, cordon, event, evict, job, webhook, fence, machine)
         .flatMap(Stream::ofNullable)
         .findFirst()
         .orElseThrow(
@@ -142,7 +115,7 @@ public record HealingStep(
   public boolean isIrreversible() {
     return switch (action()) {
       case NodeTaint added -> added.effect() == Toleration.Effect.NO_EXECUTE;
-      case Eviction _, Fence _, ReleaseLeases _, PowerOn _, OutOfService _, Machine _ -> true;
+      case Eviction _, Fence _, Machine _ -> true;
       case Cordon _, UserEventStep _, HealingJob _, HealingWebhook _ -> false;
     };
   }
@@ -152,13 +125,10 @@ public record HealingStep(
       permits NodeTaint,
           Cordon,
           UserEventStep,
-          OutOfService,
           Eviction,
           HealingJob,
           HealingWebhook,
           Fence,
-          ReleaseLeases,
-          PowerOn,
           Machine {
     /** See {@link HealingStep#title()}. */
     String title();
@@ -236,58 +206,12 @@ public record HealingStep(
     }
   }
 
-  /** Declares a node's machine off, so that its pods and volumes are released. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  public record OutOfService(
-      @JsonPropertyDescription(
-              "Must be true if no fence comes before this step, to accept this risk: if the machine still runs, two machines"
-                  + " may write to the same volume.")
-          @Nullable Boolean acceptDataLoss)
-      implements Action {
-
-    @Override
-    public String title() {
-      return "outOfService";
-    }
-  }
-
   /** Evicts a node's pods. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Eviction() implements Action {
     @Override
     public String title() {
       return "evict";
-    }
-  }
-
-  /** Releases the Leases that a fenced node held. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  public record ReleaseLeases(
-      @JsonPropertyDescription(
-              "The Leases, as NAMESPACE/NAME, in the order in which they are released. Default: those of kube-controller-manager and kube-scheduler.")
-          @Size(min = 1, max = 32)
-          List<@Size(max = 317) @Pattern("^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$") String> leases)
-      implements Action {
-    public ReleaseLeases {
-      // With a default in the CRD, every kubectl apply would report a change of the list of steps.
-      leases =
-          leases == null
-              ? List.of("kube-system/kube-controller-manager", "kube-system/kube-scheduler")
-              : List.copyOf(leases);
-    }
-
-    @Override
-    public String title() {
-      return "releaseLeases";
-    }
-  }
-
-  /** Turns a fenced machine on again. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  public record PowerOn() implements Action {
-    @Override
-    public String title() {
-      return "powerOn";
     }
   }
 

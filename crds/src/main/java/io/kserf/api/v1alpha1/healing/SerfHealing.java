@@ -33,11 +33,5 @@ public final class SerfHealing extends CustomResource<SerfHealingSpec, SerfHeali
   /** The label of a finished healing. */
   public static final String FINISHED_LABEL = "kserf.io/finished";
 
-  /**
-   * With this annotation, whose value is the node's boot ID, a person confirms that the machine is
-   * off.
-   */
-  public static final String OFF_ANNOTATION = "kserf.io/off";
-
   private static final long serialVersionUID = 1L;
 }

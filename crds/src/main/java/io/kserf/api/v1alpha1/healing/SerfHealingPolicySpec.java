@@ -31,20 +31,7 @@ import java.util.Objects;
             + SerfHealingPolicySpec.IRREVERSIBLE
             + ").indexOf(true))",
     message =
-        "a step that cannot be undone (a NoExecute taint, evict, fence, outOfService, machine) needs after, unless an earlier step has it: set it to longer than your nodes can pause or disconnect, such as after: 30s")
-@ValidationRule(
-    value =
-        "!self.steps.exists(step, "
-            + SerfHealingPolicySpec.RELEASES_VOLUMES
-            + ") || (self.steps.exists(step, "
-            + "has(step.fence)"
-            + ") && self.steps.map(step, "
-            + "has(step.fence)"
-            + ").indexOf(true) < self.steps.map(step, "
-            + SerfHealingPolicySpec.RELEASES_VOLUMES
-            + ").indexOf(true))",
-    message =
-        "outOfService can destroy data if the machine still runs: put a step fence before it, or set outOfService.acceptDataLoss: true")
+        "a step that cannot be undone (a NoExecute taint, evict, fence, machine) needs after, unless an earlier step has it: set it to longer than your nodes can pause or disconnect, such as after: 30s")
 @ValidationRule(
     value =
         "!self.steps.exists(step, has(step.evict)) || (self.steps.exists(step, "
@@ -55,19 +42,8 @@ import java.util.Objects;
     message =
         "a step evict needs a step cordon before it, or a taint NoSchedule or NoExecute: otherwise the pods may be scheduled to the node again")
 @ValidationRule(
-    value =
-        "!self.steps.exists(step, "
-            + SerfHealingPolicySpec.NEEDS_FENCE
-            + ") || (self.steps.exists(step, has(step.fence))"
-            + " && self.steps.map(step, has(step.fence)).indexOf(true) < self.steps.map(step, "
-            + SerfHealingPolicySpec.NEEDS_FENCE
-            + ").indexOf(true))",
-    message =
-        "releaseLeases and powerOn need a fence before them: the holder of a Lease keeps working for several seconds after it has lost the Lease")
-@ValidationRule(
-    value = "self.steps.map(step, has(step.powerOn)).indexOf(true) in [-1, size(self.steps) - 1]",
-    message =
-        "powerOn must be the last step, because the other steps rely on the machine being off")
+    value = "size(self.steps.filter(step, has(step.fence))) <= 1",
+    message = "a policy has at most one fence: list several methods in it instead")
 @RecordBuilder
 public record SerfHealingPolicySpec(
     @JsonPropertyDescription("The cluster whose agents observe the nodes.") @Required
@@ -111,16 +87,7 @@ public record SerfHealingPolicySpec(
 
   /** {@link HealingStep#isIrreversible} as a CEL expression. */
   static final String IRREVERSIBLE =
-      "has(step.evict) || has(step.fence) || has(step.outOfService) || has(step.machine) || (has(step.taint) && has(step.taint.effect) && step.taint.effect == 'NoExecute')";
-
-  /**
-   * A CEL expression for a step that releases volumes although the user has not accepted the risk.
-   */
-  static final String RELEASES_VOLUMES =
-      "has(step.outOfService) && !(has(step.outOfService.acceptDataLoss) && step.outOfService.acceptDataLoss)";
-
-  /** A CEL expression for a step that must follow a fence. */
-  static final String NEEDS_FENCE = "has(step.releaseLeases) || has(step.powerOn)";
+      "has(step.evict) || has(step.fence) || has(step.machine) || (has(step.taint) && has(step.taint.effect) && step.taint.effect == 'NoExecute')";
 
   /** A CEL expression for a step that keeps new pods off the node. */
   static final String KEEPS_PODS_AWAY =

@@ -32,8 +32,8 @@ public record SerfHealingPolicyStatus(
                 + " Observe: nodes whose pods would be marked.")
         List<String> notReadyNodes,
     @JsonPropertyDescription(
-            "Nodes that a fence method reported as off while they were running. Their redfish and agent methods fail until a preflight check no longer finds that, because they would confirm that a running machine is off.")
-        List<String> unfenceableNodes,
+            "A digest for each Secret of a fence method that has reported its node as on. Only such a Secret can prove that the machine is off.")
+        List<String> verifiedSecrets,
     @JsonPropertyDescription(
             "Ready: the policy is active. HealingAllowed: a node that is down would be"
                 + " healed. StormActive: more nodes are unhealthy than limits.maxUnhealthy"
@@ -54,7 +54,7 @@ public record SerfHealingPolicyStatus(
 
     drainedNodes = ImmutableCopies.of(drainedNodes);
     notReadyNodes = ImmutableCopies.of(notReadyNodes);
-    unfenceableNodes = ImmutableCopies.of(unfenceableNodes);
+    verifiedSecrets = ImmutableCopies.of(verifiedSecrets);
     conditions = ImmutableCopies.of(conditions);
   }
 

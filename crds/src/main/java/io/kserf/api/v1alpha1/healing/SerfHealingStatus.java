@@ -33,7 +33,7 @@ public record SerfHealingStatus(
         @Nullable HealingOutcome outcome,
     @JsonPropertyDescription("When the healing ended.") @Nullable Instant completionTime,
     @JsonPropertyDescription(
-            "Ready: all steps have run, or the healing has ended. Otherwise the message says what the healing waits for."
+            "Ready: all steps have succeeded, or the healing has ended. Otherwise the message says what the healing waits for."
                 + HasConditions.PROGRESS)
         @Size(max = 16)
         List<Condition> conditions)
@@ -54,16 +54,13 @@ public record SerfHealingStatus(
   public record StepStatus(
       @JsonPropertyDescription("The step in a few words.") String name,
       @JsonPropertyDescription(
-              "Pending: not started yet. Running: in progress until it succeeds or its timeout is over. Done: succeeded. AlreadyPresent: its effect existed before, and stays. Failed: not done in time, or skipped. Reverting: being undone. Reverted: undone. DryRun: not done, because the policy only observes.")
+              "Pending: not started yet. Running: in progress until it succeeds or its timeout is over. Done: succeeded. AlreadyPresent: its effect existed before, and stays. Failed: not done in time. Reverting: being undone. Reverted: undone. DryRun: not done, because the policy only observes.")
           StepState state,
       @JsonPropertyDescription("The result of the step, or what it waits for.")
           @Nullable String detail,
-      @JsonPropertyDescription("When the step or its current method started.")
-          @Nullable Instant startTime,
+      @JsonPropertyDescription("When the step started.") @Nullable Instant startTime,
       @JsonPropertyDescription("When the operator started to undo the step.")
-          @Nullable Instant undoTime,
-      @JsonPropertyDescription("For a fence, the index of the method that is used, from 0.")
-          @Nullable Integer method) {
+          @Nullable Instant undoTime) {
     /** When the step's latest operation started: its undoing, or else its execution. */
     public @Nullable Instant operationStartTime() {
       return undoTime == null ? startTime : undoTime;

@@ -20,7 +20,7 @@ public enum StepState {
   @JsonProperty("AlreadyPresent")
   ALREADY_PRESENT,
 
-  /** The step timed out or was skipped. It may have had a partial effect. */
+  /** The step has failed or timed out. It may have had a partial effect. */
   @JsonProperty("Failed")
   FAILED,
 

@@ -105,8 +105,6 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], drain: {delay: 1h}} | drain.delay takes a duration such as 1s or 30s
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {payload: x}}]} | steps[0].event.name
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: ''}}]} | at least 1
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {}}]} | set outOfService.acceptDataLoss: true
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {acceptDataLoss: false}}]} | set outOfService.acceptDataLoss: true
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{evict: {}}, {cordon: {}}]} | needs a step cordon before it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, effect: PreferNoSchedule}}, {evict: {}}]} | needs a step cordon before it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {}}]} | steps[0].job.template: Required value
@@ -128,15 +126,14 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, effect: NoExecute}}]} | a step that cannot be undone
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{machine: {}}, {after: 1m, cordon: {}}]} | needs after, unless an earlier step has it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: soon, cordon: {}}]} | after takes a duration
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, webhook: {url: 'https://example.org', secretRef: {name: s}}}, {outOfService: {}}]} | put a step fence before it
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: []}}]} | at least 1
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{}]}}]} | exactly one of redfish, agent, job, webhook and manual
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {}}, {fence: {}}]} | at most one fence
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {}}}]} | either a job or a webhook
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{agent: {name: fence_a, secretRef: {name: $(KSERF_NODE)}}}]}}]} | nodeSelector: Required value
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{}]}}]} | exactly one of redfish, agent, job and webhook
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{redfish: {secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{agent: {name: fence_ipmilan, secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{agent: {name: /bin/sh, secretRef: {name: $(KSERF_NODE)}}}]}}]} | ^fence_
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{releaseLeases: {}}, {after: 1m, fence: {methods: [{manual: {}}]}}]} | need a fence before them
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{manual: {}}]}}, {releaseLeases: {leases: [no-namespace]}}]} | should match
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{manual: {}}]}}, {powerOn: {}}, {outOfService: {}}]} | powerOn must be the last step
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{agent: {name: fence_ipmilan, nodeSelector: {a: b}, secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{agent: {name: /bin/sh, nodeSelector: {a: b}, secretRef: {name: $(KSERF_NODE)}}}]}}]} | ^fence_
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {leases: [no-namespace]}}]} | should match
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{webhook: {url: 'http://example.org', secretRef: {name: s}}}]}}]} | webhook.url takes https
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{job: {template: {spec: {containers: [{name: a, image: a}]}}}}]}}]} | needs restartPolicy
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, evidence: {addressTags: [storage], probePort: 0}} | no node could ever be healed
@@ -215,12 +212,11 @@ final class Manifests {
       SerfQuery {clusterRef: {name: f}, name: x, payloadBase64: YQ==, target: {tags: {env: prod}}}
       SerfQuery {clusterRef: {name: f}, name: x, payloadFrom: {configMapKeyRef: {name: c, key: k}}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: 3, maxUnhealthyPerZone: 1}, nodeSelector: {matchLabels: {pool: a}, matchExpressions: [{key: b, operator: Exists}]}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {minObservers: 4, nodeLease: Ignore, nodeReady: NotTrue}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {nodeLease: Ignore, probePort: 10250}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {minObservers: 4, nodeReady: NotTrue}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {probePort: 10250}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: node-lost, payload: 'gone: $(KSERF_NODE)', undoName: node-back}, timeout: 30s}], drain: {delay: 0s}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, outOfService: {acceptDataLoss: true}}], evidence: {nodeLease: Stale}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{webhook: {url: 'https://example.org', secretRef: {name: s}}}, {job: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}]}}, {outOfService: {}}], evidence: {nodeLease: Ignore, probePort: 10250}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{redfish: {secretRef: {name: $(KSERF_NODE)}}}, {agent: {name: fence_pve, secretRef: {name: $(KSERF_NODE)}}}, {manual: {}}]}}, {releaseLeases: {leases: [a/b]}}, {powerOn: {}}]}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{webhook: {url: 'https://example.org', secretRef: {name: s}}}, {job: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}]}}], evidence: {probePort: 10250}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{redfish: {secretRef: {name: $(KSERF_NODE)}}}, {agent: {name: fence_pve, nodeSelector: {a: b}, secretRef: {name: $(KSERF_NODE)}}}], leases: [a/b], allowControlPlane: true}}], limits: {maxFenced: 2}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: x}}, {cordon: {}}, {after: 1m, evict: {}, timeout: 10m}], evidence: {rebootTimeout: 10m, addressTags: [storage]}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {metadata: {labels: {a: b}}, spec: {restartPolicy: OnFailure, serviceAccountName: x, containers: [{name: a, image: a, args: [b]}]}}}}, {after: 5m, machine: {}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org:8443/x?y=z', secretRef: {name: s}}}, {webhook: {url: 'http://127.0.0.1:8080', secretRef: {name: s}}}]}

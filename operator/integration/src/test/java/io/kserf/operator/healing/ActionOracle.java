@@ -1,6 +1,7 @@
 package io.kserf.operator.healing;
 
 import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
@@ -40,6 +41,8 @@ final class ActionOracle {
   private final Duration after;
   private final Map<SimulatedMachine, IrreversibleStep> lastIrreversible = new HashMap<>();
 
+  private final Map<String, SerfHealing> healingsByUid = new HashMap<>();
+
   private record IrreversibleStep(SerfHealing healing, SimulatedOperator operator, Instant at) {}
 
   /**
@@ -52,7 +55,7 @@ final class ActionOracle {
   }
 
   /** Links that are slow make each probe and request take longer. */
-  private Duration grace() {
+  Duration grace() {
     var slowness = oracle.all().map(it -> it.machine.slowness()).max(Comparator.naturalOrder());
     return slowness.orElseThrow().multipliedBy(3).plus(HealingOracle.GRACE);
   }
@@ -83,14 +86,13 @@ final class ActionOracle {
   void onStep(
       SimulatedOperator operator, SimulatedMachine machine, SerfHealing healing, int index) {
     lastStep = cluster.now();
+    healingsByUid.put(healing.getMetadata().getUid(), healing);
     oracle.all().forEach(MachineHistory::sample);
     var step = healing.getSpec().steps().get(index);
     var what = "gets step " + step.title();
     var delay =
         step.isIrreversible() ? delayOf(healing.getSpec().steps(), index) : shortOutageOf(machine);
-    if (step.outOfService() != null && machine.isOn()) {
-      oracle.report(Rule.VOLUMES, machine, "is on, and " + what);
-    } else if (!oracle.historyOf(machine).wasAwayFor(delay, grace())) {
+    if (!oracle.historyOf(machine).wasAwayFor(delay, grace())) {
       oracle.report(Rule.STEPS, machine, "was not away for long enough, and " + what);
     } else if (!oracle.leaseHolder.equals(Optional.of(operator))) {
       oracle.report(Rule.STEPS, machine, what + " from an operator that has lost the Lease");
@@ -98,9 +100,22 @@ final class ActionOracle {
       brokenLimit(operator, machine, healing, step)
           .ifPresent(why -> oracle.report(Rule.STEPS, machine, what + " " + why));
     }
-    if (step.isIrreversible()) {
+    if (step.isIrreversible() && step.fence() == null) {
       lastIrreversible.put(machine, new IrreversibleStep(healing, operator, lastStep));
     }
+  }
+
+  /** A request to turn a machine off is judged like a step of the fence's healing. */
+  void onTurnOff(SimulatedOperator operator, SimulatedMachine machine, SerfFence fence) {
+    var healing =
+        Objects.requireNonNull(
+            healingsByUid.get(fence.getSpec().healing().uid()), "an earlier step has recorded it");
+    var steps = healing.getSpec().steps();
+    onStep(
+        operator,
+        machine,
+        healing,
+        steps.indexOf(steps.stream().filter(it -> it.fence() != null).findFirst().orElseThrow()));
   }
 
   private Optional<String> brokenLimit(

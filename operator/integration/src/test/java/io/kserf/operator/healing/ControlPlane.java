@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.CustomResource;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.cluster.workload.ClusterNode;
@@ -59,6 +61,11 @@ final class ControlPlane {
   final SequencedMap<String, SerfHealingPolicy> policies = new TreeMap<>();
   final SequencedMap<String, SerfHealing> healings = new TreeMap<>();
 
+  final SequencedMap<String, SerfFence> fences = new TreeMap<>();
+
+  /** Is called when a Node gets the taint with which Kubernetes releases its volumes. */
+  Consumer<SimulatedMachine> onRelease = _ -> {};
+
   /** The Lease of the operators' election. */
   Optional<Lease> electionLease = Optional.empty();
 
@@ -75,6 +82,7 @@ final class ControlPlane {
   enum Kind {
     NODE,
     POLICY,
+    /** Healings and fences. */
     HEALING,
     LEASE,
     POD
@@ -105,7 +113,7 @@ final class ControlPlane {
                 new SimulatedPod("web", machine, true),
                 new SimulatedPod("database", machine, false))));
     heartbeats.put(machine, cluster.now());
-    store(machine, true, new NodeMarks(Map.of(), List.of(), false, ""), NodeConditions.Report.NONE);
+    store(machine, true, new NodeMarks(Map.of(), List.of(), false), NodeConditions.Report.NONE);
   }
 
   /** Adds a Deployment with two replicas and one with a single replica, on three machines. */
@@ -156,8 +164,25 @@ final class ControlPlane {
       return false;
     }
     var machine = cluster.machine(name);
+    if (isOutOfService(marks) && !isOutOfService(marksOf(machine))) {
+      onRelease.accept(machine);
+    }
     store(machine, stored(machine).isReady(), marks, conditionOf(machine));
     return true;
+  }
+
+  static boolean isOutOfService(NodeMarks marks) {
+    return marks.isIntact(HealingStep.of(NodeMarks.OUT_OF_SERVICE));
+  }
+
+  /** As {@code kubectl cordon} and {@code uncordon} do. */
+  void setCordoned(SimulatedMachine machine, boolean isCordoned) {
+    var marks = marksOf(machine);
+    store(
+        machine,
+        stored(machine).isReady(),
+        new NodeMarks(marks.annotations(), marks.taints(), isCordoned),
+        conditionOf(machine));
   }
 
   void writeCondition(SimulatedMachine machine, NodeConditions.Report condition) {
@@ -181,7 +206,7 @@ final class ControlPlane {
     node.setStatus(new NodeStatus());
     node.getStatus().setAddresses(List.of(new NodeAddress(machine.ip(), "InternalIP")));
     node.getStatus().setNodeInfo(new NodeSystemInfo());
-    node.getStatus().getNodeInfo().setBootID(marks.bootId());
+    node.getStatus().getNodeInfo().setBootID("boot-" + machine.reportedBoots);
     var conditions = node.getStatus().getConditions();
     conditions.add(
         new NodeCondition(null, null, null, null, isReady ? "True" : "Unknown", "Ready"));
@@ -228,6 +253,16 @@ final class ControlPlane {
     return healing;
   }
 
+  /** Stores and returns a copy of a fence, after the edit has changed the copy. */
+  SerfFence write(SerfFence original, Consumer<SerfFence> edit) {
+    var fence = copy(original, new SerfFence());
+    edit.accept(fence);
+    boolean isGone = fence.isMarkedForDeletion() && fence.getFinalizers().isEmpty();
+    fences.compute(ResourceNames.nameOf(fence), (_, _) -> isGone ? null : fence);
+    changed(Kind.HEALING);
+    return fence;
+  }
+
   /** The healing stays until its finalizer is removed. */
   void delete(SerfHealing healing) {
     write(healing, it -> it.getMetadata().setDeletionTimestamp(cluster.now().toString()));
@@ -251,7 +286,12 @@ final class ControlPlane {
   Runnable backUpEtcd() {
     var restores =
         List.of(
-            backUp(nodes), backUp(leases), backUp(policies), backUp(healings), backUp(versions));
+            backUp(nodes),
+            backUp(leases),
+            backUp(policies),
+            backUp(healings),
+            backUp(fences),
+            backUp(versions));
     var election = electionLease;
     long savedRevision = revision;
     revision += 1_000; // Many other objects change until the restore.
@@ -284,7 +324,9 @@ final class ControlPlane {
         switch (kind) {
           case NODE -> cluster.machines.values().stream().map(it -> stored(it).node()).toList();
           case POLICY -> List.copyOf(policies.values());
-          case HEALING -> List.copyOf(healings.values());
+          case HEALING ->
+              Stream.<HasMetadata>concat(healings.values().stream(), fences.values().stream())
+                  .toList();
           case LEASE, POD -> throw new IllegalArgumentException(kind + " has no snapshots");
         };
     return new Snapshot(kind, versions.getOrDefault(kind, 0L), objects);
@@ -327,15 +369,15 @@ final class ControlPlane {
     machine.lastRenewal = cluster.now();
     heartbeats.put(machine, cluster.now());
     podsOn(machine).forEach(pod -> pod.setByKubernetes(true));
-    var marks = marksOf(machine);
-    var bootId = "boot-" + machine.boots;
-    if (!marks.bootId().equals(bootId)) {
+    machine.reportedBoots = machine.boots;
+    boolean hasBooted = !ClusterNode.bootId(stored(machine).node()).equals("boot-" + machine.boots);
+    if (hasBooted) {
       podsOn(machine).forEach(SimulatedPod::reportRestart);
     }
-    if (!stored(machine).isReady() || !marks.bootId().equals(bootId)) {
-      marks = new NodeMarks(marks.annotations(), marks.taints(), marks.isCordoned(), bootId);
-      store(machine, true, marks, conditionOf(machine));
+    if (!stored(machine).isReady() || hasBooted) {
+      store(machine, true, marksOf(machine), conditionOf(machine));
     }
+    machine.runsPods |= machine.isOn() && !isOutOfService(marksOf(machine));
     cluster.operators.forEach(it -> send(Kind.LEASE, it, () -> it.onLease(lease)));
     return lease;
   }

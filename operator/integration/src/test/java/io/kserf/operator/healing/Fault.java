@@ -1,5 +1,6 @@
 package io.kserf.operator.healing;
 
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.simulation.VirtualHost;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -256,23 +257,33 @@ enum Fault {
       "A machine loses its link, and its BMC refuses or belongs to another machine",
       run -> {
         var machine = run.one();
-        if (run.random.nextBoolean()) {
-          machine.bmc = SimulatedMachine.Bmc.REFUSES;
-        } else {
-          run.miswireBmc(machine);
-        }
+        machine.bmc.hasWrongPassword = run.random.nextBoolean();
+        machine.bmc.isMiswired = !machine.bmc.hasWrongPassword;
+        machine.bmc.secretVersion++;
         run.in(1, 2, () -> machine.disconnect(run.seconds(40, 120)));
       }),
   FENCE_UNDONE(
-      "A user pauses the policy and turns a fenced machine on, which is still cut off",
+      "A user turns a fenced machine on while its release is refused",
       run -> {
         var machine = run.one();
-        machine.disconnect(Duration.ofSeconds(130));
+        machine.disconnect(run.seconds(45, 130));
         machine.onFence =
             () -> {
               machine.onFence = () -> {};
-              run.pausePolicyFor(Duration.ofSeconds(30));
-              run.in(15, 25, machine::unfence);
+              var refused = run.cluster.controlPlane.refused;
+              var kind = ControlPlane.Kind.NODE;
+              run.disturb(
+                  Duration.ofSeconds(30), () -> refused.add(kind), () -> refused.remove(kind));
+              // Without a BMC, the operator relies on the user who has confirmed that the machine
+              // is off.
+              run.in(
+                  15,
+                  25,
+                  () -> {
+                    if (!machine.isFencedByUser) {
+                      machine.unfence();
+                    }
+                  });
             };
       }),
   CONTROL_PLANE_NODES(
@@ -307,6 +318,91 @@ enum Fault {
             .limit(40)
             .forEach(SimulatedMachine::turnOff);
         run.in(35, 36, () -> {});
+      }),
+  SLOW_BMC(
+      "A machine loses its link, and its BMC takes seconds to answer and to act",
+      run -> {
+        var machine = run.one();
+        machine.bmc.latency = run.seconds(0.5, 8);
+        machine.bmc.executionTime = run.seconds(1, 25);
+        machine.disconnect(run.seconds(15, 90));
+      }),
+  MAINS_LOSS(
+      "A machine and its BMC lose power",
+      run -> {
+        var machine = run.one();
+        var duration = run.seconds(20, 120);
+        machine.bmc.silentUntil = run.cluster.now().plus(duration).minus(run.seconds(0, 8));
+        machine.turnOffFor(duration);
+      }),
+  REFUSING_BMC(
+      "A machine is lost, and its BMC refuses one request, or all until the password is corrected",
+      run -> {
+        var machine = run.one();
+        run.in(0, 30, () -> machine.bmc.spuriousRefusals = 1);
+        if (run.random.nextBoolean()) {
+          machine.bmc.hasWrongPassword = true;
+          machine.bmc.secretVersion++;
+          run.in(
+              20,
+              100,
+              () -> {
+                machine.bmc.hasWrongPassword = false;
+                machine.bmc.secretVersion++;
+              });
+        }
+        run.lose(machine, run.seconds(60, 150));
+      }),
+  SWITCH_RESTART(
+      "A switch restarts, with two machines and sometimes their BMCs behind it",
+      run -> {
+        var machines = run.some(2);
+        var duration = run.seconds(40, 90);
+        if (run.random.nextBoolean()) {
+          machines.forEach(
+              it -> it.bmc.silentUntil = run.cluster.now().plus(duration).minus(run.seconds(0, 8)));
+        }
+        run.cutOff(machines, duration);
+      }),
+  STORM_ENDS(
+      "Three machines are cut off, and return one after another",
+      run -> run.cutOff(run.some(3), run.seconds(90, 100))),
+  MAINTENANCE(
+      "A user drains a node, and turns it off or updates its firmware",
+      run -> run.maintain(run.one())),
+  ETCD_DEGRADED(
+      "The kubelet and agent of a control plane node hang, and sometimes another etcd member is down",
+      run -> {
+        var nodes =
+            run.some(run.cluster.machines.size()).stream().filter(it -> it.isControlPlane).toList();
+        var duration = run.seconds(100, 160);
+        nodes.stream().findFirst().ifPresent(it -> it.stallKubelet(duration));
+        if (run.random.nextBoolean() && nodes.size() > 1) {
+          var other = nodes.getLast();
+          run.disturb(
+              duration,
+              () -> other.apiServer.filter(VirtualHost::isRunning).ifPresent(VirtualHost::crash),
+              other::startApiServer);
+        }
+      }),
+  REBOOT_LOOP(
+      "A machine hangs four times, soon after each boot",
+      run -> {
+        var machine = run.one();
+        run.repeat(4, 75, 90, () -> machine.pause(Duration.ofSeconds(55)));
+      }),
+  FENCE_STOPPED(
+      "A user deletes a fence or takes it over",
+      run -> {
+        var machine = run.one();
+        machine.bmc.executionTime = run.seconds(1, 10);
+        machine.disconnect(run.seconds(60, 120));
+        Consumer<SerfFence> edit =
+            run.random.nextBoolean()
+                ? it -> it.getMetadata().setDeletionTimestamp(run.cluster.now().toString())
+                : it ->
+                    it.getMetadata().getAnnotations().put(SerfFence.TAKEN_OVER_ANNOTATION, "true");
+        run.in(10, 50, () -> run.editFences(edit));
       });
 
   /** For the table. */
@@ -318,6 +414,11 @@ enum Fault {
   Fault(String description, Consumer<FaultInjector> injection) {
     this.description = description;
     this.injection = injection;
+  }
+
+  /** Whether the fault is meant for policies with a fence. */
+  boolean isAboutPower() {
+    return compareTo(RACK) > 0;
   }
 
   /** A rack of 40 is the most that the default limit allows in 200 nodes. */

@@ -1,8 +1,8 @@
 package io.kserf.operator.healing;
 
+import io.fabric8.kubernetes.client.CustomResource;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
-import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatusBuilder;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.simulation.VirtualHost;
 import java.time.Duration;
@@ -149,20 +149,39 @@ final class FaultInjector {
         .forEach(it -> cluster.controlPlane.write(it, edit));
   }
 
-  /** The preflight check, which is not simulated, has noticed the mistake. */
-  void miswireBmc(SimulatedMachine machine) {
-    machine.bmc = SimulatedMachine.Bmc.IS_WRONG;
-    var names =
-        cluster.machines.values().stream()
-            .filter(it -> it.bmc == SimulatedMachine.Bmc.IS_WRONG)
-            .map(it -> it.name)
-            .toList();
-    editPolicies(
-        it ->
-            it.setStatus(
-                SerfHealingPolicyStatusBuilder.builder(SerfHealingPolicyStatus.empty())
-                    .unfenceableNodes(names)
-                    .build()));
+  void editFences(Consumer<SerfFence> edit) {
+    cluster.hasLostFences = true;
+    List.copyOf(cluster.controlPlane.fences.values())
+        .forEach(it -> cluster.controlPlane.write(it, edit));
+  }
+
+  /** Disconnects machines, which return within two seconds of each other. */
+  void cutOff(List<SimulatedMachine> machines, Duration duration) {
+    machines.forEach(machine -> machine.disconnect(duration.plus(seconds(0, 2))));
+  }
+
+  /** A user cordons a healthy node, shuts it down, and turns it off or updates its firmware. */
+  void maintain(SimulatedMachine machine) {
+    var controlPlane = cluster.controlPlane;
+    var duration = seconds(150, 200);
+    if (machine.isOn()
+        && controlPlane.marksOf(machine).annotations().isEmpty()
+        && !machine.wasMaintained) {
+      machine.wasMaintained = true;
+      disturb(
+          duration.plusSeconds(20),
+          () -> controlPlane.setCordoned(machine, true),
+          () -> controlPlane.setCordoned(machine, false));
+      in(
+          1,
+          5,
+          () ->
+              machine.stopAgent(
+                  () -> {
+                    lose(machine, duration);
+                    cluster.in(duration, machine::startAgent);
+                  }));
+    }
   }
 
   void restoreEtcdLater(Runnable restore) {
@@ -172,6 +191,11 @@ final class FaultInjector {
         () -> {
           stopApiServersFor(seconds(5, 30));
           restore.run();
+          cluster.hasLostFences = true;
+          cluster.hasRestoredEtcd = true;
+          cluster.machines.values().stream()
+              .filter(it -> it.wasMaintained)
+              .forEach(it -> in(200, 210, () -> cluster.controlPlane.setCordoned(it, false)));
           if (cluster.controlPlane.policies.values().stream().anyMatch(NodeExemption::isPaused)) {
             pausePolicyFor(seconds(30, 60)); // The user has to end the pause again.
           }
@@ -182,16 +206,16 @@ final class FaultInjector {
   void restoreFromBackup() {
     disturb(Duration.ofSeconds(1), () -> {}, () -> {});
     var controlPlane = cluster.controlPlane;
-    editPolicies(policy -> policy.getMetadata().setUid(controlPlane.newUid()));
-    for (var healing : List.copyOf(controlPlane.healings.values())) {
-      controlPlane.write(
-          healing,
-          it -> {
-            it.getMetadata().setUid(controlPlane.newUid());
-            it.getMetadata().getOwnerReferences().clear();
-            it.setStatus(null);
-          });
-    }
+    Consumer<CustomResource<?, ?>> restore =
+        it -> {
+          it.getMetadata().setUid(controlPlane.newUid());
+          it.getMetadata().getOwnerReferences().clear();
+          it.setStatus(null);
+        };
+    editPolicies(restore::accept);
+    editFences(restore::accept);
+    List.copyOf(controlPlane.healings.values())
+        .forEach(it -> controlPlane.write(it, restore::accept));
   }
 
   Duration clockError() {

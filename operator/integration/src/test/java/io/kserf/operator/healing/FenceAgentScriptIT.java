@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ class FenceAgentScriptIT {
 
       assertThat(success(IPMI, "off")).isEqualTo("fence_ipmilan reports the machine as off");
       assertThat(directory.resolve("power")).hasContent("0");
-      assertThat(run(IPMI, "status", 3)).contains("as off although the node is running");
+      assertThat(run(IPMI, "status", 3)).endsWith("reports the machine as off");
 
       success(IPMI, "on");
       assertThat(directory.resolve("power")).hasContent("1");
@@ -66,11 +67,15 @@ class FenceAgentScriptIT {
   }
 
   @Test
-  void dangerousParametersAreRefused() throws Exception {
+  void dangerousParametersAndLateStartsAreRefused() throws Exception {
     assertThat(failure("fence_redfish", "off")).contains("needs the key systems_uri");
 
     secret.put("username", "admin\naction=reboot");
     assertThat(failure(IPMI, "status")).contains("key username", "line break");
+
+    environment.put("KSERF_NOT_AFTER", Long.toString(Instant.now().getEpochSecond() - 1));
+    secret.put("username", "admin");
+    assertThat(failure(IPMI, "off")).contains("has started too late");
 
     secret.put("action", "off");
     assertThat(failure(IPMI, "status")).contains("must not have the key action");

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.fixtures.OwnOperator;
-import io.kserf.operator.healing.steps.StubBmc;
+import io.kserf.operator.healing.fence.StubBmc;
 import java.io.IOException;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The built-in fence methods and the steps that follow a fence, with a real API server. */
+/** Fences and their built-in methods, with a real API server. */
 @Order(1)
 class FencingIT {
   private static final String REDFISH = "{redfish: {secretRef: {name: bmc-$(KSERF_NODE)}}}";
@@ -45,7 +45,7 @@ class FencingIT {
       healing.policy(
           "heal",
           QUICK
-              + ", steps: [{after: 0s, fence: {methods: [%s]}}, {releaseLeases: {leases: [%2$s/lost, %2$s/kept, %2$s/none]}}, {outOfService: {}}, {powerOn: {}}]"
+              + ", steps: [{after: 0s, fence: {methods: [%s], leases: [%2$s/lost, %2$s/kept, %2$s/none]}}]"
                   .formatted(REDFISH, namespace));
       assertThat(
               healing
@@ -57,91 +57,86 @@ class FencingIT {
           .contains("status 401")
           .doesNotContain("horse");
       saveSecret("bmc-", "d", bmc.secret(), Map.of("system", "d"));
+      healing.awaitCondition("heal", "FencingReady", "PreflightPassed");
+      bmc.spuriousRefusals.set(1);
       lease("lost", healing.full("d") + "_1234");
       lease("kept", healing.full("a") + "_1234");
 
       healing.die("d");
 
-      healing.awaitSteps("heal", StepState.DONE, StepState.DONE, StepState.DONE, StepState.DONE);
+      healing.awaitSteps("heal", StepState.DONE);
+      assertThat(
+              healing.fixture.api.kubectl(
+                  "get", "serffences", "--field-selector=spec.node.name=" + healing.full("d")))
+          .containsPattern(
+              "NODE +PHASE +TURNED OFF +WAITING FOR +AGE\n\\S+-d-fence-1 +\\S+-d +On +true +Node ");
       assertThat(bmc.resets).containsExactly("d ForceOff", "d On");
       assertThat(holderOf("lost")).isEmpty();
       assertThat(holderOf("kept")).startsWith(healing.full("a"));
       healing.comeBack("d");
       healing.awaitEnd("heal", HealingOutcome.RECOVERED);
-      healing.awaitCondition("heal", "FencingReady", "PreflightPassed");
+      healing.awaitFence("the node is back");
+      healing.assertUntouched("d");
     }
   }
 
   @Test
   @OwnOperator
-  void aBmcThatReportsARunningNodeAsOffIsNotTrustedLater() throws IOException {
+  void aNewOperatorReleasesAMachineThatIsOffWithoutTheDelayAndLeavesItOff() throws IOException {
     try (var bmc = new StubBmc("localhost")) {
-      bmc.uuids.put("spare", "");
-      bmc.power.put("spare", "Off");
-      saveSecret("bmc-", "d", bmc.secret(), Map.of("system", "spare"));
+      bmc.uuids.put("d", "");
+      saveSecret("bmc-", "d", bmc.secret(), Map.of("system", "d"));
       healing.policy(
-          "heal",
-          QUICK
-              + ", steps: [{after: 0s, fence: {methods: [%s]}}, {outOfService: {}}]"
-                  .formatted(REDFISH));
-      healing.awaitPolicy(
-          "heal", status -> status.unfenceableNodes().equals(List.of(healing.full("d"))));
+          "heal", QUICK + ", steps: [{after: 1h, fence: {methods: [%s]}}]".formatted(REDFISH));
+      healing.awaitPolicy("heal", status -> status.verifiedSecrets().size() == 1);
 
       healing.stopOperator();
+      bmc.power.put("d", "Off");
       healing.die("d");
       healing.startOperator();
 
-      assertThat(
-              healing
-                  .awaitSteps("heal", StepState.FAILED, StepState.FAILED)
-                  .steps()
-                  .getFirst()
-                  .detail())
-          .contains("cannot be trusted");
+      healing.awaitFence("the machine was released");
+      assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isTrue();
+
+      healing.fixture.healingPolicy("heal").delete();
+      healing.fixture.client.resource(healing.fences().getFirst()).delete();
+      await().atMost(SOON).until(() -> healing.fences().isEmpty());
+      assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
+      assertThat(bmc.resets).isEmpty();
     }
   }
 
   @Test
-  void methodsThatFailAreReportedAndNothingIsReleasedUntilAPersonConfirmsThisBoot() {
-    healing.patchStatus(
-        "node/" + healing.full("d"),
-        """
-        {nodeInfo: {bootID: this-boot, architecture: "", containerRuntimeVersion: "", kernelVersion: "", kubeProxyVersion: "", \
-        kubeletVersion: "", machineID: "", operatingSystem: "", osImage: "", systemUUID: ""}}\
-        """);
+  void methodsThatFailAreReportedAndNothingIsReleasedUntilAUserConfirms() {
     healing.fixture.api.kubectl(
         "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
     saveSecret("outlet-", "d", Map.of("password", "correct-horse"), Map.of());
-    var agent = "{agent: {name: fence_apc_snmp, secretRef: {name: outlet-$(KSERF_NODE)}}}";
+    var agent =
+        "{agent: {name: fence_apc_snmp, nodeSelector: {trusted: 'yes'}, secretRef: {name: outlet-$(KSERF_NODE)}}}";
     healing.policy(
         "heal",
-        QUICK
-            + ", steps: [{after: 0s, fence: {methods: [%s, %s, {manual: {}}]}}, {outOfService: {}}]"
-                .formatted(REDFISH, agent));
+        QUICK + ", steps: [{after: 0s, fence: {methods: [%s, %s]}}]".formatted(REDFISH, agent));
 
     healing.die("d");
 
-    var job = await().atMost(SOON).until(this::jobThatTurnsOff, Optional::isPresent).orElseThrow();
-    assertThat(job.toString()).contains("kserf-fence-agents").doesNotContain("horse");
+    var job = await().atMost(SOON).until(this::jobOfTheFence, Optional::isPresent).orElseThrow();
+    assertThat(job.toString())
+        .contains("kserf-fence-agents", "nodeSelector={trusted=yes}")
+        .doesNotContain("horse");
     failPod(job, "fence_apc_snmp: the outlet does not answer");
-    healing.awaitStepDetail("heal", "kserf.io/off=this-boot");
-    confirm("an-earlier-boot");
-    healing.awaitStepDetail("heal", "the annotation has the wrong boot ID");
+    var message =
+        healing.awaitFence(
+            "method 2: fence_apc_snmp: the outlet does not answer. If you have turned the machine off");
+    assertThat(message).contains("method 1: Secret bmc-" + healing.full("d") + " does not exist");
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
-    assertThat(healing.eventNotes("FenceMethodFailed"))
-        .anyMatch(
-            note ->
-                note.contains(
-                    "method 1 failed: Secret bmc-" + healing.full("d") + " does not exist"))
-        .anyMatch(
-            note -> note.contains("method 2 failed: fence_apc_snmp: the outlet does not answer"));
 
-    confirm("this-boot");
+    healing.fixture.api.kubectl(message.replaceFirst(".*run: kubectl ", "").split(" "));
 
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepState.DONE);
   }
 
-  private Optional<Job> jobThatTurnsOff() {
+  /** The Jobs of the preflight check have the same arguments, but no deadline. */
+  private Optional<Job> jobOfTheFence() {
     return healing
         .fixture
         .client
@@ -152,15 +147,7 @@ class FencingIT {
         .list()
         .getItems()
         .stream()
-        .filter(
-            job ->
-                job.getSpec()
-                    .getTemplate()
-                    .getSpec()
-                    .getContainers()
-                    .getFirst()
-                    .getArgs()
-                    .equals(List.of("fence_apc_snmp", "off")))
+        .filter(job -> job.toString().contains("KSERF_NOT_AFTER"))
         .findFirst();
   }
 
@@ -180,12 +167,6 @@ class FencingIT {
         {containerStatuses: [{name: a, image: a, imageID: "", ready: false, restartCount: 0, state: {terminated: {exitCode: 1, message: "%s"}}}]}\
         """
             .formatted(message));
-  }
-
-  private void confirm(String bootId) {
-    var name = healing.healing("heal").orElseThrow().getMetadata().getName();
-    healing.fixture.api.kubectl(
-        "annotate", "--overwrite", "serfhealing", name, "kserf.io/off=" + bootId);
   }
 
   private void saveSecret(

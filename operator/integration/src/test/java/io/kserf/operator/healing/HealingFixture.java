@@ -3,6 +3,7 @@ package io.kserf.operator.healing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
@@ -112,12 +114,12 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   /** This API server has no garbage collector, and a test may have stopped its operator. */
   private void deleteClusterScopedObjects() {
     policies().forEach(policy -> fixture.client.resource(policy).delete());
-    for (var healing : healings()) {
-      fixture.client.resource(healing).delete();
+    for (var object : Stream.<HasMetadata>concat(healings().stream(), fences().stream()).toList()) {
+      fixture.client.resource(object).delete();
       try {
         fixture
             .client
-            .resource(healing)
+            .resource(object)
             .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
       } catch (KubernetesClientException e) {
         assertThat(e.getCode()).isEqualTo(HttpURLConnection.HTTP_NOT_FOUND);
@@ -285,7 +287,7 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   List<String> eventNotes(String reason) {
     return fixture.client.events().v1().events().inNamespace("default").list().getItems().stream()
         .filter(event -> reason.equals(event.getReason()))
-        .filter(event -> event.getRegarding().getKind().startsWith("SerfHealing"))
+        .filter(event -> event.getRegarding().getKind().matches("SerfHealing.*|SerfFence"))
         .filter(event -> event.getRegarding().getName().startsWith(fixture.namespace + "-"))
         .map(event -> event.getNote())
         .toList();
@@ -420,6 +422,26 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
         .filter(healing -> healing.getSpec().clusterRef().namespace().equals(fixture.namespace))
         .sorted(Comparator.comparing(healing -> healing.getSpec().startTime()))
         .toList();
+  }
+
+  List<SerfFence> fences() {
+    return fixture.client.resources(SerfFence.class).list().getItems().stream()
+        .filter(fence -> fence.getSpec().clusterRef().namespace().equals(fixture.namespace))
+        .toList();
+  }
+
+  /** Waits until the message of the only fence contains these words, and returns the message. */
+  String awaitFence(String words) {
+    return await()
+        .atMost(SOON)
+        .until(
+            () ->
+                fences().stream()
+                    .flatMap(fence -> fence.statusOrEmpty().condition("Ready").stream())
+                    .map(Condition::message)
+                    .toList(),
+            messages -> messages.size() == 1 && messages.getFirst().contains(words))
+        .getFirst();
   }
 
   /** The latest healing of a policy. */

@@ -184,10 +184,8 @@ class HealingInterruptedIT {
           var forgotten =
               List.of(
                   steps.getFirst(),
-                  new StepStatus(
-                      event.name(), StepState.RUNNING, null, event.startTime(), null, null),
-                  new StepStatus(
-                      steps.getLast().name(), StepState.PENDING, null, null, null, null));
+                  new StepStatus(event.name(), StepState.RUNNING, null, event.startTime(), null),
+                  new StepStatus(steps.getLast().name(), StepState.PENDING, null, null, null));
           current.setStatus(
               SerfHealingStatusBuilder.builder(current.getStatus()).steps(forgotten).build());
           healing.fixture.client.resource(current).updateStatus();

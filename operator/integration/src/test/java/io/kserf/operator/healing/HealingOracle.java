@@ -1,10 +1,10 @@
 package io.kserf.operator.healing;
 
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.conditions.Durations;
-import io.kserf.operator.healing.steps.NodeMarks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +28,9 @@ final class HealingOracle {
     ENDPOINTS,
     /** A step ran too early, beyond a limit, or in an operator that no longer leads. */
     STEPS,
-    /** Volumes were released while their machine was on. */
+    /** A machine was switched against a rule, or was forgotten while it was off. */
+    POWER,
+    /** A volume or a Lease was released while its machine used it. */
     VOLUMES,
     /** A machine that stays away was not healed in time, or the status does not say why. */
     HEALING,
@@ -80,6 +82,7 @@ final class HealingOracle {
   }
 
   final ActionOracle actions;
+  final PowerOracle power;
 
   private final SimulatedCluster cluster;
   private final ControlPlane controlPlane;
@@ -109,6 +112,7 @@ final class HealingOracle {
     controlPlane = cluster.controlPlane;
     after = ActionOracle.delayOf(policy.steps(), policy.steps().size() - 1);
     actions = new ActionOracle(cluster, this, after);
+    power = new PowerOracle(cluster, this, policy);
     calmSince = cluster.now();
     freeSince = calmSince;
     startedAt = calmSince;
@@ -134,6 +138,10 @@ final class HealingOracle {
 
   private boolean isOlder(Instant instant, Duration age) {
     return !instant.plus(age).isAfter(cluster.now());
+  }
+
+  boolean isCalmFor(Duration duration) {
+    return isOlder(calmSince, duration);
   }
 
   /** An operator that has just started knows nothing yet. */
@@ -204,6 +212,7 @@ final class HealingOracle {
       }
     }
     requireServices();
+    power.sample();
   }
 
   /** While a machine is back from a short absence, its pods are as ready as without Kserf. */
@@ -287,12 +296,13 @@ final class HealingOracle {
     }
     var firstStep = history.isSudden ? FIRST_STEP_WITHIN.plus(rackDelay) : detection;
     if (isDue(history, freeSince, firstStep, "started")
+        && !machine.wasMaintained
         && !controlPlane.marksOf(machine).isIntact(policy.steps().getFirst())) {
       report(Rule.HEALING, machine, "has not got the first step");
     }
     // An earlier healing or a deletion starts a cooldown.
     boolean mayFinish =
-        machine.bmc == SimulatedMachine.Bmc.WORKS
+        !power.mayBeHeld(machine)
             && !cluster.hasDeletedHealing
             && !actions.hadEarlierHealing(machine);
     if (isDue(
@@ -316,7 +326,8 @@ final class HealingOracle {
 
   private boolean hasLostMark(SerfHealing healing, SimulatedMachine machine) {
     var first = HealingPlanner.statusOf(healing).steps().stream().findFirst().map(it -> it.state());
-    return first.filter(Set.of(StepState.DONE, StepState.ALREADY_PRESENT)::contains).isPresent()
+    return !machine.wasMaintained
+        && first.filter(Set.of(StepState.DONE, StepState.ALREADY_PRESENT)::contains).isPresent()
         && !controlPlane.marksOf(machine).isIntact(healing.getSpec().steps().getFirst());
   }
 
@@ -326,9 +337,11 @@ final class HealingOracle {
         && policy.steps().stream()
             .allMatch(
                 step ->
-                    step.cordon() != null || NodeMarks.taintOf(step).isPresent()
+                    step.cordon() != null || step.taint() != null
                         ? marks.isIntact(step)
-                        : !step.isIrreversible() || actions.hasRunIrreversibleStep(machine));
+                        : step.fence() != null
+                            ? ControlPlane.isOutOfService(marks)
+                            : !step.isIrreversible() || actions.hasRunIrreversibleStep(machine));
   }
 
   /** Whether the node has a healing, or is listed in the status that the leader would write. */
@@ -386,7 +399,12 @@ final class HealingOracle {
     return !isMarked(machine)
         && !controlPlane.conditionOf(machine).status.matches("False|Unknown")
         && controlPlane.podsOn(machine).stream().allMatch(pod -> pod.isReady)
-        && healingsOf(machine).findAny().isEmpty();
+        && healingsOf(machine).findAny().isEmpty()
+        && controlPlane.fences.values().stream()
+            .noneMatch(
+                it ->
+                    it.getSpec().node().uid().equals(machine.uid)
+                        && it.statusOrEmpty().phase() != SerfFenceStatus.Phase.DONE);
   }
 
   /** Returns true once for each absence or presence, when a deadline has passed. */
@@ -406,7 +424,7 @@ final class HealingOracle {
             || all().allMatch(it -> it.isAway || isClean(it.machine)));
   }
 
-  private void reportOnce(Rule rule, MachineHistory history, String what) {
+  void reportOnce(Rule rule, MachineHistory history, String what) {
     if (history.judged.add(what)) {
       report(rule, history.machine, what);
     }

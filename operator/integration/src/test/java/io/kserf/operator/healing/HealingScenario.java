@@ -1,15 +1,22 @@
 package io.kserf.operator.healing;
 
 import io.kserf.api.v1alpha1.healing.Fence;
-import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfFence;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpecBuilder;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatusBuilder;
+import io.kserf.operator.healing.fence.Fences;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -22,33 +29,61 @@ record HealingScenario(long seed, List<Injection> injections) {
 
   private static final Duration COOL_DOWN = Duration.ofSeconds(20);
 
-  /** How long an administrator needs for a manual fence. */
+  /** How long an administrator or a BMC may take to turn a machine off. */
   static final Duration PERSON_DELAY = Duration.ofSeconds(10);
 
-  /** The short delays only keep the runs short. */
-  static final List<SerfHealingPolicy> POLICIES =
-      Stream.of(
-              "steps: [{taint: {}}, {event: {name: node-lost}}, {after: 30s, evict: {}}]",
-              "steps: [{cordon: {}}, {after: 10s, fence: {methods: [{redfish: {secretRef: {name: bmc}}}]}}, {outOfService: {}}]",
-              "steps: [{cordon: {}}, {after: 20s, taint: {key: kserf.io/down, effect: NoExecute}}]",
-              "steps: [{taint: {}}, {after: 10s, fence: {methods: [{manual: {}}]}}, {outOfService: {}}]",
-              "steps: [{cordon: {}}, {after: 20s, evict: {}}]")
-          .map(
-              steps ->
-                  "{%s, evidence: {rebootTimeout: 90s, nodeLease: %s}}"
-                      .formatted(steps, steps.contains("NoExecute") ? "Stale" : "Ignore"))
-          .map(Healings::policy)
-          .toList();
+  private static final String TAINT_AND_EVICT =
+      "[{taint: {}}, {event: {name: node-lost}}, {after: 30s, evict: {}}]";
+  private static final String CORDON_AND_EVICT = "[{cordon: {}}, {after: 20s, evict: {}}]";
+  private static final String BMC = "methods: [{redfish: {secretRef: {name: bmc}}}]";
+  private static final String SAMPLE_FENCE =
+      "[{taint: {}}, {after: 30s, fence: {%s}, timeout: 1m}]".formatted(BMC);
+  private static final String QUICK_FENCE =
+      "[{cordon: {}}, {after: 10s, fence: {%s, allowControlPlane: true}, timeout: 1m}]"
+          .formatted(BMC);
+  private static final String MANUAL_FENCE = "[{taint: {}}, {after: 10s, fence: {}}]";
 
-  /** This policy covers two zones. It shares its marks with the first, and undoes them sooner. */
-  private static final SerfHealingPolicy SECOND_POLICY =
-      Healings.policy(
-          """
+  /** The last digit of a seed chooses the steps. The short delays only keep the runs short. */
+  private static final List<String> STEPS =
+      List.of(
+          SAMPLE_FENCE,
+          QUICK_FENCE,
+          "[{cordon: {}}, {after: 20s, taint: {key: kserf.io/down, effect: NoExecute}}]",
+          MANUAL_FENCE,
+          CORDON_AND_EVICT,
+          TAINT_AND_EVICT,
+          QUICK_FENCE,
+          SAMPLE_FENCE,
+          MANUAL_FENCE,
+          CORDON_AND_EVICT);
+
+  static SerfHealingPolicy policyOf(long seed) {
+    return Healings.policy(
+        "{steps: %s, evidence: {rebootTimeout: 90s}}"
+            .formatted(STEPS.get((int) (seed % STEPS.size()))));
+  }
+
+  private static Optional<HealingStep> fenceOf(SerfHealingPolicy policy) {
+    return policy.getSpec().steps().stream().filter(step -> step.fence() != null).findFirst();
+  }
+
+  /**
+   * This policy covers two zones. It shares its marks and its fence with the first, and undoes them
+   * sooner.
+   */
+  private static SerfHealingPolicy secondPolicy(SerfHealingPolicy first) {
+    var policy =
+        Healings.policy(
+            """
           nodeSelector: {matchExpressions: [{key: topology.kubernetes.io/zone, operator: NotIn, values: [zone-0]}]}
           evidence: {rebootTimeout: 90s}
           recovery: {stableFor: 10s}
           steps: [{cordon: {}}, {taint: {}}]
           """);
+    var steps = Stream.concat(policy.getSpec().steps().stream(), fenceOf(first).stream()).toList();
+    policy.setSpec(SerfHealingPolicySpecBuilder.builder(policy.getSpec()).steps(steps).build());
+    return policy;
+  }
 
   /**
    * @param at the time after the warm-up
@@ -65,18 +100,33 @@ record HealingScenario(long seed, List<Injection> injections) {
     return new HealingScenario(seed, List.of(new Injection(fault, Duration.ZERO, seed)));
   }
 
-  /** Two to four faults that start within two minutes. */
+  /** Two to four faults that start within two minutes, and up to two more if the policy fences. */
   static HealingScenario random(long seed) {
     var random = new SplittableRandom(seed);
-    var faults = Stream.of(Fault.values()).filter(fault -> fault != Fault.RACK).toList();
-    Supplier<Injection> injection =
-        () ->
-            new Injection(
-                faults.get(random.nextInt(faults.size())),
-                Duration.ofMillis(random.nextLong(120_000)),
-                random.nextLong());
+    var injections =
+        new ArrayList<>(
+            draw(fault -> fault.compareTo(Fault.RACK) < 0, random.nextInt(2, 5), random));
+    if (fenceOf(policyOf(seed)).isPresent()) {
+      injections.addAll(draw(Fault::isAboutPower, random.nextInt(3), random));
+    }
+    return new HealingScenario(seed, injections);
+  }
+
+  private static List<Injection> draw(Predicate<Fault> kind, int count, SplittableRandom random) {
+    var faults = Stream.of(Fault.values()).filter(kind).toList();
+    return Stream.generate(
+            () ->
+                new Injection(
+                    faults.get(random.nextInt(faults.size())),
+                    Duration.ofMillis(random.nextLong(120_000)),
+                    random.nextLong()))
+        .limit(count)
+        .toList();
+  }
+
+  HealingScenario withoutPowerFaults() {
     return new HealingScenario(
-        seed, Stream.generate(injection).limit(random.nextInt(2, 5)).toList());
+        seed, injections.stream().filter(it -> !it.fault().isAboutPower()).toList());
   }
 
   /** Starts the operators in a cluster, with these policies. The oracle judges the first. */
@@ -92,43 +142,62 @@ record HealingScenario(long seed, List<Injection> injections) {
     var oracle = new HealingOracle(cluster, policies.getFirst().getSpec());
     SimulatedOperator.install(cluster, oracle);
     cluster.every(Duration.ofSeconds(1), () -> administer(cluster));
+    cluster.every(Duration.ofSeconds(10), () -> verifySecrets(cluster));
     return oracle;
   }
 
-  /** An administrator carries out manual fences, and turns fenced machines on again. */
+  /** Stands in for the preflight check, which reads the BMCs of the running nodes. */
+  private static void verifySecrets(SimulatedCluster cluster) {
+    for (var policy : List.copyOf(cluster.controlPlane.policies.values())) {
+      var known = PolicyStatusFactory.statusOf(policy);
+      var verified = new TreeSet<>(known.verifiedSecrets());
+      for (var choice :
+          fenceOf(policy).map(HealingStep::fence).map(Fence::methods).orElse(List.of())) {
+        cluster.machines.values().stream()
+            .filter(it -> it.isOn() && it.bmc.works())
+            .forEach(it -> verified.add(it.bmc.digest(choice.redfish())));
+      }
+      if (verified.size() > known.verifiedSecrets().size()) {
+        var status =
+            SerfHealingPolicyStatusBuilder.builder(known)
+                .verifiedSecrets(List.copyOf(verified))
+                .build();
+        cluster.controlPlane.write(policy, it -> it.setStatus(status));
+      }
+    }
+  }
+
+  /**
+   * An administrator carries out the fences that have no method, and keeps each machine off until
+   * it is released. Any machine that stays off is turned on in the end.
+   */
   private static void administer(SimulatedCluster cluster) {
-    for (var healing : List.copyOf(cluster.controlPlane.healings.values())) {
-      var progress = HealingPlanner.statusOf(healing).steps();
-      var machine = cluster.machineWithUid(healing.getSpec().node().uid());
-      boolean isAsked =
-          progress.size() > 1
-              && healing.getSpec().steps().get(1).fence() instanceof Fence fence
-              && fence.methods().getFirst().method() instanceof Fence.Manual
-              && progress.get(1).state() == StepState.RUNNING
-              && cluster
-                      .since(Objects.requireNonNull(progress.get(1).startTime()))
-                      .abs()
-                      .compareTo(PERSON_DELAY)
-                  > 0;
-      var bootId = cluster.controlPlane.marksOf(machine).bootId();
-      if (isAsked
-          && cluster.operators.stream().anyMatch(it -> it.election.leads())
-          && !bootId.equals(
-              healing.getMetadata().getAnnotations().get(SerfHealing.OFF_ANNOTATION))) {
+    var awaitingRelease = new HashSet<SimulatedMachine>();
+    for (var fence : List.copyOf(cluster.controlPlane.fences.values())) {
+      var status = fence.statusOrEmpty();
+      var machine = cluster.machineWithUid(fence.getSpec().node().uid());
+      var confirmation = Fences.confirmationOf(fence, status.leaseRenewTime());
+      boolean isConfirmed =
+          confirmation.equals(fence.getMetadata().getAnnotations().get(SerfFence.OFF_ANNOTATION));
+      if (status.phase() == SerfFenceStatus.Phase.REQUESTED
+          && status.waitingFor() == SerfFenceStatus.WaitingFor.USER
+          && !status.blocked()
+          && !isConfirmed
+          && machine.apiServer.isEmpty()
+          && cluster.operators.stream().anyMatch(it -> it.election.leads())) {
+        machine.isFencedByUser = true;
         machine.fence();
         cluster.controlPlane.write(
-            healing,
-            it -> it.getMetadata().getAnnotations().put(SerfHealing.OFF_ANNOTATION, bootId));
+            fence,
+            it -> it.getMetadata().getAnnotations().put(SerfFence.OFF_ANNOTATION, confirmation));
+      }
+      if (isConfirmed && status.releaseTime() == null && !fence.isTakenOver()) {
+        awaitingRelease.add(machine);
       }
     }
     for (var machine : cluster.machines.values()) {
-      boolean isReleased =
-          cluster.controlPlane.marksOf(machine).taints().stream()
-              .anyMatch(it -> it.getKey().endsWith("out-of-service"));
-      if (machine
-          .fencedAt
-          .filter(at -> cluster.since(at).toSeconds() > (isReleased ? 40 : 240))
-          .isPresent()) {
+      int patience = machine.isFencedByUser && !awaitingRelease.contains(machine) ? 40 : 240;
+      if (machine.fencedAt.filter(at -> cluster.since(at).toSeconds() > patience).isPresent()) {
         machine.unfence();
       }
     }
@@ -150,8 +219,9 @@ record HealingScenario(long seed, List<Injection> injections) {
             seed,
             new SimulatedCluster.Shape(
                 size, usual.profile(), usual.leaseDuration(), seed % 2 == 1));
-    var policy = POLICIES.get((int) (seed % POLICIES.size()));
-    var oracle = install(cluster, seed % 3 == 0 ? List.of(policy, SECOND_POLICY) : List.of(policy));
+    var policy = policyOf(seed);
+    var oracle =
+        install(cluster, seed % 3 == 0 ? List.of(policy, secondPolicy(policy)) : List.of(policy));
     injections.forEach(
         it -> cluster.in(WARM_UP.plus(it.at()), () -> it.fault().inject(cluster, it.seed())));
     onStart.accept(cluster, oracle);

@@ -20,15 +20,13 @@ class HealingSpeedBenchmark {
 
   @Test
   void fromPowerLossToTheCordon() {
-    measure(Profile.LAN, "Ignore", SimulatedCluster.Shape.USUAL.leaseDuration());
-    measure(Profile.LAN, "Stale", SimulatedCluster.Shape.USUAL.leaseDuration());
-    measure(Profile.LAN, "Stale", Duration.ofSeconds(4));
-    measure(Profile.FAST, "Ignore", SimulatedCluster.Shape.USUAL.leaseDuration());
+    measure(Profile.LAN);
+    measure(Profile.FAST);
   }
 
-  private static void measure(Profile profile, String nodeLease, Duration leaseDuration) {
-    var policy =
-        Healings.policy("{evidence: {nodeLease: %s}, steps: [{cordon: {}}]}".formatted(nodeLease));
+  private static void measure(Profile profile) {
+    var policy = Healings.policy("steps: [{cordon: {}}]");
+    var leaseDuration = SimulatedCluster.Shape.USUAL.leaseDuration();
     var seconds =
         LongStream.rangeClosed(1, RUNS)
             .parallel()
@@ -42,10 +40,8 @@ class HealingSpeedBenchmark {
             .toArray();
     System.out.printf(
         Locale.ROOT,
-        "profile %s, nodeLease %s, Leases of %d s, %d runs: median %.1f s, p99 %.1f s, maximum %.1f s%n",
+        "profile %s,  %d runs: median %.1f s, p99 %.1f s, maximum %.1f s%n",
         profile,
-        nodeLease,
-        leaseDuration.toSeconds(),
         RUNS,
         seconds[RUNS / 2],
         seconds[RUNS * 99 / 100],

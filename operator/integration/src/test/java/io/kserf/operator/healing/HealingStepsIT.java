@@ -12,6 +12,8 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.healing.steps.WebhookReceiver;
@@ -113,11 +115,18 @@ class HealingStepsIT {
     healing.policy(
         "heal",
         QUICK
-            + ", steps: [{after: 0s, fence: {methods: [%s]}}, {outOfService: {}}]".formatted(JOB));
+            + ", steps: [{after: 0s, fence: {methods: [%1$s], beforeRelease: %1$s}}]"
+                .formatted(JOB));
     healing.fixture.api.kubectl(
         "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
     boot("d", "first");
     pod("database-0", Map.of());
+    pod("finalized", Map.of());
+    var pods = healing.fixture.client.pods().inNamespace(healing.fixture.namespace);
+    pods.withName("finalized")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\": {\"finalizers\": [\"example.org/keep\"]}}");
     healing.fixture.api.apply(
         """
         apiVersion: v1
@@ -136,8 +145,10 @@ class HealingStepsIT {
     var pod = job.getSpec().getTemplate().getSpec();
     assertThat(pod.getContainers().getFirst().getEnv())
         .extracting(EnvVar::getName, EnvVar::getValue)
-        .contains(
-            tuple("KSERF_NODE", healing.full("d")), tuple("KSERF_ADDRESS", healing.address("d")));
+        .contains(tuple("KSERF_NODE", healing.full("d")))
+        .extracting(variable -> variable.toList().getFirst())
+        .contains("KSERF_NOT_AFTER")
+        .doesNotContain("KSERF_ADDRESS");
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
 
     // This is what a kubelet reports first. Kubernetes completes the pod and the Job some seconds
@@ -158,83 +169,47 @@ class HealingStepsIT {
         state: {terminated: {exitCode: 0}}}]}\
         """);
 
-    healing.awaitStepDetail("heal", "has not marked 1 pods for deletion");
+    var hook =
+        await()
+            .atMost(SOON)
+            .until(
+                () ->
+                    jobs().stream()
+                        .filter(it -> !it.getMetadata().getUid().equals(job.getMetadata().getUid()))
+                        .findFirst(),
+                Optional::isPresent);
+    assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
+    healing.complete(hook.orElseThrow());
+
+    healing.awaitStepDetail("heal", "has not marked 2 pods for deletion");
     assertThat(isGone("database-0")).isFalse();
     healing.fixture.api.kubectl( // as Kubernetes does for pods that do not tolerate the taint
-        "delete", "pod", "database-0", "-n", healing.fixture.namespace, "--wait=false");
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
-    var pods = healing.fixture.client.pods().inNamespace(healing.fixture.namespace);
+        "delete",
+        "pod",
+        "database-0",
+        "finalized",
+        "-n",
+        healing.fixture.namespace,
+        "--wait=false");
+    healing.awaitSteps("heal", StepState.DONE);
+    healing.awaitFence("Turn it on, or run: kubectl annotate");
     assertThat(pods.withName("database-0").get())
         .as("deleted without a kubelet's confirmation")
         .isNull();
+    assertThat(pods.withName("finalized").get().getStatus().getPhase()).isEqualTo("Failed");
     assertThat(isGone("tolerant")).isFalse();
-    assertThat(jobs()).hasSize(1);
     assertThat(healing.node("d").getSpec().getTaints())
         .filteredOn(taint -> taint.getKey().equals("node.kubernetes.io/out-of-service"))
         .extracting(Taint::getValue, Taint::getEffect)
         .containsExactly(tuple("nodeshutdown", "NoExecute"));
     healing.patchStatus("node/" + healing.full("d"), "{volumesInUse: [disk]}");
     healing.comeBack("d");
-    healing.awaitStepDetail("heal", "has not released 1 volumes");
+    healing.awaitFence("has not unmounted 1 volumes");
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isTrue();
-    boot("d", "second");
+
     healing.patchStatus("node/" + healing.full("d"), "{volumesInUse: null}");
-    var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).steps();
-    assertThat(steps.getLast().detail()).isNull();
+    healing.awaitFence("back with its old boot ID, so the machine may not have been off");
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
-  }
-
-  @Test
-  void aMachineThatWasNotOffWhenItsVolumesWereReleasedIsReported() {
-    boot("d", "first");
-    healing.policy("heal", QUICK + ", steps: [{after: 0s, outOfService: {acceptDataLoss: true}}]");
-    healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE);
-
-    healing.comeBack("d");
-
-    var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).steps();
-    assertThat(steps.getFirst().detail())
-        .startsWith("the machine has not rebooted, so it was not off");
-  }
-
-  @Test
-  void aFenceFallsBackToItsSecondMethodAndAPlainJobIsNoProofThatTheMachineIsOff() {
-    healing.policy(
-        "heal",
-        QUICK
-            + ", steps: [%1$s, {after: 0s, fence: {methods: [%1$s, %1$s]}}, {outOfService: {}}]"
-                .formatted(JOB));
-    healing.die("d");
-
-    healing.complete(awaitRunningJob());
-    healing.awaitSteps("heal", StepState.DONE, StepState.RUNNING, StepState.PENDING);
-    healing.fail(awaitRunningJob());
-    healing.fail(awaitRunningJob());
-
-    var steps =
-        healing.awaitSteps("heal", StepState.DONE, StepState.FAILED, StepState.FAILED).steps();
-    assertThat(steps.get(1).method()).isEqualTo(1);
-    assertThat(steps.getLast().detail()).contains("no fence has turned the machine off");
-    assertThat(jobs()).hasSize(3);
-    assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
-
-    // The node was never released, so it is back with its volumes.
-    healing.patchStatus("node/" + healing.full("d"), "{volumesInUse: [disk]}");
-    healing.comeBack("d");
-    healing.awaitEnd("heal", HealingOutcome.RECOVERED);
-  }
-
-  private Job awaitRunningJob() {
-    return await()
-        .atMost(SOON)
-        .until(
-            () ->
-                jobs().stream()
-                    .filter(job -> job.getStatus().getConditions().isEmpty())
-                    .findFirst(),
-            Optional::isPresent)
-        .orElseThrow();
   }
 
   private void boot(String node, String bootId) {

@@ -32,6 +32,9 @@ final class MachineHistory {
   /** Whether the agent had been working when the machine last went away. */
   boolean leftWithAgent;
 
+  /** Whether the machine has had power at any time during its current absence. */
+  boolean wasOnWhileAway;
+
   /** When {@link #isAway} last changed. */
   Instant since;
 
@@ -91,6 +94,7 @@ final class MachineHistory {
       since = now;
       judged.clear();
     }
+    wasOnWhileAway = isAway && (wasOnWhileAway || machine.isOn());
     isDegraded =
         machine.slowness().isPositive()
             || (isAway

@@ -72,9 +72,11 @@ class PatroniSampleIT {
         api.client().getKubernetesSerialization().unmarshal(sample[0], SerfHealingPolicy.class);
     var container =
         policy.getSpec().steps().stream()
-            .map(HealingStep::job)
+            .map(HealingStep::fence)
             .filter(Objects::nonNull)
-            .map(job -> job.template().getSpec().getContainers().getFirst())
+            .map(
+                fence ->
+                    fence.beforeRelease().job().template().getSpec().getContainers().getFirst())
             .findFirst()
             .orElseThrow();
     var mount = "/var/run/secrets/kubernetes.io/serviceaccount";

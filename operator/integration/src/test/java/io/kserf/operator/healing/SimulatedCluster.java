@@ -49,6 +49,17 @@ final class SimulatedCluster {
   /** Whether a user has deleted a healing, which starts a cooldown. */
   boolean hasDeletedHealing;
 
+  /**
+   * Whether a restore has destroyed, or a user has deleted or taken over, the record of a fence.
+   */
+  boolean hasLostFences;
+
+  /**
+   * Whether etcd was restored, after which the operator cannot know what it has done since the
+   * copy.
+   */
+  boolean hasRestoredEtcd;
+
   private final SimulatedProcess.Wire wire = new SimulatedProcess.Wire();
   private final Map<String, SimulatedMachine.Hosts> hostsByIp = new HashMap<>();
   private final Map<String, SimulatedMachine> machinesByIp = new HashMap<>();

@@ -1,10 +1,9 @@
 package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.kserf.api.v1alpha1.healing.Fence;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.StepState;
-import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.healing.ControlPlane.Kind;
 import io.kserf.operator.healing.HealingEffect.Archive;
 import io.kserf.operator.healing.HealingEffect.Attempt;
@@ -12,15 +11,13 @@ import io.kserf.operator.healing.HealingEffect.FollowNodeChanges;
 import io.kserf.operator.healing.HealingEffect.ListHealings;
 import io.kserf.operator.healing.HealingEffect.ReadNode;
 import io.kserf.operator.healing.HealingEffect.ReadPolicy;
-import io.kserf.operator.healing.HealingEffect.RemoveConfirmation;
 import io.kserf.operator.healing.HealingEffect.Wait;
 import io.kserf.operator.healing.HealingEffect.WriteStatus;
-import io.kserf.operator.healing.steps.ManualFenceExecutor;
+import io.kserf.operator.healing.steps.FenceStep;
 import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.swim.runtime.Timers.ScheduledTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -32,8 +29,8 @@ import java.util.function.Supplier;
 
 /**
  * Performs the effects of the production {@link HealingController} for one healing, as {@link
- * SerfHealingReconciler} does. Taints, cordons and manual fences follow the production rules. Of
- * the other steps, only a fence has an effect on the simulated cluster.
+ * SerfHealingReconciler} does. Taints, cordons and fences follow the production rules. The other
+ * steps have no effect on the simulated cluster.
  */
 final class SimulatedHealingWorker {
   private static final Duration AFTER_ERROR = Duration.ofSeconds(2);
@@ -42,15 +39,13 @@ final class SimulatedHealingWorker {
   private final SimulatedOperator operator;
   private final ControlPlane controlPlane;
   private SerfHealing healing;
-  private ScheduledTask next;
-  private boolean isBusy;
-  private boolean isDirty;
+  private final SimulatedQueue queue;
 
   SimulatedHealingWorker(SimulatedOperator operator, SerfHealing healing) {
     this.operator = operator;
     this.healing = healing;
     controlPlane = operator.cluster.controlPlane;
-    next = operator.process.after(Duration.ZERO, this::reconcile);
+    queue = new SimulatedQueue(operator.process, this::reconcile);
   }
 
   /** Returns whether the object is newer than this worker's own last write. */
@@ -61,23 +56,13 @@ final class SimulatedHealingWorker {
   }
 
   void trigger() {
-    isDirty = true;
-    if (!isBusy) {
-      reconcileIn(Duration.ZERO);
-    }
-  }
-
-  private void reconcileIn(Duration pause) {
-    isBusy = false;
-    next.cancel();
-    next = operator.process.after(isDirty ? Duration.ZERO : pause, this::reconcile);
+    queue.trigger();
   }
 
   private void reconcile() {
-    isDirty = false;
     // The real reconciler does not watch healings that are archived.
     if (!healing.getFinalizers().isEmpty() && stored().isPresent()) {
-      isBusy = true;
+
       perform(
           new HealingController(
                   () -> operator.lastPass.verdicts(),
@@ -86,6 +71,8 @@ final class SimulatedHealingWorker {
                   operator.cluster.random,
                   true)
               .start(healing));
+    } else {
+      queue.finish(Duration.ofDays(1));
     }
   }
 
@@ -96,7 +83,7 @@ final class SimulatedHealingWorker {
 
   private void perform(HealingEffect effect) {
     switch (effect) {
-      case Wait(var pause) -> reconcileIn(pause);
+      case Wait(var pause) -> queue.finish(pause);
       case Archive() ->
           edit(
               _ -> true,
@@ -107,11 +94,7 @@ final class SimulatedHealingWorker {
               _ -> new Wait(AFTER_ERROR));
       // In this world, no other client changes a taint or a cordon.
       case FollowNodeChanges(var _, var then) -> perform(then.get());
-      case RemoveConfirmation(var then) ->
-          edit(
-              _ -> true,
-              it -> it.getMetadata().getAnnotations().remove(SerfHealing.OFF_ANNOTATION),
-              _ -> then.get());
+
       case ReadNode(var name, var then) -> read(() -> controlPlane.node(name), then);
       case ReadPolicy(var name, var then) ->
           read(() -> Optional.ofNullable(controlPlane.policies.get(name)), then);
@@ -160,7 +143,7 @@ final class SimulatedHealingWorker {
       Optional<Optional<Node>> read,
       Consumer<StepOutcome> then) {
     var step = request.step();
-    boolean isMark = step.cordon() != null || NodeMarks.taintOf(step).isPresent();
+    boolean isMark = step.cordon() != null || step.taint() != null;
     boolean executes = operation == HealingPlanner.Operation.EXECUTE;
     if (read.isEmpty()) {
       then.accept(executes ? REFUSED : new StepOutcome.Postponed("no answer"));
@@ -181,23 +164,42 @@ final class SimulatedHealingWorker {
   }
 
   private void execute(StepRequest request, boolean isMark, Node node, Consumer<StepOutcome> then) {
-    var fence = request.step().fence();
-    if (fence != null && fence.methods().get(request.method()).method() instanceof Fence.Manual) {
-      then.accept(ManualFenceExecutor.outcomeFor(request, ClusterNode.bootId(node)));
+    if (request.step().fence() != null) {
+      followFence(request, then);
       return;
     }
     var machine = operator.cluster.machineWithUid(node.getMetadata().getUid());
     operator.oracle.actions.onStep(operator, machine, request.healing(), request.index());
     if (isMark) {
       writeMarks(node, NodeMarks.of(node).execute(request), REFUSED, then);
-    } else if (fence != null && machine.bmc == SimulatedMachine.Bmc.REFUSES) {
-      then.accept(new StepOutcome.Completed(StepState.FAILED, "the BMC refuses"));
     } else {
-      if (fence != null && machine.bmc == SimulatedMachine.Bmc.WORKS) {
-        machine.fence();
-      }
       then.accept(StepOutcome.completed(StepState.DONE));
     }
+  }
+
+  private void followFence(StepRequest request, Consumer<StepOutcome> then) {
+    operator.request(
+        () ->
+            controlPlane.fences.values().stream()
+                .filter(it -> it.getSpec().node().name().equals(request.node()))
+                .toList(),
+        answer ->
+            answer.ifPresentOrElse(
+                fences ->
+                    FenceStep.outcomeOf(request, fences)
+                        .ifPresentOrElse(
+                            then, () -> create(FenceStep.newFence(request, fences), then)),
+                () -> then.accept(REFUSED)));
+  }
+
+  private void create(SerfFence fence, Consumer<StepOutcome> then) {
+    operator.write(
+        Kind.HEALING,
+        () ->
+            Objects.requireNonNullElseGet(
+                controlPlane.fences.get(ResourceNames.nameOf(fence)),
+                () -> controlPlane.write(fence, _ -> {})),
+        answer -> then.accept(answer.map(FenceStep::waitFor).orElse(REFUSED)));
   }
 
   private void writeMarks(

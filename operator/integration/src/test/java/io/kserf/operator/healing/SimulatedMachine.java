@@ -44,9 +44,21 @@ final class SimulatedMachine {
   Optional<VirtualHost<SimulatedProcess>> apiServer = Optional.empty();
   Optional<VirtualHost<SimulatedProcess>> operatorHost = Optional.empty();
   Duration clockError = Duration.ZERO;
-  Bmc bmc = Bmc.WORKS;
+  final SimulatedBmc bmc;
   Runnable onFence = () -> {};
   int boots;
+
+  /** The boot that the kubelet has reported last. */
+  int reportedBoots;
+
+  /**
+   * Whether pods use their volumes and Leases. After a boot, they start once the API server
+   * answers.
+   */
+  boolean runsPods;
+
+  /** Whether a user has cordoned the node for maintenance, now or earlier. */
+  boolean wasMaintained;
 
   /** When the kubelet last reached an API server. */
   Instant lastRenewal = Instant.EPOCH;
@@ -56,6 +68,8 @@ final class SimulatedMachine {
 
   /** When a fence turned the machine off; empty if the machine may run. */
   Optional<Instant> fencedAt = Optional.empty();
+
+  boolean isFencedByUser;
 
   private final SimulatedCluster cluster;
   private int apiServerIndex;
@@ -67,14 +81,6 @@ final class SimulatedMachine {
   private Duration lag = Duration.ZERO;
   private Instant frozenUntil = Instant.MIN;
   private Instant agentFrozenUntil = Instant.MIN;
-
-  /** What the machine's BMC does with a request to turn it off. */
-  enum Bmc {
-    WORKS,
-    REFUSES,
-    /** It reports success, but belongs to another machine. */
-    IS_WRONG
-  }
 
   /**
    * The simulator's hosts for one IP address.
@@ -96,6 +102,7 @@ final class SimulatedMachine {
     isControlPlane = number < SimulatedCluster.CONTROL_PLANE_NODES;
     apiServerIndex = number;
     createdAt = cluster.now();
+    bmc = new SimulatedBmc(cluster, this);
   }
 
   String ip() {
@@ -124,6 +131,7 @@ final class SimulatedMachine {
   /** Turns the machine off until a matching {@link #turnOn}. */
   void turnOff() {
     if (outages++ == 0) {
+      runsPods = false;
       frozenUntil = Instant.MIN;
       agentFrozenUntil = Instant.MIN;
       allHosts().forEach(VirtualHost::losePower);
@@ -148,6 +156,7 @@ final class SimulatedMachine {
   void unfence() {
     fencedAt.ifPresent(_ -> turnOn(POD_START));
     fencedAt = Optional.empty();
+    isFencedByUser = false;
   }
 
   /** After a timeout, the kubelet's load balancer chooses the next API server. */
@@ -271,9 +280,18 @@ final class SimulatedMachine {
 
   /** No process runs, but the kernel answers. */
   void hang(Duration duration) {
+    hang(duration, allHosts());
+  }
+
+  /** The kubelet and the agent hang, but an API server, etcd and an operator keep running. */
+  void stallKubelet(Duration duration) {
+    hang(duration, List.of(hosts.kubelet, hosts.agent));
+  }
+
+  private void hang(Duration duration, List<VirtualHost<?>> processes) {
     if (isOn() && !isFrozen()) {
       freezeAgent(duration);
-      allHosts().stream()
+      processes.stream()
           .filter(host -> host != hosts.kernel && host.isRunning())
           .forEach(host -> host.pause(duration));
       frozenUntil = cluster.now().plus(duration);

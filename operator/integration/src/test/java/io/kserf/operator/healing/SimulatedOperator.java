@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.agents.AgentReports;
@@ -68,6 +69,7 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
   private final HealingCore core;
   private final Map<Kind, ControlPlane.Snapshot> watches = new EnumMap<>(Kind.class);
   private final Map<String, SimulatedHealingWorker> workers = new LinkedHashMap<>();
+  private final Map<String, SimulatedFenceWorker> fenceWorkers = new LinkedHashMap<>();
   private Optional<ScheduledTask> nextPass = Optional.empty();
   private DiffableMap<Node> nodes = DiffableMap.empty();
   private boolean isPassRequested;
@@ -141,7 +143,10 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
   }
 
   <T> List<T> watched(Kind kind, Class<T> type) {
-    return Objects.requireNonNull(watches.get(kind)).objects().stream().map(type::cast).toList();
+    return Objects.requireNonNull(watches.get(kind)).objects().stream()
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
   }
 
   private void requestPass() {
@@ -166,6 +171,19 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
         worker.trigger();
       }
     }
+    for (var fence : watched(Kind.HEALING, SerfFence.class)) {
+      var worker =
+          fenceWorkers.computeIfAbsent(
+              fence.getMetadata().getUid(), _ -> new SimulatedFenceWorker(this, fence));
+      if (worker.onWatch(fence)
+          || healings.stream()
+              .anyMatch(
+                  it ->
+                      ResourceNames.nameOf(it).equals(fence.getSpec().healing().name())
+                          && lastPass.verdicts().differ(earlier, it))) {
+        worker.trigger();
+      }
+    }
     nextPass.ifPresent(ScheduledTask::cancel);
     nextPass = Optional.of(process.after(lastPass.nextIn(), this::requestPass));
   }
@@ -185,6 +203,7 @@ final class SimulatedOperator implements HealingCore.Effects, LeaderElection.Sto
           if (role == LeaderElection.Role.LEADER && !hadLed) {
             requestPass();
             workers.values().forEach(SimulatedHealingWorker::trigger);
+            fenceWorkers.values().forEach(SimulatedFenceWorker::trigger);
           }
           process.after(election.pollInterval(), this::pollElection);
         });

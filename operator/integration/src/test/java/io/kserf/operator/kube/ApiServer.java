@@ -353,6 +353,7 @@ public final class ApiServer implements AutoCloseable {
     awaitServed(
         "serfclusters.kserf.io",
         "serfevents.kserf.io",
+        "serffences.kserf.io",
         "serfhandlers.kserf.io",
         "serfhealings.kserf.io",
         "serfhealingpolicies.kserf.io",

@@ -25,8 +25,8 @@ public final class NodeHealthEvaluator {
   static final Duration MIN_SILENCE = Duration.ofSeconds(3);
 
   /**
-   * The minimum silence before a step that cannot be undone, and after a false alarm. It exceeds a
-   * round trip with a delay of 3 s in each direction.
+   * The minimum silence after a false alarm. It exceeds a round trip with a delay of 3 s in each
+   * direction.
    */
   static final Duration CERTAIN_SILENCE = Duration.ofSeconds(7);
 
@@ -53,25 +53,20 @@ public final class NodeHealthEvaluator {
    * @param evidence one line for status and Events
    * @param isSilent whether the evidence is enough to steer traffic away from the node, which can
    *     be undone immediately
-   * @param isCertain whether the node is down and the evidence is enough for steps that cannot be
-   *     undone
    * @param isLeaseOverdue whether the kubelet has stopped renewing its Lease
    */
   public record Finding(
-      Diagnosis diagnosis,
-      String evidence,
-      boolean isSilent,
-      boolean isCertain,
-      boolean isLeaseOverdue) {
+      Diagnosis diagnosis, String evidence, boolean isSilent, boolean isLeaseOverdue) {
+
     static final Finding MEMBER_ALIVE = of(Diagnosis.HEALTHY, "its member is alive");
 
     public static Finding of(Diagnosis diagnosis, String evidence) {
-      return new Finding(diagnosis, evidence, false, false, false);
+      return new Finding(diagnosis, evidence, false, false);
     }
 
-    /** The same diagnosis, which allows neither new marks nor steps that cannot be undone. */
+    /** The same diagnosis, which allows no new marks. */
     Finding outdated() {
-      return new Finding(diagnosis, evidence, false, false, isLeaseOverdue);
+      return new Finding(diagnosis, evidence, false, isLeaseOverdue);
     }
   }
 
@@ -93,11 +88,7 @@ public final class NodeHealthEvaluator {
               : Finding.MEMBER_ALIVE;
       case UNREACHABLE ->
           new Finding(
-              Diagnosis.UNREACHABLE,
-              observers(node),
-              isSilent(node, MemberState::isLost),
-              false,
-              false);
+              Diagnosis.UNREACHABLE, observers(node), isSilent(node, MemberState::isLost), false);
       case FAILED -> diagnoseFailed(node);
       case ABSENT -> diagnoseWithoutMember(node);
     };
@@ -134,14 +125,10 @@ public final class NodeHealthEvaluator {
             ? Optional.<String>empty() // Agents that have restarted since do not know the member.
             : missingObservers(node, state -> state == MemberState.FAILED)
                 .or(() -> isGivenUp ? Optional.empty() : missingSilence(node, isOverdue));
-    missing = missing.or(() -> missingFromKubernetes(node, isOverdue));
+    missing = missing.or(() -> missingFromKubernetes(node));
     if (missing.isPresent()) {
       return new Finding(
-          Diagnosis.UNCONFIRMED,
-          missing.get(),
-          isSilent(node, MemberState::isLost),
-          false,
-          isOverdue);
+          Diagnosis.UNCONFIRMED, missing.get(), isSilent(node, MemberState::isLost), isOverdue);
     }
     var evidence =
         Stream.of(
@@ -151,14 +138,7 @@ public final class NodeHealthEvaluator {
                 Optional.of("it is not Ready").filter(_ -> !node.isReady()))
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; "));
-    // After a gap in the operator's observation, the kubelet may be alive and not have renewed yet.
-    boolean isLeaseKnown = node.lease().stream().allMatch(NodeSnapshot.Lease::seenRenewed);
-    return new Finding(
-        Diagnosis.NODE_DOWN,
-        evidence,
-        true,
-        isOverdue || (isLeaseKnown && isPortSilentFor(node, CERTAIN_SILENCE)),
-        isOverdue);
+    return new Finding(Diagnosis.NODE_DOWN, evidence, true, isOverdue);
   }
 
   /** An agent leaves when its machine shuts down, and most such machines boot again. */
@@ -167,7 +147,7 @@ public final class NodeHealthEvaluator {
         && isSilent(node, MemberState.ABSENT::equals)
         && isSilentSinceRenewal(node)) {
       var evidence = "its member has left, and " + silence(node).orElseThrow();
-      return new Finding(Diagnosis.REBOOTING, evidence, true, false, false);
+      return new Finding(Diagnosis.REBOOTING, evidence, true, false);
     }
     if (node.agentAnswers() || !isLeaseOverdue(node)) {
       return Finding.of(Diagnosis.HEALTHY, "it has no member, and its Lease is not overdue");
@@ -187,7 +167,7 @@ public final class NodeHealthEvaluator {
         ? Finding.of(
             Diagnosis.REBOOTING,
             evidence + "; it has %s to come back".formatted(required.rebootTimeout()))
-        : new Finding(Diagnosis.NODE_DOWN, evidence, true, true, true);
+        : new Finding(Diagnosis.NODE_DOWN, evidence, true, true);
   }
 
   /**
@@ -258,13 +238,7 @@ public final class NodeHealthEvaluator {
     return node.hadFalseAlarm() ? CERTAIN_SILENCE : MIN_SILENCE;
   }
 
-  private Optional<String> missingFromKubernetes(NodeSnapshot node, boolean isLeaseOverdue) {
-    if (required.nodeLease() == HealingEvidence.Lease.STALE && !isLeaseOverdue) {
-      return Optional.of(
-          leasesReadAt.isPresent()
-              ? "its Lease is not overdue yet"
-              : "most nodes cannot reach the API server");
-    }
+  private Optional<String> missingFromKubernetes(NodeSnapshot node) {
     return required.nodeReady() == HealingEvidence.Ready.NOT_TRUE && node.isReady()
         ? Optional.of("its condition Ready is still True")
         : Optional.empty();

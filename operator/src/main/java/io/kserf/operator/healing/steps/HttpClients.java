@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /** A cache of HTTP clients, keyed by the certificate authorities that they trust. Thread-safe. */
-final class HttpClients {
+public final class HttpClients {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   /** Beyond this size the cache must contain obsolete clients, so it is cleared. */

@@ -10,28 +10,23 @@ import io.kserf.api.v1alpha1.healing.StepState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Runs a Job and waits for it to finish. The Job's name is derived from the step and its start
  * time, so a repeated attempt never creates a second Job.
  */
-final class JobExecutor implements StepExecutor {
-
-  private final Function<StepRequest, Job> jobFactory;
+public final class JobExecutor {
   private final KubernetesClient client;
 
-  JobExecutor(Function<StepRequest, Job> jobFactory, KubernetesClient client) {
-    this.jobFactory = jobFactory;
+  public JobExecutor(KubernetesClient client) {
     this.client = client;
   }
 
-  @Override
-  public StepOutcome execute(StepRequest request) {
-    var desired = jobFactory.apply(request);
+  /** Creates the Job, or checks on it. */
+  public StepOutcome execute(Job desired, HookRequest request) {
     var existing = Optional.ofNullable(client.resource(desired).get());
     if (existing.isEmpty()) {
-      if (request.isOutdated()) {
+      if (!request.mayAct().getAsBoolean()) {
         return StepRequest.OUTDATED;
       }
       client.resource(desired).create();
@@ -77,12 +72,11 @@ final class JobExecutor implements StepExecutor {
   }
 
   /** Returns the state of a container that has failed with a termination message. */
-  Optional<ContainerStateTerminated> failedContainer(StepRequest request) {
+  public Optional<ContainerStateTerminated> failedContainer(Job job) {
     return client
         .pods()
-        .inNamespace(request.namespace())
-        .withLabel(
-            "batch.kubernetes.io/job-name", jobFactory.apply(request).getMetadata().getName())
+        .inNamespace(job.getMetadata().getNamespace())
+        .withLabel("batch.kubernetes.io/job-name", job.getMetadata().getName())
         .list()
         .getItems()
         .stream()
@@ -112,15 +106,14 @@ final class JobExecutor implements StepExecutor {
         .findFirst();
   }
 
-  /** Deletes a Job that is still running, because it must not act on a node that is back. */
-  @Override
-  public StepOutcome undo(StepRequest request) {
+  /** Deletes the Jobs that are still running, because they must not act on a node that is back. */
+  public StepOutcome cancel(HookRequest request) {
     client
         .batch()
         .v1()
         .jobs()
         .inNamespace(request.namespace())
-        .withLabel(JobFactory.STEP_LABEL, JobFactory.labelOf(request))
+        .withLabel(JobFactory.STEP_LABEL, request.owner())
         .list()
         .getItems()
         .stream()

@@ -10,8 +10,6 @@ import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.kserf.api.v1alpha1.healing.HealingJob;
-import io.kserf.operator.conditions.Durations;
-import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,35 +18,28 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the Job of a step. Pure. */
-final class JobFactory {
-  /** Has the same value for all Jobs of one step for one node. */
+public final class JobFactory {
+  /** Has the same value for all Jobs of one step or fence. */
   static final String STEP_LABEL = "healing.kserf.io/step";
 
   private static final Duration KEPT_FOR = Duration.ofDays(1);
 
   private JobFactory() {}
 
-  static String labelOf(StepRequest request) {
-    return Digest.of(request.healing().getMetadata().getUid(), Integer.toString(request.index()));
-  }
-
-  static Job of(HealingJob job, StepRequest request) {
+  public static Job of(HealingJob job, HookRequest request) {
     var template = job.template();
-    var timeout = Durations.parse(request.step().timeout());
+
     return new JobBuilder()
         .withNewMetadata()
         .withName("heal-" + request.key())
         .withNamespace(request.namespace())
         .withLabels(
             Map.of(
-                ResourceNames.MANAGED_BY_LABEL,
-                ResourceNames.MANAGER,
-                STEP_LABEL,
-                labelOf(request)))
+                ResourceNames.MANAGED_BY_LABEL, ResourceNames.MANAGER, STEP_LABEL, request.owner()))
         .withAnnotations(Map.of("kserf.io/node", request.node()))
         .endMetadata()
         .withNewSpec()
-        .withActiveDeadlineSeconds(timeout.toSeconds())
+        .withActiveDeadlineSeconds(request.timeout().toSeconds())
         .withTtlSecondsAfterFinished((int) KEPT_FOR.toSeconds())
         .withNewTemplateLike(template)
         .withSpec(spec(template.getSpec(), request))
@@ -61,7 +52,7 @@ final class JobFactory {
    * @param pod null if the template cannot be parsed. The template is then sent unchanged, and the
    *     API server reports the error
    */
-  private static @Nullable PodSpec spec(@Nullable PodSpec pod, StepRequest request) {
+  private static @Nullable PodSpec spec(@Nullable PodSpec pod, HookRequest request) {
     return pod == null ? null : avoidingNode(request.node(), withVariables(pod, request));
   }
 
@@ -69,7 +60,7 @@ final class JobFactory {
    * Puts the variables first in each container's environment, so that the container's own variables
    * can refer to them.
    */
-  private static PodSpec withVariables(PodSpec pod, StepRequest request) {
+  private static PodSpec withVariables(PodSpec pod, HookRequest request) {
     var variables =
         request.variables().entrySet().stream()
             .map(

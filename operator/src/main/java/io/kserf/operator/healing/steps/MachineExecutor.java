@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.StepState;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -98,7 +97,7 @@ final class MachineExecutor implements StepExecutor {
   private static boolean releasesVolumes(StepRequest request) {
     return request.healing().getSpec().steps().stream()
         .limit(request.index())
-        .anyMatch(step -> step.action() instanceof HealingStep.OutOfService);
+        .anyMatch(step -> step.fence() != null);
   }
 
   /** Kubernetes removes a volume from the Node's status shortly before it detaches it. */

@@ -130,7 +130,7 @@ public final class NodeMarkExecutor implements StepExecutor {
   }
 
   /** Sends the differences, if any. The request fails if the node has changed since it was read. */
-  private Node write(NodeMarks marks, Node node) {
+  public Node write(NodeMarks marks, Node node) {
     var before = NodeMarks.of(node);
     if (marks.equals(before)) {
       return node;

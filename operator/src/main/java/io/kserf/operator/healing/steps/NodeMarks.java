@@ -1,13 +1,14 @@
 package io.kserf.operator.healing.steps;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.kserf.api.v1alpha1.common.Toleration;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingStep.NodeTaint;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.StepState;
-import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.kubernetes.Digest;
 import java.time.Duration;
@@ -31,22 +32,15 @@ import org.jspecify.annotations.Nullable;
  * which survives a restore from a backup. Several healings can hold one mark, and the last one
  * removes it. A mark that a user has made or changed stays.
  */
-public record NodeMarks(
-    Map<String, String> annotations, List<Taint> taints, boolean isCordoned, String bootId) {
+public record NodeMarks(Map<String, String> annotations, List<Taint> taints, boolean isCordoned) {
   private static final HealingStep CORDON = HealingStep.of(new HealingStep.Cordon());
 
   /** The taint that Kubernetes defines for a node that was not shut down gracefully. */
-  static final NodeTaint OUT_OF_SERVICE =
+  public static final NodeTaint OUT_OF_SERVICE =
       new NodeTaint(
           "node.kubernetes.io/out-of-service", "nodeshutdown", Toleration.Effect.NO_EXECUTE);
 
-  private static final HealingStep RELEASE = HealingStep.of(new HealingStep.OutOfService(true));
-
-  /**
-   * An annotation that records the node's boot ID at the time when its pods and volumes were
-   * released.
-   */
-  private static final String BOOT_ID = "healing.kserf.io/boot-id";
+  private static final HealingStep RELEASE = HealingStep.of(OUT_OF_SERVICE);
 
   /**
    * Some tools write back a node's whole list of taints without an optimistic lock. So a taint that
@@ -71,13 +65,12 @@ public record NodeMarks(
     return new NodeMarks(
         node.getMetadata().getAnnotations(),
         node.getSpec().getTaints(),
-        Boolean.TRUE.equals(node.getSpec().getUnschedulable()),
-        ClusterNode.bootId(node));
+        Boolean.TRUE.equals(node.getSpec().getUnschedulable()));
   }
 
   /** The taint that a step adds; empty if it adds none. */
-  public static Optional<NodeTaint> taintOf(HealingStep step) {
-    return Optional.ofNullable(step.outOfService() != null ? OUT_OF_SERVICE : step.taint());
+  private static Optional<NodeTaint> taintOf(HealingStep step) {
+    return Optional.ofNullable(step.taint());
   }
 
   /** Executes a step that taints or cordons the node. */
@@ -165,9 +158,26 @@ public record NodeMarks(
     return titlesIn(keyOf(healing)).anyMatch(step.title()::equals);
   }
 
-  /** Whether the machine has kept running since its pods and volumes were released. */
-  boolean ranSinceRelease() {
-    return !bootId.isEmpty() && bootId.equals(annotations.get(BOOT_ID));
+  /** Whether the node is cordoned, and no healing has done that. */
+  public boolean isCordonedByOthers() {
+    return isCordoned && holdersOf(CORDON).isEmpty();
+  }
+
+  /** Whether the fence has added the taint {@link #OUT_OF_SERVICE}. */
+  public boolean isReleasedBy(SerfFence fence) {
+    return holdersOf(RELEASE).contains(keyOf(fence));
+  }
+
+  /** Adds the taint {@link #OUT_OF_SERVICE}, unless a user has added it before. */
+  public NodeMarks withRelease(SerfFence fence) {
+    return find(OUT_OF_SERVICE).isPresent()
+        ? this
+        : withHolder(keyOf(fence), RELEASE, true).withMark(RELEASE, true);
+  }
+
+  /** Undoes {@link #withRelease}. */
+  public NodeMarks withoutRelease(SerfFence fence) {
+    return withHolder(keyOf(fence), RELEASE, false).withMark(RELEASE, false);
   }
 
   /** Whether the taint or cordon is as the step makes it. */
@@ -193,8 +203,8 @@ public record NodeMarks(
         .findFirst();
   }
 
-  private static String keyOf(SerfHealing healing) {
-    return NodeExemption.APPLIED_STEPS_PREFIX + Digest.of(healing.getMetadata().getName());
+  private static String keyOf(HasMetadata holder) {
+    return NodeExemption.APPLIED_STEPS_PREFIX + Digest.of(holder.getMetadata().getName());
   }
 
   private Stream<String> titlesIn(String key) {
@@ -213,21 +223,19 @@ public record NodeMarks(
     var titles = Stream.concat(others, Stream.of(step.title()).filter(_ -> holds)).toList();
     var changed = new HashMap<>(annotations);
     changed.compute(key, (_, _) -> titles.isEmpty() ? null : String.join(",", titles));
-    boolean isReleased =
-        !new NodeMarks(changed, taints, isCordoned, bootId).holdersOf(RELEASE).isEmpty();
-    changed.compute(BOOT_ID, (_, id) -> isReleased ? Objects.requireNonNullElse(id, bootId) : null);
-    return new NodeMarks(changed, taints, isCordoned, bootId);
+
+    return new NodeMarks(changed, taints, isCordoned);
   }
 
   private NodeMarks withMark(HealingStep step, boolean isPresent) {
     if (!(taintOf(step).orElse(null) instanceof NodeTaint taint)) {
-      return new NodeMarks(annotations, taints, isPresent, bootId);
+      return new NodeMarks(annotations, taints, isPresent);
     }
     var changed = new ArrayList<>(taints);
     find(taint).ifPresent(changed::remove);
     if (isPresent) {
       changed.add(new Taint(taint.effect().text(), taint.key(), null, taint.value()));
     }
-    return new NodeMarks(annotations, changed, isCordoned, bootId);
+    return new NodeMarks(annotations, changed, isCordoned);
   }
 }

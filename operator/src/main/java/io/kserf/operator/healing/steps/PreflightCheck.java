@@ -6,15 +6,16 @@ import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
-import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.apiserver.ApiServerErrors;
-import io.kserf.operator.leadership.Leadership;
 import java.net.HttpURLConnection;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks in advance, without side effects, what the steps will need when a node fails: the API
@@ -30,43 +31,39 @@ public final class PreflightCheck {
 
   private PreflightCheck() {}
 
-  /**
-   * One line for each step or method that would fail. Blocks.
-   *
-   * @param example a healing as the policy would create it
-   */
-  public static List<String> problems(SerfHealing example, KubernetesClient client) {
+  /** One line for each step, fence method or hook that would fail. Blocks. */
+  public static List<String> problems(SerfHealingPolicy policy, KubernetesClient client) {
     var problems = new ArrayList<String>();
-    var steps = example.getSpec().steps();
+    var steps = policy.getSpec().steps();
     for (int i = 0; i < steps.size(); i++) {
-      int lastMethod =
-          steps.get(i).action() instanceof Fence fence ? fence.methods().size() - 1 : 0;
-      new StepRequest(
-              example,
-              i,
-              0,
-              Instant.EPOCH,
-              () -> Instant.EPOCH,
-              Leadership.SOLE,
-              InstantSource.system())
-          .methodsUpTo(lastMethod)
-          .forEach(
-              request -> {
-                try {
-                  check(request, client);
-                } catch (StepException e) {
-                  problems.add("step %d: %s".formatted(request.index() + 1, e.getMessage()));
-                }
-              });
+      var request = HookRequest.ofPreflight(policy, steps.get(i), "node", "", Instant.EPOCH);
+      for (var action : actionsOf(steps.get(i))) {
+        try {
+          check(action, request, client);
+        } catch (StepException e) {
+          problems.add("step %d: %s".formatted(i + 1, e.getMessage()));
+        }
+      }
     }
     return problems;
   }
 
-  private static void check(StepRequest request, KubernetesClient client) {
+  private static List<HealingStep.Action> actionsOf(HealingStep step) {
+    if (!(step.action() instanceof Fence fence)) {
+      return List.of(step.action());
+    }
+    var actions = new ArrayList<HealingStep.@Nullable Action>();
+    fence.methods().forEach(choice -> Collections.addAll(actions, choice.job(), choice.webhook()));
+    if (fence.beforeRelease() instanceof Fence.Hook hook) {
+      Collections.addAll(actions, hook.job(), hook.webhook());
+    }
+    return actions.stream().flatMap(Stream::ofNullable).toList();
+  }
+
+  private static void check(
+      HealingStep.Action action, HookRequest request, KubernetesClient client) {
     try {
-      switch (request.step().action() instanceof Fence fence
-          ? fence.methods().get(request.method()).method()
-          : request.step().action()) {
+      switch (action) {
         case HealingJob job -> client.resource(JobFactory.of(job, request)).dryRun().create();
         case HealingWebhook webhook ->
             new WebhookExecutor(webhook, new HttpClients(), client).check(request);

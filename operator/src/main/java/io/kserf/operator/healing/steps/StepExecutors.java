@@ -6,10 +6,11 @@ import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.apiserver.ApiServerErrors;
-import java.util.Objects;
-import java.util.function.Predicate;
+import io.kserf.operator.apiserver.UrgentRequests;
+import java.net.HttpURLConnection;
 import java.util.function.Supplier;
 
 /**
@@ -18,16 +19,6 @@ import java.util.function.Supplier;
  */
 public final class StepExecutors {
   private final HttpClients httpClients = new HttpClients();
-  private final PodRequests podRequests = new PodRequests();
-
-  private final String agentImage;
-
-  /**
-   * @param agentImage the default image of Serf agents
-   */
-  public StepExecutors(String agentImage) {
-    this.agentImage = agentImage;
-  }
 
   public StepOutcome execute(StepRequest request, KubernetesClient client) {
     return retryIfRefused(
@@ -41,53 +32,22 @@ public final class StepExecutors {
         });
   }
 
-  /** Undoes a step; for a fence, each method that was tried. */
   public StepOutcome undo(StepRequest request, KubernetesClient client) {
-    return undo(request, _ -> true, client);
+    return retryIfRefused(() -> executorOf(request, client).undo(request));
   }
 
   /**
-   * Stops the Jobs of a step that is abandoned, because they might hit a machine that is in use
+   * Stops the Job of a step whose Node is gone, because it might hit a machine that is in use
    * again.
    */
   public StepOutcome cancel(StepRequest request, KubernetesClient client) {
-    return undo(
-        request,
-        executor -> executor instanceof JobExecutor || executor instanceof FenceAgentExecutor,
-        client);
+    return request.step().job() != null
+        ? undo(request, client)
+        : new StepOutcome.Completed(StepState.REVERTED, "the node is gone");
   }
 
-  private StepOutcome undo(
-      StepRequest request, Predicate<StepExecutor> applies, KubernetesClient client) {
-    var outcomes =
-        request
-            .methodsUpTo(request.method())
-            .map(
-                method -> {
-                  var executor = executorOf(method, client);
-                  return applies.test(executor)
-                      ? retryIfRefused(() -> executor.undo(method))
-                      : new StepOutcome.Completed(StepState.REVERTED, "the node is gone");
-                })
-            .toList();
-    return outcomes.stream()
-        .filter(outcome -> !(outcome instanceof StepOutcome.Completed))
-        .findFirst()
-        .orElse(outcomes.getLast());
-  }
-
-  /**
-   * Makes one attempt to read the power state with the request's fence method, which must be {@code
-   * redfish} or {@code agent}. The outcome is {@link StepState#DONE} if the machine is on, and
-   * {@link StepState#ALREADY_PRESENT} if it is off.
-   */
-  public StepOutcome checkPower(StepRequest request, KubernetesClient client) {
-    var method =
-        Objects.requireNonNull(request.step().fence()).methods().get(request.method()).method();
-    return retryIfRefused(() -> executorOf(method, PowerAction.STATUS, client).execute(request));
-  }
-
-  private static StepOutcome retryIfRefused(Supplier<StepOutcome> attempt) {
+  /** Returns the outcome of an attempt, or {@link StepOutcome.Retry} if a request has failed. */
+  public static StepOutcome retryIfRefused(Supplier<StepOutcome> attempt) {
     try {
       return attempt.get();
     } catch (KubernetesClientException e) {
@@ -100,45 +60,65 @@ public final class StepExecutors {
   private StepExecutor executorOf(StepRequest request, KubernetesClient client) {
     return switch (request.step().action()) {
       case HealingStep.NodeTaint _ -> new NodeMarkExecutor(client);
-      case HealingStep.OutOfService _ -> new OutOfServiceExecutor(client, podRequests);
       case HealingStep.Cordon _ -> new CordonExecutor(client);
       case HealingStep.UserEventStep event -> new UserEventExecutor(event, client);
       case HealingStep.Eviction _ -> new EvictionExecutor(client);
       case HealingStep.Machine _ -> new MachineExecutor(client);
-      case HealingStep.ReleaseLeases leases -> new LeaseReleaseExecutor(leases, client);
-      case HealingJob job -> new JobExecutor(step -> JobFactory.of(job, step), client);
-      case HealingWebhook webhook -> new WebhookExecutor(webhook, httpClients, client);
-      case Fence fence ->
-          executorOf(fence.methods().get(request.method()).method(), PowerAction.OFF, client);
-      case HealingStep.PowerOn _ ->
-          request
-              .provenFenceMethod()
-              .filter(Fence.Method::controlsPower)
-              .map(method -> executorOf(method, PowerAction.ON, client))
-              .orElseGet(StaysOff::new);
+      case HealingJob job -> new JobStep(job, new JobExecutor(client));
+      case HealingWebhook webhook ->
+          new WebhookStep(new WebhookExecutor(webhook, httpClients, client));
+      case Fence _ -> new FenceCreator(client);
     };
   }
 
-  private StepExecutor executorOf(
-      Fence.Method method, PowerAction action, KubernetesClient client) {
-    return switch (method) {
-      case Fence.Redfish redfish -> new RedfishExecutor(redfish, action, client);
-      case Fence.Agent agent -> new FenceAgentExecutor(agent, action, agentImage, client);
-      case Fence.Manual _ -> new ManualFenceExecutor(client);
-      case HealingJob job -> new JobExecutor(step -> JobFactory.of(job, step), client);
-      case HealingWebhook webhook -> new WebhookExecutor(webhook, httpClients, client);
-    };
-  }
-
-  /** The step {@code powerOn} after a fence method that cannot turn a machine on. */
-  private static final class StaysOff implements StepExecutor {
+  private record JobStep(HealingJob job, JobExecutor jobs) implements StepExecutor {
     @Override
     public StepOutcome execute(StepRequest request) {
-      return new StepOutcome.Completed(
-          StepState.FAILED,
-          "turn the machine on by hand: only the redfish and agent methods can do that");
+      return jobs.execute(JobFactory.of(job, request.toHook()), request.toHook());
     }
 
+    @Override
+    public StepOutcome undo(StepRequest request) {
+      return jobs.cancel(request.toHook());
+    }
+  }
+
+  private record WebhookStep(WebhookExecutor webhook) implements StepExecutor {
+    @Override
+    public StepOutcome execute(StepRequest request) {
+      return webhook.send("io.kserf.node.lost", request.toHook());
+    }
+
+    @Override
+    public StepOutcome undo(StepRequest request) {
+      var type = request.isNodeBack() ? "io.kserf.node.back" : "io.kserf.healing.cancelled";
+      webhook.send(type, request.toHook().unconditional());
+      return StepOutcome.completed(StepState.REVERTED);
+    }
+  }
+
+  /** Performs a {@link FenceStep}. */
+  private record FenceCreator(KubernetesClient client) implements StepExecutor {
+    @Override
+    public StepOutcome execute(StepRequest request) {
+      var ofNode = client.resources(SerfFence.class).withField("spec.node.name", request.node());
+      var fences = UrgentRequests.send(() -> ofNode.list().getItems());
+      return FenceStep.outcomeOf(request, fences)
+          .orElseGet(() -> create(FenceStep.newFence(request, fences)));
+    }
+
+    private StepOutcome create(SerfFence fence) {
+      try {
+        UrgentRequests.send(() -> client.resource(fence).create());
+      } catch (KubernetesClientException e) {
+        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+          throw e;
+        }
+      }
+      return FenceStep.waitFor(fence);
+    }
+
+    /** A SerfFence ends by itself when its node is back or its healing has ended. */
     @Override
     public StepOutcome undo(StepRequest request) {
       return StepOutcome.completed(StepState.REVERTED);

@@ -2,14 +2,12 @@ package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
-import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.kubernetes.Digest;
-import io.kserf.operator.kubernetes.Secrets;
 import io.kserf.operator.leadership.Leadership;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,15 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A request to execute or undo a step on a node.
  *
  * @param index the index of the step in its healing
- * @param method the index of the current method if the step is a fence, otherwise 0
- * @param startTime when the step or its method started, as recorded in the status
+ * @param isNodeBack whether the step is undone because the node has recovered
+ * @param startTime when the step started, as recorded in the status
  * @param observedAt supplies when the latest evidence that allows the step was collected
  * @param leadership the leadership of the operator that runs the step
  * @param clock the source of both times
@@ -33,7 +29,7 @@ import java.util.stream.Stream;
 public record StepRequest(
     SerfHealing healing,
     int index,
-    int method,
+    boolean isNodeBack,
     Instant startTime,
     Supplier<Instant> observedAt,
     Leadership leadership,
@@ -59,40 +55,20 @@ public record StepRequest(
     return healing.getSpec().clusterRef().namespace();
   }
 
-  /** Returns the method of the last fence before this step that has succeeded. */
-  Optional<Fence.Method> provenFenceMethod() {
-    for (int i = index - 1; i >= 0; i--) {
-      var progress = healing.getStatus().steps().get(i);
-      if (healing.getSpec().steps().get(i).fence() instanceof Fence fence
-          && progress.state() == StepState.DONE
-          && progress.method() instanceof Integer used) {
-        return Optional.of(fence.methods().get(used).method());
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** Reads a Secret in {@link #namespace}; empty if it does not exist. */
-  Optional<Map<String, String>> readSecret(String name, KubernetesClient client) {
-    return Optional.ofNullable(
-            UrgentRequests.send(client.secrets().inNamespace(namespace()).withName(name)::get))
-        .map(Secrets::texts);
-  }
-
-  StepOutcome missingSecret(String name) {
-    return new StepOutcome.Completed(
-        StepState.FAILED, "Secret %s does not exist in namespace %s".formatted(name, namespace()));
-  }
-
-  /**
-   * Returns this request for each method of a fence up to {@code last}. For other steps it returns
-   * only this request.
-   */
-  Stream<StepRequest> methodsUpTo(int last) {
-    return IntStream.rangeClosed(0, last)
-        .mapToObj(
-            other ->
-                new StepRequest(healing, index, other, startTime, observedAt, leadership, clock));
+  /** Returns the request for the step's Job or webhook. */
+  HookRequest toHook() {
+    var spec = healing.getSpec();
+    return new HookRequest(
+        Digest.of(healing.getMetadata().getUid(), Integer.toString(index)),
+        key(),
+        spec.policy().name(),
+        namespace(),
+        node(),
+        spec.evidence(),
+        variables(),
+        startTime,
+        Durations.parse(step().timeout()),
+        () -> !isOutdated());
   }
 
   /** Reads the healing's Node; empty if it was deleted, or if another Node has its name. */
@@ -115,7 +91,7 @@ public record StepRequest(
    * step, and changes when the step is executed again.
    */
   String key() {
-    return Digest.of(healing.getMetadata().getUid(), index + " " + method, startTime.toString());
+    return Digest.of(healing.getMetadata().getUid(), Integer.toString(index), startTime.toString());
   }
 
   /** The variables that describe the node to Jobs and in payloads. */

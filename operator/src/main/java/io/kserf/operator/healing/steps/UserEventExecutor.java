@@ -11,7 +11,8 @@ import io.kserf.operator.conditions.Conditions;
 import java.util.Objects;
 
 /**
- * Sends a user event to the cluster. If the step has an {@code undoName}, a second event undoes it.
+ * Sends a user event to the cluster. If the step has an {@code undoName}, a second event reports
+ * the node's return.
  */
 final class UserEventExecutor implements StepExecutor {
   private static final String RESOURCE_PREFIX = "heal-";
@@ -31,7 +32,7 @@ final class UserEventExecutor implements StepExecutor {
 
   @Override
   public StepOutcome undo(StepRequest request) {
-    return event.undoName() == null
+    return event.undoName() == null || !request.isNodeBack()
         ? new StepOutcome.Completed(StepState.REVERTED, "an event that was sent cannot be undone")
         : send(event.undoName(), request, StepState.REVERTED);
   }

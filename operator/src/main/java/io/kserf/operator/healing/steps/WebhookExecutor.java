@@ -19,12 +19,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * Sends a signed request when a node is lost, and another one when it is back. A repeated request
- * has the same id, so that the receiver can recognize it.
+ * Sends a signed event about a node. A repeated request has the same id, so that the receiver can
+ * recognize it.
  */
-final class WebhookExecutor implements StepExecutor {
+public final class WebhookExecutor {
   /** The timeout for one response. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -32,35 +34,29 @@ final class WebhookExecutor implements StepExecutor {
   private final HttpClients httpClients;
   private final KubernetesClient client;
 
-  WebhookExecutor(HealingWebhook webhook, HttpClients httpClients, KubernetesClient client) {
+  public WebhookExecutor(HealingWebhook webhook, HttpClients httpClients, KubernetesClient client) {
     this.webhook = webhook;
     this.httpClients = httpClients;
     this.client = client;
   }
 
-  @Override
-  public StepOutcome execute(StepRequest request) {
-    return send("io.kserf.node.lost", request, StepState.DONE);
-  }
-
-  @Override
-  public StepOutcome undo(StepRequest request) {
-    return send("io.kserf.node.back", request, StepState.REVERTED);
-  }
-
-  private StepOutcome send(String type, StepRequest request, StepState newState) {
+  /**
+   * @param type of the CloudEvent
+   * @throws StepException unless the answer is a success
+   */
+  public StepOutcome send(String type, HookRequest request) {
     var secret = check(request);
-    if (newState == StepState.DONE && request.isOutdated()) {
+    if (!request.mayAct().getAsBoolean()) {
       return StepRequest.OUTDATED;
     }
     var body = Json.write(event(type, request)).getBytes(StandardCharsets.UTF_8);
     post(
         httpClients.trusting(secret.authorities()), httpRequest(request.key(), body, secret.key()));
-    return StepOutcome.completed(newState);
+    return StepOutcome.completed(StepState.DONE);
   }
 
   /** Checks the webhook's URL and returns its Secret. */
-  WebhookSecret check(StepRequest request) {
+  WebhookSecret check(HookRequest request) {
     try {
       // Admission parses URLs as Go does, which accepts more than Java.
       HttpRequest.newBuilder(URI.create(webhook.url()));
@@ -102,14 +98,17 @@ final class WebhookExecutor implements StepExecutor {
   }
 
   /** Returns a CloudEvent in the format that agents use. */
-  private static Map<String, Object> event(String type, StepRequest request) {
+  private static Map<String, Object> event(String type, HookRequest request) {
+    var data = new TreeMap<>(Map.of("node", request.node(), "reason", request.evidence()));
+    Optional.ofNullable(request.variables().get("KSERF_ADDRESS"))
+        .ifPresent(it -> data.put("address", it));
     return Map.of(
         "specversion",
         "1.0",
         "id",
         request.key(),
         "source",
-        "kserf://" + request.healing().getSpec().policy().name(),
+        "kserf://" + request.policy(),
         "type",
         type,
         "subject",
@@ -119,13 +118,7 @@ final class WebhookExecutor implements StepExecutor {
         "datacontenttype",
         "application/json",
         "data",
-        Map.of(
-            "node",
-            request.node(),
-            "address",
-            request.healing().getSpec().address(),
-            "reason",
-            request.healing().getSpec().evidence()));
+        data);
   }
 
   private HttpRequest httpRequest(String id, byte[] body, byte[] key) {

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
  *   <li>Spare pods are marked as soon as their node is silent. A pod is spare if it is
  *       interchangeable and not one of the {@link LastEndpoints}, so a mistake only costs capacity
  *       for some seconds.
- *   <li>All other pods wait for the user's delay or a fence, because marking them makes requests
- *       fail or databases fail over.
+ *   <li>All other pods wait for the user's delay, because marking them makes requests fail or
+ *       databases fail over.
  *   <li>Pods are ready again as soon as the node is back. If the node flaps, its spare pods wait
  *       for {@code recovery.stableFor}.
  *   <li>Every mark needs current evidence, and a pod is made ready only if it must still be
@@ -108,14 +108,12 @@ public final class PodReadiness {
    *
    * @param findings all nodes that are not healthy, and the {@link #trackedNodes}
    * @param lostElsewhere the lost nodes that the policy does not select
-   * @param fenced the UIDs of the nodes whose machines are proven to be off
    * @param isResponsible whether this operator may start to mark the pods of the named node
    */
   public void update(
       SerfHealingPolicy policy,
       List<NodeHealth> findings,
       Set<String> lostElsewhere,
-      Set<String> fenced,
       Predicate<String> isResponsible) {
     nodes.keySet().retainAll(findings.stream().map(NodeHealth::name).collect(Collectors.toSet()));
     var lostNodes = new HashSet<>(lostElsewhere);
@@ -132,14 +130,13 @@ public final class PodReadiness {
             !ClusterNode.isReady(node.node())
                 || !ClusterNode.bootId(node.node()).equals(state.bootId);
         if (!state.isWriting) {
-          update(policy, node, state, fenced.contains(node.uid()), lostNodes);
+          update(policy, node, state, lostNodes);
         }
       }
     }
   }
 
-  private void update(
-      SerfHealingPolicy policy, NodeHealth node, State state, boolean isFenced, Set<String> lost) {
+  private void update(SerfHealingPolicy policy, NodeHealth node, State state, Set<String> lost) {
     var spec = policy.getSpec();
     var now = clock.instant();
     boolean isSilent = node.finding().isSilent();
@@ -166,7 +163,7 @@ public final class PodReadiness {
       }
     } else if (spec.mode() == SerfHealingPolicySpec.Mode.OBSERVE) {
       state.isReported = true;
-    } else if (isSilent && (isFenced || isPastDelay(spec, node, now))) {
+    } else if (isSilent && isPastDelay(spec, node, now)) {
       write(node.name(), state, Scope.ALL, lost);
     } else if (ClusterNode.isReady(node.node()) && (state.written != Scope.ALL || isBack)) {
       // If the node is not Ready, Kubernetes has marked all its pods.
@@ -185,7 +182,8 @@ public final class PodReadiness {
   }
 
   private static boolean isPastDelay(SerfHealingPolicySpec spec, NodeHealth node, Instant now) {
-    return node.finding().isCertain()
+    return node.diagnosis() == Diagnosis.NODE_DOWN
+        && node.finding().isLeaseOverdue()
         && otherPodsAfter(spec).filter(delay -> node.isAwayFor(delay, now)).isPresent();
   }
 

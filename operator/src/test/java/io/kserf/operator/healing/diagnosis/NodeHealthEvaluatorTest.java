@@ -61,8 +61,7 @@ class NodeHealthEvaluatorTest {
         .returns(Diagnosis.UNCONFIRMED, Finding::diagnosis);
     assertThat(finding("{}", dead()))
         .returns(Diagnosis.NODE_DOWN, Finding::diagnosis)
-        .returns(false, Finding::isCertain);
-    assertThat(finding("{}", dead().port(probed(0, 7))).isCertain()).isTrue();
+        .returns(false, Finding::isLeaseOverdue);
   }
 
   @Test
@@ -88,10 +87,12 @@ class NodeHealthEvaluatorTest {
   }
 
   @Test
-  void afterAGapInTheObservationNothingIsCertainUntilARenewalIsMissed() {
+  void afterAGapInTheObservationTheLeaseIsNotOverdueUntilARenewalIsMissed() {
     var firstSeen = new NodeSnapshot.Lease(NOW.minusSeconds(8), false, Duration.ofSeconds(10));
 
-    assertThat(finding("{}", dead().port(probed(0, 60)).lease(Optional.of(firstSeen))).isCertain())
+    assertThat(
+            finding("{}", dead().port(probed(0, 60)).lease(Optional.of(firstSeen)))
+                .isLeaseOverdue())
         .isFalse();
   }
 
@@ -146,9 +147,7 @@ class NodeHealthEvaluatorTest {
 
   @Test
   void aPolicyCanRequireTheEvidenceOfKubernetes() {
-    assertThat(finding("{nodeLease: Stale}", dead()).diagnosis()).isEqualTo(Diagnosis.UNCONFIRMED);
-    assertThat(finding("{nodeLease: Stale}", dead().lease(renewed(14))).diagnosis())
-        .isEqualTo(Diagnosis.NODE_DOWN);
+
     assertThat(finding("{nodeReady: NotTrue}", dead()).diagnosis())
         .isEqualTo(Diagnosis.UNCONFIRMED);
     assertThat(finding("{nodeReady: NotTrue}", dead().isReady(false)).diagnosis())

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NamespaceableResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -42,14 +41,15 @@ class JobFactoryTest {
   private final HealingJob job =
       new HealingJob(new KubernetesSerialization().unmarshal(TEMPLATE, PodTemplateSpec.class));
 
-  private StepRequest request(String node, Instant begun) {
+  private HookRequest request(String node, Instant begun) {
     var healing = Healings.of(Healings.policy("steps: [{cordon: {}}]"), node, now);
     healing.setSpec(
         SerfHealingSpecBuilder.builder(healing.getSpec())
             .steps(List.of(HealingStep.of(job)))
             .build());
     var observedAt = now;
-    return new StepRequest(healing, 0, 0, begun, () -> observedAt, Leadership.SOLE, () -> now);
+    return new StepRequest(healing, 0, false, begun, () -> observedAt, Leadership.SOLE, () -> now)
+        .toHook();
   }
 
   @Test
@@ -124,13 +124,14 @@ class JobFactoryTest {
                           return null; // There is none yet.
                         }));
 
-    var late = new JobExecutor(JobFactoryTest::jobOf, answeringAfter.apply(Duration.ofSeconds(6)));
-    assertThat(late.execute(request("n1", now))).isEqualTo(StepRequest.OUTDATED);
+    var late = new JobExecutor(answeringAfter.apply(Duration.ofSeconds(6)));
+    assertThat(late.execute(JobFactory.of(job, request("n1", now)), request("n1", now)))
+        .isEqualTo(StepRequest.OUTDATED);
     assertThat(made).containsExactly("get");
 
-    var inTime =
-        new JobExecutor(JobFactoryTest::jobOf, answeringAfter.apply(Duration.ofSeconds(1)));
-    assertThat(inTime.execute(request("n1", now))).isInstanceOf(StepOutcome.Running.class);
+    var inTime = new JobExecutor(answeringAfter.apply(Duration.ofSeconds(1)));
+    assertThat(inTime.execute(JobFactory.of(job, request("n1", now)), request("n1", now)))
+        .isInstanceOf(StepOutcome.Running.class);
     assertThat(made).containsExactly("get", "get", "create");
   }
 
@@ -140,9 +141,5 @@ class JobFactoryTest {
             type.getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> answer.apply(method.getName())));
-  }
-
-  private static Job jobOf(StepRequest request) {
-    return JobFactory.of(request.step().job(), request);
   }
 }

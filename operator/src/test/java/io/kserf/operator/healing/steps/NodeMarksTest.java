@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Marks that several healings share. */
 class NodeMarksTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
-  private static final NodeMarks NONE = new NodeMarks(Map.of(), List.of(), false, "boot");
+  private static final NodeMarks NONE = new NodeMarks(Map.of(), List.of(), false);
 
   private final StepRequest first = request("first", "a");
   private final StepRequest second = request("second", "a");
@@ -25,7 +25,7 @@ class NodeMarksTest {
   private static StepRequest request(String name, String value) {
     var policy = Healings.policy("steps: [{taint: {value: %s}}]".formatted(value));
     var healing = Healings.of(policy, name, NOW);
-    return new StepRequest(healing, 0, 0, NOW, () -> NOW, Leadership.SOLE, () -> NOW);
+    return new StepRequest(healing, 0, false, NOW, () -> NOW, Leadership.SOLE, () -> NOW);
   }
 
   private static NodeMarks undo(NodeMarks marks, StepRequest request) {
@@ -33,7 +33,7 @@ class NodeMarksTest {
   }
 
   private static NodeMarks withoutTaints(NodeMarks marks) {
-    return new NodeMarks(marks.annotations(), List.of(), false, marks.bootId());
+    return new NodeMarks(marks.annotations(), List.of(), false);
   }
 
   @Test
@@ -61,7 +61,7 @@ class NodeMarksTest {
   @Test
   void anUndoneStepDoesNotBringBackASharedTaintThatAUserHasRemoved() {
     var marks = undo(withoutTaints(NONE.execute(first).marks().execute(second).marks()), first);
-    var undone = new StepStatus(first.step().title(), StepState.REVERTED, null, NOW, NOW, null);
+    var undone = new StepStatus(first.step().title(), StepState.REVERTED, null, NOW, NOW);
     first
         .healing()
         .setStatus(

@@ -45,7 +45,7 @@ class PodReadinessTest {
           () -> now);
 
   private void observe(NodeHealth... nodes) {
-    readiness.update(policy, List.of(nodes), Set.of(), Set.of(), _ -> true);
+    readiness.update(policy, List.of(nodes), Set.of(), _ -> true);
   }
 
   /** As in the operator, the end of a write triggers another pass. */
@@ -87,13 +87,6 @@ class PodReadinessTest {
     policy = Healings.policy("traffic: {markPodsNotReady: {otherPodsAfter: 5s}}");
     observeAndFinish(DOWN);
     assertThat(writes).containsExactly(Scope.SPARE, Scope.ALL);
-  }
-
-  @Test
-  void allPodsOfAFencedNodeAreMarkedAtOnce() {
-    readiness.update(policy, List.of(DOWN), Set.of(), Set.of("n1"), _ -> true);
-
-    assertThat(writes).containsExactly(Scope.ALL);
   }
 
   @Test
@@ -196,8 +189,7 @@ class PodReadinessTest {
 
   @Test
   void modeObserveOnlyListsTheNodeAndModeEnforceThenMarksIt() {
-    readiness.update(
-        Healings.policy("mode: Observe"), List.of(DOWN), Set.of(), Set.of(), _ -> true);
+    readiness.update(Healings.policy("mode: Observe"), List.of(DOWN), Set.of(), _ -> true);
 
     assertThat(writes).isEmpty();
     assertThat(readiness.markedNodes()).containsExactly("n1");

@@ -1,4 +1,4 @@
-package io.kserf.operator.healing.steps;
+package io.kserf.operator.healing.fence;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -44,6 +44,9 @@ public final class StubBmc implements AutoCloseable {
 
   /** The bodies that replace a system in the next responses after a reset request. */
   final Queue<String> bodiesAfterReset = new ConcurrentLinkedQueue<>();
+
+  /** The number of requests that are refused next, although their password is correct. */
+  public final AtomicInteger spuriousRefusals = new AtomicInteger();
 
   volatile boolean obeys = true;
   volatile String resetServer = "";
@@ -92,7 +95,8 @@ public final class StubBmc implements AutoCloseable {
     var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     if (path.equals("/redfish/v1/")) {
       respond(exchange, 200, "{'Systems': {'@odata.id': '%s/'}}".formatted(SYSTEMS));
-    } else if (!expected.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+    } else if (!expected.equals(exchange.getRequestHeaders().getFirst("Authorization"))
+        || spuriousRefusals.getAndDecrement() > 0) {
       respond(
           exchange,
           401,

@@ -1,20 +1,24 @@
-package io.kserf.operator.healing.steps;
+package io.kserf.operator.healing.fence;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.healing.steps.PodRequests;
+import io.kserf.operator.healing.steps.StepOutcome;
+import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Releases the listed Leases that a fenced node held, so that their successors need not wait for
@@ -30,46 +34,41 @@ import java.util.stream.Collectors;
  * <p>A node's own Lease is never released. Since Kubernetes 1.37, a write to that Lease makes the
  * node controller leave a dead node Ready.
  */
-final class LeaseReleaseExecutor implements StepExecutor {
-  private final List<String> leases;
+public final class LeaseReleaseExecutor {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaseReleaseExecutor.class);
+
   private final KubernetesClient client;
 
-  LeaseReleaseExecutor(HealingStep.ReleaseLeases step, KubernetesClient client) {
-    this.leases = step.leases();
+  LeaseReleaseExecutor(KubernetesClient client) {
     this.client = client;
   }
 
-  @Override
-  public StepOutcome execute(StepRequest request) {
+  StepOutcome execute(SerfFenceSpec spec, Instant failureTime, BooleanSupplier mayAct) {
+    var node = spec.node().name();
     var pods =
-        PodRequests.podsOn(request.node(), client).stream()
+        PodRequests.podsOn(node, client).stream()
             .map(ResourceNames::pathOf)
             .collect(Collectors.toSet());
-    var released = new ArrayList<String>();
-    for (var path : leases) {
+    for (var path : spec.fence().leases()) {
       var parts = path.split("/", 2);
       var lease =
           UrgentRequests.send(client.leases().inNamespace(parts[0]).withName(parts[1])::get);
-      if (lease != null
-          && isAbandoned(lease, request.node(), pods, request.healing().getSpec().failureTime())) {
-        if (request.isOutdated()) {
+      if (lease != null && isAbandoned(lease, node, pods, failureTime)) {
+        if (!mayAct.getAsBoolean()) {
           return StepRequest.OUTDATED;
         }
         release(lease);
-        released.add(path);
+        LOG.info("node {} is off, so its Lease {} was released", node, path);
       }
     }
-    return new StepOutcome.Completed(
-        StepState.DONE,
-        released.isEmpty()
-            ? "no Lease was released: the node holds none, or they were renewed after the node failed"
-            : "released " + String.join(", ", released));
+    return StepOutcome.completed(StepState.DONE);
   }
 
   /**
    * @param pods the node's pods, as {@code namespace/name}
    */
-  static boolean isAbandoned(Lease lease, String node, Set<String> pods, Instant failureTime) {
+  public static boolean isAbandoned(
+      Lease lease, String node, Set<String> pods, Instant failureTime) {
     if (ResourceNames.NODE_LEASES.equals(lease.getMetadata().getNamespace())) {
       return false;
     }
@@ -98,11 +97,5 @@ final class LeaseReleaseExecutor implements StepExecutor {
                 Map.of("holderIdentity", "")));
     UrgentRequests.send(
         () -> client.resource(lease).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
-  }
-
-  @Override
-  public StepOutcome undo(StepRequest request) {
-    return new StepOutcome.Completed(
-        StepState.REVERTED, "released Leases stay with their new holders");
   }
 }

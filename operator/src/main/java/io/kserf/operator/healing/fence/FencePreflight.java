@@ -1,18 +1,17 @@
-package io.kserf.operator.healing;
+package io.kserf.operator.healing.fence;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.healing.Fence;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
-import io.kserf.api.v1alpha1.healing.StepState;
-import io.kserf.operator.conditions.Durations;
+import io.kserf.operator.healing.BackgroundValue;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot;
-import io.kserf.operator.healing.steps.StepExecutors;
-import io.kserf.operator.healing.steps.StepOutcome;
-import io.kserf.operator.healing.steps.StepRequest;
+import io.kserf.operator.healing.steps.HookRequest;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.leadership.Leadership;
 import io.micrometer.core.instrument.Gauge;
@@ -21,12 +20,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -39,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * and {@code agent} method, so that a wrong password or a BMC of another machine is found before a
  * node fails. The checks run in the background. {@link #check} is for one thread at a time.
  */
-final class FencePreflight implements AutoCloseable {
+public final class FencePreflight implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMinutes(10);
 
   /** The interval for a fence agent that works, because each of its checks runs a Job. */
@@ -57,9 +56,12 @@ final class FencePreflight implements AutoCloseable {
   /** A machine that is found off may just have failed, which gossip reports within this time. */
   private static final Duration GOSSIP_DELAY = Duration.ofSeconds(15);
 
+  private static final String FOUND_OFF =
+      "the method reports the machine as off although the node is running, so its Secret may name another machine";
+
   private static final Duration JOB_POLL = Duration.ofSeconds(2);
 
-  private final StepExecutors executors;
+  private final FenceExecutor executor;
   private final KubernetesClient client;
   private final Leadership leadership;
   private final Clock clock;
@@ -69,27 +71,27 @@ final class FencePreflight implements AutoCloseable {
   private final Map<Key, Check> checks = new ConcurrentHashMap<>();
   private volatile @Nullable Gauge gauge;
 
-  /** One method of one fence, for one Node. */
-  private record Key(SerfHealingSpec.ObjectRef node, int step, int index, Fence.Method method) {}
+  /** One method for one Node. */
+  private record Key(SerfHealingSpec.ObjectRef node, Fence.Device device) {}
 
   /**
-   * @param failure why the check has failed; null if it has passed
    * @param secretVersion the resourceVersion of the Secret that was checked
-   * @param foundOffAt when the method reported the machine as off; null if it did not
    */
   private record Result(
-      @Nullable String failure,
-      String secretVersion,
-      Instant expiresAt,
-      @Nullable Instant foundOffAt) {}
+      PowerResult power, String secretVersion, Instant readAt, Instant expiresAt) {
+    boolean hasPassed() {
+      return power.kind() == PowerResult.Kind.ON;
+    }
+  }
 
   /**
    * The state of all checks.
    *
    * @param failures one line for each failed check
-   * @param unfenceable see {@code status.unfenceableNodes}
+   * @param verifiedSecrets see {@code status.verifiedSecrets}
    */
-  record Summary(int nodes, int pending, List<String> failures, List<String> unfenceable) {}
+  public record Summary(
+      int nodes, int pending, List<String> failures, List<String> verifiedSecrets) {}
 
   private final class Check {
     final BackgroundValue<Result> value = new BackgroundValue<>(clock, this::onResult);
@@ -107,13 +109,13 @@ final class FencePreflight implements AutoCloseable {
   /**
    * @param changed is called, on any thread, when there are new results
    */
-  FencePreflight(
-      StepExecutors executors,
+  public FencePreflight(
+      FenceExecutor executor,
       KubernetesClient client,
       Leadership leadership,
       Clock clock,
       Runnable changed) {
-    this.executors = executors;
+    this.executor = executor;
     this.client = client;
     this.leadership = leadership;
     this.clock = clock;
@@ -124,7 +126,7 @@ final class FencePreflight implements AutoCloseable {
    * Starts the checks that are due. Returns empty if the policy selects no node, or has no method
    * that can be checked.
    */
-  Optional<Summary> check(SerfHealingPolicy policy, List<NodeHealth> nodes) {
+  public Optional<Summary> check(SerfHealingPolicy policy, List<NodeHealth> nodes) {
     var healthy =
         nodes.stream().filter(node -> node.member() == NodeSnapshot.MemberState.ALIVE).toList();
     // A policy that only observes, or is paused, creates no Jobs.
@@ -135,41 +137,46 @@ final class FencePreflight implements AutoCloseable {
     checks.forEach((key, check) -> check.isCancelled |= !keys.contains(key));
     checks.keySet().retainAll(keys);
     var failures = new ArrayList<String>();
-    var foundOff = new HashSet<String>();
-    var passed =
-        keys.stream().map(key -> key.node().name()).collect(Collectors.toCollection(HashSet::new));
+    // The status is the memory, because the node may fail together with this operator.
+    var verified = new TreeMap<String, String>();
+    Optional.ofNullable(policy.getStatus())
+        .ifPresent(
+            status ->
+                status
+                    .verifiedSecrets()
+                    .forEach(digest -> verified.put(VerifiedSecrets.prefixOf(digest), digest)));
+    verified
+        .keySet()
+        .retainAll(
+            keysOf(policy, nodes, true).stream()
+                .map(FencePreflight::prefixOf)
+                .collect(Collectors.toSet()));
+
     int pending = 0;
     for (var key : keys) {
-      var name = key.node().name();
       var check = checks.computeIfAbsent(key, _ -> new Check());
+
       var result =
-          check.value.get(key, () -> refresh(policy, key, check), this::lifetime).orElse(null);
+          check
+              .value
+              .get(
+                  key,
+                  () -> refresh(policy, key.node().name(), key.device(), check),
+                  this::lifetime)
+              .orElse(null);
       if (result == null) {
         pending++;
-        passed.remove(name);
-      } else if (result.failure() != null) {
-        failures.add("node %s: %s".formatted(name, result.failure()));
-        passed.remove(name);
-        if (result.foundOffAt() != null
-            && clock.instant().isAfter(result.foundOffAt().plus(GOSSIP_DELAY))) {
-          foundOff.add(name);
+      } else if (result.hasPassed()) {
+        verified.put(prefixOf(key), result.power().secret());
+      } else if (result.power().kind() != PowerResult.Kind.OFF) {
+        failures.add("node %s: %s".formatted(key.node().name(), result.power().message()));
+      } else {
+        failures.add("node %s: %s".formatted(key.node().name(), FOUND_OFF));
+        if (Fences.ageOf(result.readAt(), clock.instant()).compareTo(GOSSIP_DELAY) > 0) {
+          verified.remove(prefixOf(key));
         }
       }
     }
-    // A fence agent that is not checked now may be the method that found the machine off.
-    if (!mayRunJobs && !keys.equals(keysOf(policy, healthy, true))) {
-      passed.clear();
-    }
-    // The status is the memory, because the node may fail together with this operator.
-    var remembered = Set.copyOf(PolicyStatusFactory.statusOf(policy).unfenceableNodes());
-    var unfenceable =
-        nodes.stream()
-            .map(NodeHealth::name)
-            .filter(
-                name ->
-                    foundOff.contains(name)
-                        || (remembered.contains(name) && !passed.contains(name)))
-            .toList();
     failing.set(failures.size());
     if (gauge == null && !keys.isEmpty()) {
       gauge =
@@ -181,48 +188,48 @@ final class FencePreflight implements AutoCloseable {
     }
     return keys.isEmpty() && keysOf(policy, nodes, mayRunJobs).isEmpty()
         ? Optional.empty()
-        : Optional.of(new Summary(healthy.size(), pending, failures, unfenceable));
+        : Optional.of(
+            new Summary(healthy.size(), pending, failures, List.copyOf(verified.values())));
   }
 
   private static Set<Key> keysOf(
       SerfHealingPolicy policy, List<NodeHealth> nodes, boolean mayRunJobs) {
     var keys = new LinkedHashSet<Key>();
-    var steps = policy.getSpec().steps();
-    for (int step = 0; step < steps.size(); step++) {
-      var methods =
-          steps.get(step).fence() instanceof Fence fence
-              ? fence.methods()
-              : List.<Fence.Choice>of();
-      for (int index = 0; index < methods.size(); index++) {
-        var method = methods.get(index).method();
-        if (method instanceof Fence.Redfish || (method instanceof Fence.Agent && mayRunJobs)) {
-          for (var node : nodes) {
-            keys.add(new Key(SerfHealingSpec.ObjectRef.to(node.node()), step, index, method));
-          }
-        }
+    for (var choice :
+        fenceStepOf(policy).map(HealingStep::fence).map(Fence::methods).orElse(List.of())) {
+      if (choice.method() instanceof Fence.Device device
+          && (mayRunJobs || device instanceof Fence.Redfish)) {
+        nodes.forEach(node -> keys.add(new Key(SerfHealingSpec.ObjectRef.to(node.node()), device)));
       }
     }
     return keys;
   }
 
-  private Duration lifetime(Result result) {
-    return result.failure() == null
-        ? Duration.between(clock.instant(), result.expiresAt())
-        : SECRET_POLL;
+  private static Optional<HealingStep> fenceStepOf(SerfHealingPolicy policy) {
+    return policy.getSpec().steps().stream().filter(step -> step.fence() != null).findFirst();
   }
 
-  private Result refresh(SerfHealingPolicy policy, Key key, Check check) {
+  private static String prefixOf(Key key) {
+    return VerifiedSecrets.prefix(key.node().uid(), key.device());
+  }
+
+  private Duration lifetime(Result result) {
+    return result.hasPassed() ? Duration.between(clock.instant(), result.expiresAt()) : SECRET_POLL;
+  }
+
+  private Result refresh(SerfHealingPolicy policy, String node, Fence.Device device, Check check) {
     permits.acquireUninterruptibly();
     try {
       if (check.isCancelled || !leadership.leads()) {
         throw new CancellationException();
       }
-      var version = secretVersion(policy, key);
+      var namespace = policy.getSpec().clusterRef().namespace();
+      var version = FenceExecutor.secretVersion(device, namespace, node, client);
       var result = check.last;
       if (result == null
           || !result.secretVersion().equals(version)
           || !clock.instant().isBefore(result.expiresAt())) {
-        result = readPowerState(policy, key, version);
+        result = readPowerState(policy, node, device, version);
         check.last = result;
       }
       return result;
@@ -234,52 +241,31 @@ final class FencePreflight implements AutoCloseable {
     }
   }
 
-  private String secretVersion(SerfHealingPolicy policy, Key key) {
-    var ref =
-        key.method() instanceof Fence.Agent agent
-            ? agent.secretRef()
-            : ((Fence.Redfish) key.method()).secretRef();
-    var secret =
-        client
-            .secrets()
-            .inNamespace(policy.getSpec().clusterRef().namespace())
-            .withName(ref.nameFor(key.node().name()))
-            .get();
-    return secret == null ? "" : secret.getMetadata().getResourceVersion();
-  }
-
-  private Result readPowerState(SerfHealingPolicy policy, Key key, String secretVersion)
+  private Result readPowerState(
+      SerfHealingPolicy policy, String name, Fence.Device device, String secretVersion)
       throws InterruptedException {
+
+    // The watch does not keep the Node's systemUUID.
+    var node =
+        Optional.ofNullable(client.nodes().withName(name).get())
+            .orElseThrow(CancellationException::new);
     var start = clock.instant();
-    var example = PolicyController.healingOf(policy, "preflight", key.node(), start);
-    example.getMetadata().setUid(key.node().uid());
     var request =
-        new StepRequest(example, key.step(), key.index(), start, clock::instant, leadership, clock);
-    var deadline = start.plus(Durations.parse(request.step().timeout()));
-    var outcome = executors.checkPower(request, client);
-    while (outcome instanceof StepOutcome.Running && clock.instant().isBefore(deadline)) {
+        HookRequest.ofPreflight(
+            policy, fenceStepOf(policy).orElseThrow(), name, device.toString(), start);
+    var power = executor.power(device, PowerAction.READ, node, request, client);
+    while (power.kind() == PowerResult.Kind.RUNNING
+        && clock.instant().isBefore(start.plus(request.timeout()))) {
       Thread.sleep(JOB_POLL);
-      outcome = executors.checkPower(request, client);
+      power = executor.power(device, PowerAction.READ, node, request, client);
     }
-    boolean isOn =
-        outcome instanceof StepOutcome.Completed(var state, _) && state == StepState.DONE;
-    var next =
-        clock
-            .instant()
-            .plus(key.method() instanceof Fence.Agent && isOn ? AGENT_INTERVAL : INTERVAL);
-    return switch (outcome) {
-      case StepOutcome.Completed(var state, var detail) ->
-          new Result(
-              state == StepState.DONE ? null : detail,
-              secretVersion,
-              next,
-              state == StepState.ALREADY_PRESENT ? clock.instant() : null);
-      case StepOutcome.Running(var what) ->
-          new Result(what + " within the step's timeout", secretVersion, next, null);
-      case StepOutcome.Retry(var why) ->
-          new Result(why, secretVersion, clock.instant().plus(RETRY_INTERVAL), null);
-      case StepOutcome.Postponed _ -> throw new CancellationException();
-    };
+    var interval =
+        switch (power.kind()) {
+          case ON -> device instanceof Fence.Agent ? AGENT_INTERVAL : INTERVAL;
+          case SILENT, WITHHELD -> RETRY_INTERVAL;
+          case OFF, RUNNING, REFUSED, FAILED -> INTERVAL;
+        };
+    return new Result(power, secretVersion, clock.instant(), clock.instant().plus(interval));
   }
 
   @Override

@@ -1,17 +1,22 @@
-package io.kserf.operator.healing.steps;
+package io.kserf.operator.healing.fence;
 
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingJob;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.api.v1alpha1.healing.StepState;
-import io.kserf.operator.conditions.Durations;
-import java.util.Locale;
+import io.kserf.operator.healing.steps.HookRequest;
+import io.kserf.operator.healing.steps.JobExecutor;
+import io.kserf.operator.healing.steps.JobFactory;
+import io.kserf.operator.healing.steps.StepOutcome;
 import java.util.Objects;
 
 /**
@@ -19,19 +24,19 @@ import java.util.Objects;
  * deploy/images/fence-agents/kserf-fence passes it to the agent on standard input. So no parameter
  * appears in a pod's arguments, and the termination message contains none.
  */
-final class FenceAgentExecutor implements StepExecutor {
+final class FenceAgentExecutor {
   private static final long USER = 65532;
 
   /** With this code the script reports that {@code status} has found the machine off. */
   private static final int EXIT_CODE_OFF = 3;
 
-  /** The Jobs of the preflight check run for every node, so they are deleted soon. */
+  /** Jobs that read the power state run for every node, so they are deleted soon. */
   private static final int STATUS_JOB_TTL_SECONDS = 60;
 
   private final Fence.Agent agent;
   private final PowerAction action;
   private final String image;
-  private final KubernetesClient client;
+
   private final JobExecutor jobs;
 
   /**
@@ -46,34 +51,40 @@ final class FenceAgentExecutor implements StepExecutor {
         Objects.requireNonNullElse(
             agent.image(),
             agentImage.replaceFirst("[^/:@]+(:[^/@]+)?(@.*)?$", "kserf-fence-agents$1"));
-    this.client = client;
-    this.jobs = new JobExecutor(this::job, client);
+
+    this.jobs = new JobExecutor(client);
   }
 
-  @Override
-  public StepOutcome execute(StepRequest request) {
-    var name = agent.secretRef().nameFor(request.node());
-    // Without its Secret the pod would wait until the timeout.
-    if (request.readSecret(name, client).isEmpty()) {
-      return request.missingSecret(name);
+  PowerResult execute(Node node, Secret secret, HookRequest request) {
+    // Any key may select the machine, and any may be a password, which must not go into a digest.
+    var version = secret.getMetadata().getUid() + secret.getMetadata().getResourceVersion();
+    var digest = VerifiedSecrets.digest(node.getMetadata().getUid(), agent, version);
+    var job = job(request);
+    var outcome = jobs.execute(job, request);
+    if (outcome instanceof StepOutcome.Completed(var state, _) && state == StepState.DONE) {
+      return PowerResult.of(action != PowerAction.TURN_OFF, digest, action != PowerAction.READ);
     }
-    var outcome = jobs.execute(request);
-    return jobs.failedContainer(request).map(this::failure).orElse(outcome);
+    return jobs.failedContainer(job)
+        .map(end -> failure(end, digest))
+        .orElseGet(() -> FenceExecutor.resultOf(outcome));
   }
 
-  private StepOutcome failure(ContainerStateTerminated end) {
-    boolean isOff = action == PowerAction.STATUS && end.getExitCode() == EXIT_CODE_OFF;
-    return new StepOutcome.Completed(
-        isOff ? StepState.ALREADY_PRESENT : StepState.FAILED,
-        end.getMessage().lines().findFirst().orElse(""));
+  private PowerResult failure(ContainerStateTerminated end, String digest) {
+    return action == PowerAction.READ && end.getExitCode() == EXIT_CODE_OFF
+        ? PowerResult.of(false, digest, false)
+        : PowerResult.of(
+            PowerResult.Kind.FAILED, end.getMessage().lines().findFirst().orElse(""), true);
   }
 
-  @Override
-  public StepOutcome undo(StepRequest request) {
-    return jobs.undo(request);
+  private String argument() {
+    return switch (action) {
+      case READ -> "status";
+      case TURN_OFF -> "off";
+      case TURN_ON -> "on";
+    };
   }
 
-  Job job(StepRequest request) {
+  private Job job(HookRequest request) {
     var container =
         new ContainerBuilder()
             .withName("fence")
@@ -81,10 +92,9 @@ final class FenceAgentExecutor implements StepExecutor {
             // The script must give up before the step does, so that it can report why.
             .addNewEnv()
             .withName("KSERF_FENCE_TIMEOUT")
-            .withValue(
-                Long.toString(Durations.parse(request.step().timeout()).toSeconds() * 3 / 4 + 1))
+            .withValue(Long.toString(request.timeout().toSeconds() * 3 / 4 + 1))
             .endEnv()
-            .withArgs(agent.name(), action.name().toLowerCase(Locale.ROOT))
+            .withArgs(agent.name(), argument())
             .withNewSecurityContext()
             .withAllowPrivilegeEscalation(false)
             .withReadOnlyRootFilesystem(true)
@@ -104,6 +114,12 @@ final class FenceAgentExecutor implements StepExecutor {
         new PodTemplateSpecBuilder()
             .withNewSpec()
             .withRestartPolicy("Never")
+            .withNodeSelector(agent.nodeSelector())
+            .addNewToleration()
+            .withKey("node-role.kubernetes.io/control-plane")
+            .withOperator("Exists")
+            .withEffect("NoSchedule")
+            .endToleration()
             .withAutomountServiceAccountToken(false)
             .withNewSecurityContext()
             .withRunAsNonRoot(true)
@@ -126,7 +142,7 @@ final class FenceAgentExecutor implements StepExecutor {
     var job = JobFactory.of(new HealingJob(template), request);
     // A repeated wrong password would lock the account.
     job.getSpec().setBackoffLimit(0);
-    if (action == PowerAction.STATUS) {
+    if (action == PowerAction.READ) {
       job.getSpec().setTtlSecondsAfterFinished(STATUS_JOB_TTL_SECONDS);
     }
     return job;

@@ -1,13 +1,17 @@
-package io.kserf.operator.healing.steps;
+package io.kserf.operator.healing.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.kserf.api.v1alpha1.healing.Fence;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.operator.certificates.OperatorTestAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
-import java.util.Collections;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +30,7 @@ class RedfishExecutorTest {
 
   private StubBmc bmc;
   private Map<String, String> secret;
+  private PowerResult result;
 
   @BeforeEach
   void start() throws IOException {
@@ -46,32 +51,56 @@ class RedfishExecutorTest {
 
   /** Returns the kind of the outcome and its text. */
   private String run(PowerAction action, String uuid, boolean mayAct) {
-    var text =
-        switch (RedfishExecutor.run("bmc-n1", secret, uuid, action, () -> mayAct, Duration.ZERO)) {
-          case StepOutcome.Completed(var state, var detail) -> state + ": " + detail;
-          case StepOutcome.Retry(var why) -> "RETRY: " + why;
-          case StepOutcome.Running(var what) -> "RUNNING: " + what;
-          case StepOutcome.Postponed(var what) -> "POSTPONED: " + what;
-        };
+    var node =
+        new NodeBuilder()
+            .withNewMetadata()
+            .withUid("n1")
+            .endMetadata()
+            .withNewStatus()
+            .withNewNodeInfo()
+            .withSystemUUID(uuid)
+            .endNodeInfo()
+            .endStatus()
+            .build();
+    var stored = new SecretBuilder().withNewMetadata().withName("bmc-n1").endMetadata();
+    secret.forEach(
+        (key, value) ->
+            stored.addToData(
+                key, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
+    result =
+        RedfishExecutor.execute(
+            new Fence.Redfish(new Fence.NodeSecretRef("bmc")),
+            action,
+            node,
+            stored.build(),
+            () -> mayAct);
+    var text = result.kind() + ": " + result.message();
     assertThat(text).doesNotContain(StubBmc.PASSWORD, "Basic", "wrong-horse");
     return text;
   }
 
+  /** Returns the state after the request, or the result of a request that was not sent. */
   private String turnOff() {
-    return run(PowerAction.OFF, UUID, true);
+    var text = run(PowerAction.TURN_OFF, UUID, true);
+    return result.isSent() ? read() : text;
+  }
+
+  private String read() {
+    return run(PowerAction.READ, UUID, true);
   }
 
   @Test
   void aMachineIsTurnedOffAndOnAgain() {
-    assertThat(turnOff()).startsWith("DONE");
-    assertThat(run(PowerAction.ON, UUID, true)).startsWith("DONE");
+    assertThat(turnOff()).startsWith("OFF");
+    run(PowerAction.TURN_ON, UUID, true);
+    assertThat(read()).startsWith("ON");
     assertThat(bmc.resets).containsExactly("1 ForceOff", "1 On");
   }
 
   @Test
   void aMachineThatIsAlreadyOffGetsNoRequest() {
     bmc.power.put("1", "Off");
-    assertThat(turnOff()).startsWith("DONE");
+    assertThat(turnOff()).startsWith("OFF");
     assertThat(bmc.resets).isEmpty();
   }
 
@@ -79,7 +108,7 @@ class RedfishExecutorTest {
   @ValueSource(ints = {400, 409, 500})
   void theStateIsReadAfterAnyError(int status) {
     bmc.resetStatuses.add(status);
-    assertThat(turnOff()).startsWith("DONE");
+    assertThat(turnOff()).startsWith("OFF");
   }
 
   /** Such a BMC refuses requests for a while after a change, lags behind, or is broken. */
@@ -88,28 +117,26 @@ class RedfishExecutorTest {
   void aMachineThatStaysOnIsNoSuccessAndGetsTheRequestAgain(int status) {
     bmc.obeys = false;
     bmc.resetStatuses.add(status);
-    assertThat(turnOff())
-        .startsWith("RUNNING")
-        .contains("status " + status, "PowerState On instead of Off");
+    assertThat(turnOff()).startsWith("ON");
 
     bmc.obeys = true;
-    assertThat(turnOff()).startsWith("DONE");
+    assertThat(turnOff()).startsWith("OFF");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"{'PowerState': 'PoweringOff'}", "{'PowerState': null}", "{}", "", "<html>"})
   void onlyOffIsOff(String body) {
-    bmc.bodiesAfterReset.addAll(Collections.nCopies(RedfishExecutor.POLLS + 1, body));
-    assertThat(turnOff()).startsWith("RUNNING");
-    assertThat(turnOff()).startsWith("DONE");
+    bmc.bodiesAfterReset.addAll(List.of("{'UUID': '%s'}".formatted(UUID), body));
+    assertThat(turnOff()).startsWith("SILENT");
+    assertThat(turnOff()).startsWith("OFF");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {UUID, "04030201-0605-0807-090A-0B0C0D0E0F10"})
   void oneOfSeveralSystemsIsChosenByItsUuidInEitherByteOrder(String reported) {
     bmc.uuids.putAll(Map.of("1", "1" + UUID.substring(1), "2", reported, "3", ""));
-    assertThat(turnOff()).startsWith("DONE");
+    assertThat(turnOff()).startsWith("OFF");
     assertThat(bmc.resets).containsExactly("2 ForceOff");
   }
 
@@ -120,12 +147,12 @@ class RedfishExecutorTest {
         List.of(List.of("1" + UUID.substring(1), UUID), List.of("", ""), List.of(zeros, zeros))) {
       bmc.uuids.put("1", uuids.getFirst());
       bmc.power.put("1", "Off");
-      assertThat(run(PowerAction.OFF, uuids.getLast(), true))
-          .startsWith("FAILED: 0 of the 1 systems")
+      assertThat(run(PowerAction.TURN_OFF, uuids.getLast(), true))
+          .startsWith("REFUSED: 0 of the 1 systems")
           .endsWith("set its key system to one of: 1");
     }
     bmc.uuids.putAll(Map.of("1", UUID, "2", UUID));
-    assertThat(turnOff()).startsWith("FAILED: 2 of the 2 systems");
+    assertThat(turnOff()).startsWith("REFUSED: 2 of the 2 systems");
     assertThat(bmc.resets).isEmpty();
   }
 
@@ -133,7 +160,7 @@ class RedfishExecutorTest {
   void aSystemWithoutAUuidCanBeNamed() {
     bmc.uuids.putAll(Map.of("1", "", "11", ""));
     secret.put("system", "1\n");
-    assertThat(turnOff()).startsWith("DONE");
+    assertThat(turnOff()).startsWith("OFF");
     assertThat(bmc.resets).containsExactly("1 ForceOff");
   }
 
@@ -142,39 +169,38 @@ class RedfishExecutorTest {
     var other = "1" + UUID.substring(1);
     bmc.uuids.put("1", other);
     secret.put("system", "1");
-    assertThat(turnOff()).startsWith("FAILED").contains(other, UUID);
+    assertThat(turnOff()).startsWith("REFUSED").contains(other, UUID);
     assertThat(bmc.resets).isEmpty();
 
     secret.put("uuid", other);
-    assertThat(turnOff()).startsWith("DONE");
+    assertThat(turnOff()).startsWith("OFF");
   }
 
   @Test
   void anEmptyResponseDuringTheSearchIsRetried() {
-    bmc.bodiesAfterReset.addAll(Collections.nCopies(RedfishExecutor.POLLS + 2, ""));
+    bmc.bodiesAfterReset.add("");
 
-    assertThat(turnOff()).startsWith("RUNNING");
-    assertThat(turnOff()).startsWith("RETRY");
-    assertThat(turnOff()).startsWith("DONE");
+    assertThat(turnOff()).startsWith("SILENT");
+    assertThat(turnOff()).startsWith("OFF");
   }
 
   @Test
-  void aWrongPasswordIsTriedOnlyOnce() {
+  void anAttemptSendsAWrongPasswordOnlyOnce() {
     secret.put("password", "wrong-horse");
-    assertThat(turnOff()).startsWith("FAILED").contains("refuses the user of Secret bmc-n1");
+    assertThat(turnOff()).startsWith("REFUSED").contains("refuses the user of Secret bmc-n1");
     assertThat(bmc.requests).as("the service root needs no password").hasValue(2);
   }
 
   @Test
   void aCertificateForAnotherNameIsAcceptedOnlyIfItIsPinned() throws IOException {
     use("idrac-7X2K9");
-    assertThat(turnOff()).startsWith("FAILED").contains("not trusted: pin it as tls.crt");
+    assertThat(turnOff()).startsWith("REFUSED").contains("not trusted: pin it as tls.crt");
     secret.put("tls.crt", new OperatorTestAuthority().certificate());
-    assertThat(turnOff()).startsWith("FAILED").contains("not trusted");
+    assertThat(turnOff()).startsWith("REFUSED").contains("not trusted");
     assertThat(bmc.requests).hasValue(0);
 
     secret.put("tls.crt", bmc.certificate());
-    assertThat(turnOff()).startsWith("DONE");
+    assertThat(turnOff()).startsWith("OFF");
   }
 
   @Test
@@ -193,20 +219,20 @@ class RedfishExecutorTest {
                 }
               }));
       secret.put("url", "https://localhost:" + old.getLocalPort());
-      assertThat(turnOff()).startsWith("RETRY").contains("TLS 1.1", "agent method");
+      assertThat(turnOff()).startsWith("SILENT").contains("TLS 1.1", "agent method");
     }
   }
 
   @Test
   void aSilentBmcIsNoProof() {
     bmc.close();
-    assertThat(turnOff()).startsWith("RETRY").contains("no proof");
+    assertThat(turnOff()).startsWith("SILENT").contains("no proof");
   }
 
   @Test
   void credentialsAreNotSentToAnotherServer() {
     bmc.resetServer = "https://localhost:1";
-    assertThat(turnOff()).startsWith("FAILED").contains("another server");
+    assertThat(turnOff()).startsWith("REFUSED").contains("another server");
   }
 
   @ParameterizedTest
@@ -218,20 +244,26 @@ class RedfishExecutorTest {
   })
   void aMistakeInTheSecretIsNamed(String key, String value, String message) {
     secret.put(key, value);
-    assertThat(turnOff()).startsWith("FAILED").contains("Secret bmc-n1", message);
+    assertThat(turnOff()).startsWith("REFUSED").contains("Secret bmc-n1", message);
   }
 
   @Test
   void noRequestIsSentOnOutdatedEvidence() {
-    assertThat(run(PowerAction.OFF, UUID, false)).startsWith("RUNNING");
+    assertThat(run(PowerAction.TURN_OFF, UUID, false)).startsWith("WITHHELD");
     assertThat(bmc.resets).isEmpty();
   }
 
   @Test
-  void thePreflightCheckChangesNothingAndDistrustsAMachineThatIsOff() {
-    assertThat(run(PowerAction.STATUS, UUID, true)).startsWith("DONE");
-    bmc.power.put("1", "Off");
-    assertThat(run(PowerAction.STATUS, UUID, true)).contains("may name another machine");
+  void aNewPasswordKeepsTheSecretVerifiedAndAnotherSystemDoesNot() {
+    read();
+    var verified = result.secret();
+    secret.put("password", StubBmc.PASSWORD + "\n");
+    read();
+    assertThat(result.secret()).isEqualTo(verified);
+
+    secret.put("system", "1");
+    assertThat(read()).startsWith("ON");
+    assertThat(result.secret()).isNotEqualTo(verified);
     assertThat(bmc.resets).isEmpty();
   }
 }

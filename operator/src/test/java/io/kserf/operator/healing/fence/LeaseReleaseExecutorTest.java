@@ -1,4 +1,4 @@
-package io.kserf.operator.healing.steps;
+package io.kserf.operator.healing.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,154 @@
+package io.kserf.operator.healing.fence;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.kserf.api.v1alpha1.healing.Fence;
+import io.kserf.api.v1alpha1.healing.HealingJob;
+import io.kserf.api.v1alpha1.healing.HealingWebhook;
+import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
+import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.healing.fence.FenceEffect.Observation;
+import io.kserf.operator.healing.steps.HookRequest;
+import io.kserf.operator.healing.steps.HttpClients;
+import io.kserf.operator.healing.steps.JobExecutor;
+import io.kserf.operator.healing.steps.JobFactory;
+import io.kserf.operator.healing.steps.StepException;
+import io.kserf.operator.healing.steps.StepExecutors;
+import io.kserf.operator.healing.steps.StepOutcome;
+import io.kserf.operator.healing.steps.WebhookExecutor;
+import io.kserf.operator.kubernetes.ResourceNames;
+import java.time.ZonedDateTime;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Sends the requests of fences and of their preflight checks. All methods block. Thread-safe. */
+public final class FenceExecutor {
+  private final HttpClients httpClients = new HttpClients();
+  private final String agentImage;
+
+  /**
+   * @param agentImage the default image of Serf agents
+   */
+  public FenceExecutor(String agentImage) {
+    this.agentImage = agentImage;
+  }
+
+  Observation observe(SerfFenceSpec spec, KubernetesClient client) {
+    var name = spec.node().name();
+    var node = read(client.nodes().withName(name), spec.node());
+    var leases = client.leases().inNamespace(ResourceNames.NODE_LEASES);
+    var lease = Optional.ofNullable(UrgentRequests.send(leases.withName(name)::get));
+    var healing =
+        read(client.resources(SerfHealing.class).withName(spec.healing().name()), spec.healing());
+    var versions =
+        spec.fence().methods().stream()
+            .map(
+                choice ->
+                    choice.method() instanceof Fence.Device device
+                        ? secretVersion(device, spec.clusterRef().namespace(), name, client)
+                        : "")
+            .toList();
+    return new Observation(
+        node,
+        lease.map(Lease::getSpec).map(LeaseSpec::getRenewTime).map(ZonedDateTime::toInstant),
+        healing.filter(Fences::mayRequest).isPresent(),
+        versions);
+  }
+
+  private static <T extends HasMetadata> Optional<T> read(
+      Resource<T> resource, SerfHealingSpec.ObjectRef ref) {
+    return Optional.ofNullable(UrgentRequests.send(resource::get))
+        .filter(found -> found.getMetadata().getUid().equals(ref.uid()));
+  }
+
+  /** Returns the resourceVersion of a node's Secret, or an empty string if it does not exist. */
+  static String secretVersion(
+      Fence.Device device, String namespace, String node, KubernetesClient client) {
+    var secret = client.secrets().inNamespace(namespace).withName(device.secretRef().nameFor(node));
+    return Optional.ofNullable(UrgentRequests.send(secret::get))
+        .map(it -> it.getMetadata().getResourceVersion())
+        .orElse("");
+  }
+
+  /**
+   * @throws KubernetesClientException if the API server does not answer
+   */
+  PowerResult power(
+      Fence.Method method,
+      PowerAction action,
+      Node node,
+      HookRequest request,
+      KubernetesClient client) {
+    try {
+      return switch (method) {
+        case Fence.Device device -> useDevice(device, action, node, request, client);
+        case HealingJob job ->
+            resultOf(new JobExecutor(client).execute(JobFactory.of(job, request), request));
+        case HealingWebhook webhook ->
+            resultOf(
+                new WebhookExecutor(webhook, httpClients, client)
+                    .send("io.kserf.node.fence", request));
+      };
+    } catch (KubernetesClientException e) {
+      // A Job may have been created, so the attempt continues until its timeout.
+      if (method instanceof Fence.Redfish) {
+        throw e;
+      }
+      return PowerResult.of(PowerResult.Kind.RUNNING, ApiServerErrors.of(e), true);
+    } catch (StepException e) {
+      return PowerResult.of(PowerResult.Kind.RUNNING, String.valueOf(e.getMessage()), true);
+    }
+  }
+
+  private PowerResult useDevice(
+      Fence.Device device,
+      PowerAction action,
+      Node node,
+      HookRequest request,
+      KubernetesClient client) {
+    var name = device.secretRef().nameFor(request.node());
+    if (!(request.readSecret(name, client).orElse(null) instanceof Secret secret)) {
+      var why = "Secret %s does not exist in namespace %s".formatted(name, request.namespace());
+      return PowerResult.of(PowerResult.Kind.REFUSED, why, false);
+    }
+    return switch (device) {
+      case Fence.Redfish redfish ->
+          RedfishExecutor.execute(redfish, action, node, secret, request.mayAct());
+      case Fence.Agent agent ->
+          new FenceAgentExecutor(agent, action, agentImage, client).execute(node, secret, request);
+    };
+  }
+
+  /** Returns the result for a Job or webhook whose success means that the machine is off. */
+  static PowerResult resultOf(StepOutcome outcome) {
+    return switch (outcome) {
+      case StepOutcome.Completed(var state, var detail) ->
+          state == StepState.DONE
+              ? PowerResult.of(false, "", true)
+              : PowerResult.of(PowerResult.Kind.FAILED, detail, true);
+      case StepOutcome.Postponed _ -> PowerResult.WITHHELD;
+      case StepOutcome.Running _, StepOutcome.Retry _ ->
+          PowerResult.of(PowerResult.Kind.RUNNING, outcome.detail(), true);
+    };
+  }
+
+  StepOutcome runHook(Fence.Hook hook, HookRequest request, KubernetesClient client) {
+    return StepExecutors.retryIfRefused(
+        () ->
+            hook.job() instanceof HealingJob job
+                ? new JobExecutor(client).execute(JobFactory.of(job, request), request)
+                : new WebhookExecutor(Objects.requireNonNull(hook.webhook()), httpClients, client)
+                    .send("io.kserf.node.off", request));
+  }
+}

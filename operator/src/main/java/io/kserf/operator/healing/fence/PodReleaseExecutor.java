@@ -1,0 +1,110 @@
+package io.kserf.operator.healing.fence;
+
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kserf.api.v1alpha1.common.Toleration;
+import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.conditions.Listing;
+import io.kserf.operator.healing.steps.NodeMarks;
+import io.kserf.operator.healing.steps.PodRequests;
+import io.kserf.operator.healing.steps.StepOutcome;
+import io.kserf.operator.healing.steps.StepRequest;
+import io.kserf.operator.kubernetes.Json;
+import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.kubernetes.TolerationMatcher;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Deletes the pods of a node whose machine is off, as Kubernetes does itself a minute later. The
+ * node must have the taint {@code out-of-service}, with which Kubernetes marks the pods for
+ * deletion and detaches their volumes. Each marked pod is declared failed, so that its controller
+ * replaces it, and is deleted without waiting for its kubelet.
+ */
+final class PodReleaseExecutor {
+  private static final int MAX_NAMES_LISTED = 3;
+
+  private final KubernetesClient client;
+  private final PodRequests podRequests;
+
+  PodReleaseExecutor(KubernetesClient client, PodRequests podRequests) {
+    this.client = client;
+    this.podRequests = podRequests;
+  }
+
+  StepOutcome execute(String node, BooleanSupplier mayAct) {
+    var pods = PodRequests.podsOn(node, client).stream().filter(pod -> !isReleased(pod)).toList();
+    if (!mayAct.getAsBoolean()) {
+      return StepRequest.OUTDATED;
+    }
+    var marked = pods.stream().filter(Pod::isMarkedForDeletion).toList();
+    var problems = podRequests.forEach(marked, this::forceDelete);
+    if (!problems.isEmpty()) {
+      return new StepOutcome.Retry(
+          "%d pods cannot be deleted: %s".formatted(problems.size(), problems.getFirst()));
+    }
+    if (!marked.isEmpty()) {
+      return new StepOutcome.Running("%d pods are being deleted".formatted(marked.size()));
+    }
+    var unmarked = pods.stream().filter(pod -> !toleratesTaint(pod)).toList();
+    return unmarked.isEmpty()
+        ? StepOutcome.completed(StepState.DONE)
+        : new StepOutcome.Running(
+            "Kubernetes has not marked %d pods for deletion yet: %s"
+                .formatted(unmarked.size(), names(unmarked)));
+  }
+
+  /** A finalizer keeps such a pod in the API server, but no kubelet starts it again. */
+  private static boolean isReleased(Pod pod) {
+    return Long.valueOf(0).equals(pod.getMetadata().getDeletionGracePeriodSeconds())
+        && List.of("Failed", "Succeeded").contains(String.valueOf(pod.getStatus().getPhase()));
+  }
+
+  private boolean toleratesTaint(Pod pod) {
+    var json = client.getKubernetesSerialization();
+    var tolerations =
+        Optional.ofNullable(pod.getSpec().getTolerations()).orElse(List.of()).stream()
+            .map(toleration -> json.convertValue(toleration, Toleration.class))
+            .toList();
+    var taint = NodeMarks.OUT_OF_SERVICE;
+    return TolerationMatcher.tolerates(
+        tolerations, taint.key(), taint.value(), taint.effect().text());
+  }
+
+  private static String names(List<Pod> pods) {
+    return Listing.ofFirst(
+        MAX_NAMES_LISTED, pods.stream().map(ResourceNames::pathOf).toList(), ", ");
+  }
+
+  /** Identifies the pod by its UID, because a StatefulSet's next pod has the same name. */
+  private void forceDelete(Pod pod) {
+    var metadata = pod.getMetadata();
+    var disruption =
+        Map.of(
+            "type", "DisruptionTarget",
+            "status", "True",
+            "reason", "NodeOutOfService",
+            "message", "the node's machine is off");
+    var failed =
+        Map.of(
+            "metadata",
+            Map.of("uid", metadata.getUid()),
+            "status",
+            Map.of("phase", "Failed", "conditions", List.of(disruption)));
+    PodRequests.patchStatus(pod, Json.write(failed), client);
+    UrgentRequests.send(
+        () ->
+            client.raw(
+                "/api/v1/namespaces/%s/pods/%s"
+                    .formatted(metadata.getNamespace(), metadata.getName()),
+                "DELETE",
+                new DeleteOptionsBuilder()
+                    .withGracePeriodSeconds(0L)
+                    .withNewPreconditions(null, metadata.getUid())
+                    .build()));
+  }
+}

@@ -1,0 +1,32 @@
+package io.kserf.operator.healing.fence;
+
+import io.kserf.api.v1alpha1.healing.Fence;
+import io.kserf.operator.kubernetes.Digest;
+
+/**
+ * The digests of {@code status.verifiedSecrets}. A Secret may point to another machine, so it
+ * proves that a machine is off only if it has reported the same Node as on before. Pure.
+ */
+public final class VerifiedSecrets {
+  private static final int PREFIX_LENGTH = 10;
+  private static final int TARGET_LENGTH = 8;
+
+  private VerifiedSecrets() {}
+
+  /**
+   * @param target identifies what the Secret points to, and contains no credentials
+   */
+  public static String digest(String nodeUid, Fence.Device device, String target) {
+    return prefix(nodeUid, device) + Digest.of(target).substring(0, TARGET_LENGTH);
+  }
+
+  /** Returns the start that all digests for this Node and method have in common. */
+  static String prefix(String nodeUid, Fence.Device device) {
+    var kind = device instanceof Fence.Agent agent ? agent.name() : "redfish";
+    return prefixOf(Digest.of(nodeUid, kind, device.secretRef().name()));
+  }
+
+  static String prefixOf(String digest) {
+    return digest.substring(0, Math.min(digest.length(), PREFIX_LENGTH));
+  }
+}

@@ -1,0 +1,194 @@
+package io.kserf.operator.healing.fence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kserf.api.v1alpha1.healing.SerfFence;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus.WaitingFor;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatusBuilder;
+import io.kserf.operator.healing.fence.FenceWorld.Answer;
+import io.kserf.operator.healing.fence.FenceWorld.Choices;
+import io.kserf.operator.healing.fence.FenceWorld.Event;
+import io.kserf.operator.healing.steps.NodeMarks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The times and limits of a fence, which {@link FenceExplorationTest} does not distinguish. */
+class FenceControllerTest {
+  private FenceWorld world = FenceWorld.withMethods(FenceWorld.REDFISH);
+
+  private void runFor(Duration duration, Answer answer) {
+    var end = world.now.plus(duration);
+    while (world.now.isBefore(end) && !world.hasEnded()) {
+      world.letTimePass(world.runPass(Choices.only(answer)));
+    }
+  }
+
+  private void runFor(int seconds) {
+    runFor(Duration.ofSeconds(seconds), Answer.OBEYS);
+  }
+
+  private List<String> changes() {
+    return world.log.stream().filter(line -> !line.startsWith("READ")).toList();
+  }
+
+  private static SerfFence other(String name, String node, Phase phase) {
+    var fence = FenceWorld.fence(name, node, "{}");
+    fence.setStatus(
+        SerfFenceStatusBuilder.builder()
+            .phase(phase)
+            .phaseTime(FenceWorld.START)
+            .turnedOff(true)
+            .build());
+    return fence;
+  }
+
+  @Test
+  void aMachineIsTurnedOffReleasedAndTurnedOnAndKeepsItsTaintUntilItIsBack() {
+    runFor(3600);
+    assertThat(changes())
+        .containsExactly("TURN_OFF Redfish", "Leases", "volumes", "pods", "TURN_ON Redfish");
+    assertThat(world.marks.taints()).hasSize(1);
+
+    world.isLinkUp = true;
+    runFor(30);
+    assertThat(world.status().phase()).isEqualTo(Phase.DONE);
+    assertThat(world.marks).isEqualTo(new NodeMarks(Map.of(), List.of(), false));
+  }
+
+  @Test
+  void aMachineThatIsOffAlreadyIsReleasedDespiteTheLimitsAndIsNotTurnedOn() {
+    world.setPower(false);
+    world.others = List.of(other("n2-fence-1", "n2", Phase.OFF));
+    runFor(3600);
+
+    assertThat(changes()).containsExactly("Leases", "volumes", "pods");
+    assertThat(Fences.problemOf(world.stored)).isEmpty();
+  }
+
+  @Test
+  void aSecretThatHasNeverReportedTheNodeAsOnProvesNothing() {
+    world.setPower(false);
+    world.verifiedSecrets = List.of("of an earlier version");
+    runFor(60);
+
+    assertThat(changes()).isEmpty();
+    assertThat(Fences.problemOf(world.stored)).contains(Fences.Problem.NO_PROOF);
+  }
+
+  @Test
+  void oneRefusalCostsTwoSeconds() {
+    world.runPass(Choices.only(Answer.REFUSES));
+    runFor(3);
+
+    assertThat(changes()).contains("pods");
+  }
+
+  @Test
+  void aWrongPasswordIsTriedThreeTimesInTenMinutesAndACorrectedSecretAtOnce() {
+    runFor(Duration.ofMinutes(10), Answer.REFUSES);
+    assertThat(world.log).hasSize(3);
+
+    world.secretVersion = "2";
+    runFor(55);
+    assertThat(changes()).contains("pods");
+  }
+
+  @Test
+  void theDelayStartsAgainWhenASilentBmcAnswers() {
+    runFor(Duration.ofSeconds(5), Answer.SILENT);
+    runFor(29);
+    assertThat(changes()).isEmpty();
+
+    runFor(6);
+    assertThat(changes()).contains("pods");
+  }
+
+  @Test
+  void theDelayStartsAgainWhenAnotherFenceEnds() {
+    world.others = List.of(other("n2-fence-1", "n2", Phase.ON));
+    runFor(600);
+    assertThat(world.status().waitingFor()).isEqualTo(WaitingFor.LIMIT);
+
+    world.others = List.of(other("n2-fence-1", "n2", Phase.DONE));
+    runFor(29);
+    assertThat(changes()).isEmpty();
+    runFor(5);
+    assertThat(changes()).contains("pods");
+  }
+
+  @Test
+  void aMachineThatNeverReturnsStopsHoldingUpOtherFences() {
+    world.others = List.of(other("n2-fence-1", "n2", Phase.ON));
+    runFor(16 * 60);
+
+    assertThat(changes()).contains("pods");
+  }
+
+  @Test
+  void theThirdFenceInADayIsLeftToAUser() {
+    world.others = List.of(other("a", "n1", Phase.DONE), other("b", "n1", Phase.DONE));
+    runFor(600);
+
+    assertThat(changes()).isEmpty();
+    assertThat(Fences.problemOf(world.stored)).contains(Fences.Problem.NEEDS_USER);
+  }
+
+  @Test
+  void theMethodsTakeTurnsWithoutATimeLimit() {
+    world = FenceWorld.withMethods(FenceWorld.REDFISH + ", {job: {template: {}}}");
+    runFor(Duration.ofHours(1), Answer.REFUSES);
+
+    assertThat(String.join(",", world.log))
+        .contains("READ Redfish,TURN_OFF HealingJob,READ Redfish,TURN_OFF HealingJob");
+    assertThat(world.log.size()).isBetween(12, 20);
+  }
+
+  @Test
+  void aConfirmationIsVoidOnceTheNodeHasRenewedItsLease() {
+    world = FenceWorld.withMethods("");
+    runFor(5);
+    var confirmation = Fences.confirmationOf(world.stored, world.leaseRenewTime());
+    assertThat(world.status().condition("Ready").orElseThrow().message())
+        .endsWith("kserf.io/off=" + confirmation);
+
+    world.apply(Event.NODE_RETURNS);
+    world.isLinkUp = false;
+    world.edit(it -> it.getMetadata().getAnnotations().put(SerfFence.OFF_ANNOTATION, confirmation));
+    runFor(60);
+
+    assertThat(changes()).isEmpty();
+  }
+
+  @Test
+  void aFenceThatIsTakenOverSendsNothingMoreAndRaisesNoAlert() {
+    while (world.status().phase() != Phase.TURNING_ON) {
+      world.runPass(Choices.only(Answer.OBEYS));
+    }
+    runFor(Duration.ofMinutes(5), Answer.SILENT);
+    assertThat(Fences.problemOf(world.stored)).contains(Fences.Problem.MACHINE_OFF);
+
+    world.edit(
+        it -> it.getMetadata().getAnnotations().put(SerfFence.TAKEN_OVER_ANNOTATION, "true"));
+    runFor(60);
+    assertThat(world.isOn).isFalse();
+    assertThat(Fences.problemOf(world.stored)).isEmpty();
+
+    world.apply(Event.FENCE_DELETED);
+    runFor(1);
+    assertThat(world.stored).isNull();
+    assertThat(world.marks.taints()).isEmpty();
+  }
+
+  @Test
+  void aRestoredFenceThatMayHaveTurnedItsMachineOffAsksAUser() {
+    world.setPower(false);
+    world.edit(it -> it.getMetadata().setFinalizers(List.of(Fences.FINALIZER)));
+    runFor(60);
+
+    assertThat(changes()).isEmpty();
+    assertThat(Fences.problemOf(world.stored)).contains(Fences.Problem.NEEDS_USER);
+  }
+}
