@@ -142,7 +142,7 @@
                 <include>io/kserf/operator/healing/Healings*.class</include>
                 <include>io/kserf/operator/certificates/OperatorTestAuthority*.class</include>
                 <include>io/kserf/operator/healing/steps/WebhookReceiver*.class</include>
-                <include>io/kserf/operator/healing.fence.StubBmc*.class</include>
+                <include>io/kserf/operator/healing/fence/StubBmc*.class</include>
               </includes>
             </configuration>
           </execution>

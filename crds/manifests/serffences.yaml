@@ -306,8 +306,9 @@ spec:
                           type: "object"
                         webhook:
                           description: "A webhook of your own, which gets the event\
-                            \ io.kserf.node.fence, and must respond with a success\
-                            \ only if the machine is off."
+                            \ io.kserf.node.fence. It must respond with a success\
+                            \ only if the machine is off, and must not start to act\
+                            \ after the Unix time in data.notAfter."
                           properties:
                             secretRef:
                               description: "A Secret whose key hmac, of at least 32\
@@ -489,6 +490,10 @@ spec:
               hookResult:
                 description: "The result of beforeRelease, once it has ended."
                 type: "string"
+              hookStartTime:
+                description: "When beforeRelease started."
+                format: "date-time"
+                type: "string"
               leaseRenewTime:
                 description: "The renewTime of the node's Lease while the node is\
                   \ away. Another value shows that the machine runs."
@@ -511,6 +516,11 @@ spec:
                     lastError:
                       description: "The last problem of the method."
                       type: "string"
+                    offRequests:
+                      description: "The number of requests to turn the machine off\
+                        \ that may have reached it."
+                      format: "int32"
+                      type: "integer"
                     onTime:
                       description: "When the method reported On after another state.\
                         \ The delay starts again at this time."
@@ -539,10 +549,6 @@ spec:
                       description: "The resourceVersion of the Secret with which these\
                         \ attempts have failed."
                       type: "string"
-                    turnedOff:
-                      description: "Whether this method may have turned the machine\
-                        \ off."
-                      type: "boolean"
                     verifiedSecret:
                       description: "The digest of the Secret that has reported the\
                         \ machine as on during this fence."

@@ -82,9 +82,9 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
-  # Read the healing policies.
+  # Read the healing policies and the fences.
   - apiGroups: [kserf.io]
-    resources: [serfhealingpolicies]
+    resources: [serfhealingpolicies, serffences]
     verbs: [get, list, watch]
   # Manage a SerfHealing for each node that is down, also in mode Observe.
   - apiGroups: [kserf.io]
@@ -179,7 +179,7 @@ metadata:
 rules:
   # Users with role view may read the custom resources.
   - apiGroups: [kserf.io]
-    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices, serfmemberslices, serfhealingpolicies, serfhealings]
+    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices, serfmemberslices, serfhealingpolicies, serfhealings, serffences]
     verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -41,14 +41,6 @@ rules:
   - apiGroups: [apps]
     resources: [daemonsets]
     verbs: [delete, add-capabilities]
-  # Step releaseLeases: find the pods of a fenced node.
-  - apiGroups: [""]
-    resources: [pods]
-    verbs: [list]
-  # Step releaseLeases: release the listed Leases that the node held.
-  - apiGroups: [coordination.k8s.io]
-    resources: [leases]
-    verbs: [get, patch]
   # Step evict: list the pods of a node.
   - apiGroups: [""]
     resources: [pods]
@@ -57,11 +49,27 @@ rules:
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]
-  # Step outOfService: delete the pods of a machine that is off, without waiting for its kubelet.
+  # Step fence: manage a SerfFence for each node that is to be turned off.
+  - apiGroups: [kserf.io]
+    resources: [serffences]
+    verbs: [create, patch, delete]
+  # Step fence: write its status.
+  - apiGroups: [kserf.io]
+    resources: [serffences/status]
+    verbs: [patch]
+  # Step fence: find the API servers before a control plane node is turned off.
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    verbs: [get]
+  # Step fence: release the listed Leases that the node held.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [get, patch]
+  # Step fence: delete the pods of a machine that is off, without waiting for its kubelet.
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, delete]
-  # Step outOfService: mark these pods failed, so that they are replaced.
+  # Step fence: mark these pods failed, so that they are replaced.
   - apiGroups: [""]
     resources: [pods/status]
     verbs: [patch]
@@ -77,7 +85,7 @@ rules:
   - apiGroups: [cluster.x-k8s.io]
     resources: [machinesets, clusters]
     verbs: [get]
-  # Step machine after outOfService: check whether volumes are still attached to the node.
+  # Step machine after a fence: check whether volumes are still attached to the node.
   - apiGroups: [storage.k8s.io]
     resources: [volumeattachments]
     verbs: [list]

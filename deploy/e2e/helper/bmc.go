@@ -72,6 +72,12 @@ func bmc(port, certificateFile, cluster, node, uuid string) error {
 			answer.WriteHeader(http.StatusUnauthorized)
 			return
 		}
+		// Real BMCs reject a correct password now and then. A test requests that by creating this file.
+		if os.Remove(certificateFile+".refuse") == nil {
+			log.Println(node, "Refused")
+			answer.WriteHeader(http.StatusUnauthorized)
+			return
+		}
 		routes.ServeHTTP(answer, request)
 	}))
 }

@@ -678,8 +678,9 @@ spec:
                                 type: "object"
                               webhook:
                                 description: "A webhook of your own, which gets the\
-                                  \ event io.kserf.node.fence, and must respond with\
-                                  \ a success only if the machine is off."
+                                  \ event io.kserf.node.fence. It must respond with\
+                                  \ a success only if the machine is off, and must\
+                                  \ not start to act after the Unix time in data.notAfter."
                                 properties:
                                   secretRef:
                                     description: "A Secret whose key hmac, of at least\

@@ -37,7 +37,7 @@ class ChartTest {
             .toList();
 
     assertThat(crds)
-        .hasSize(8)
+        .hasSize(9)
         .allSatisfy(
             crd ->
                 assertThat(crd.at("/metadata/annotations/helm.sh~1resource-policy").asText())

@@ -106,7 +106,7 @@ final class SupportBundle {
     String ofCluster = "--selector=app.kubernetes.io/instance=" + cluster;
     String ofOperator = "--selector=app.kubernetes.io/name=kserf-operator";
     String resources =
-        "serfmemberslices,serfhandlers,serfservices,serfhealingpolicies,serfhealings";
+        "serfmemberslices,serfhandlers,serfservices,serfhealingpolicies,serfhealings,serffences";
     add("versions.txt", "version");
     add("nodes.txt", "get", "nodes", "--output=wide");
     add("cluster.yaml", "get", "serfcluster", cluster, "--output=yaml");

@@ -159,11 +159,14 @@ final class Drill implements AutoCloseable {
     var policy = "serfhealingpolicy/" + fleet.apply(sample);
     fleet.patch(policy, "spec: {mode: Enforce}");
     fleet.kubectl("wait", "--for=condition=HealingAllowed", "--timeout=2m", policy);
+    if (Repository.read(Repository.path("deploy/samples/" + sample)).contains("redfish:")) {
+      fleet.kubectl("wait", "--for=condition=FencingReady", "--timeout=2m", policy);
+    }
   }
 
   /** A new policy is used for each run, because a policy remembers the failures of its nodes. */
   private void restore() {
-    fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
+    fleet.kubectl("delete", "serfhealingpolicies,serfhealings,serffences", "--all");
     fleet.awaitRecovery(nodes.failing, Instant.MIN);
     awaitThat("all agents are alive", fleet::isWhole);
     awaitThat("a replica on each node", () -> place(NAMESPACE, "app", "replicas", fleet.nodes()));

@@ -1,27 +1,25 @@
 package io.kserf.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
-import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfFence;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
-import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The StatefulSets of failover.yaml, a simulated BMC for each node, and the sample policy that
@@ -39,16 +37,14 @@ final class Failover implements AutoCloseable {
   private final Fleet fleet;
   private final Path directory;
   private final Path disk;
-  private final List<Process> bmcs = new ArrayList<>();
+  private final Bmcs bmcs;
 
   Failover(Fleet fleet, Path directory) throws IOException {
     this.fleet = fleet;
     this.directory = directory;
     disk = fleet.cluster.disk("database");
     fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
-    for (var name : fleet.nodes()) {
-      startBmc(name);
-    }
+    bmcs = new Bmcs(fleet, directory);
     useSample();
   }
 
@@ -69,73 +65,32 @@ final class Failover implements AutoCloseable {
                 && usesDisk(node));
   }
 
-  private void startBmc(String node) throws IOException {
-    var port = Integer.toString(8440 + bmcs.size());
-    var certificate = directory.resolve(node + ".crt");
-    var uuid = node(node).getStatus().getNodeInfo().getSystemUUID();
-    var script = Repository.path("deploy/e2e/cluster").toString();
-    var command =
-        List.of(
-            fleet.cluster.helper().toString(),
-            "bmc",
-            port,
-            certificate.toString(),
-            script,
-            node,
-            uuid);
-    bmcs.add(fleet.cluster.startOutside(directory.resolve(node + ".log"), command));
-    await().atMost(Duration.ofMinutes(1)).until(() -> certificate.toFile().length() > 0);
-    fleet.kubectl(
-        "create",
-        "secret",
-        "generic",
-        "bmc-" + node,
-        "--from-literal=url=https://%s:%s".formatted(fleet.cluster.outside(), port),
-        "--from-literal=username=admin",
-        "--from-literal=password=secret",
-        "--from-file=tls.crt=" + certificate);
-  }
-
   /**
-   * Applies the sample, changes only its mode and its delays, and waits for the preflight check.
+   * Applies the sample, and waits for the preflight check. All nodes are control plane nodes here.
    */
   void useSample() {
     fleet.apply("failover.yaml");
-    int fence =
-        fleet
-            .api
-            .resources(SerfHealingPolicy.class)
-            .withName("failover")
-            .get()
-            .getSpec()
-            .steps()
-            .stream()
-            .map(HealingStep::title)
-            .toList()
-            .indexOf("fence");
     fleet.kubectl(
         "patch",
         POLICY,
         "--type=json",
-        "--patch=[{op: replace, path: /spec/steps/%d/after, value: 0s}]".formatted(fence));
+        "--patch=[{op: add, path: /spec/steps/1/fence/allowControlPlane, value: true}]");
     fleet.patch(POLICY, "spec: {mode: Enforce, recovery: {stableFor: 5s}, limits: {cooldown: 0s}}");
     fleet.kubectl("wait", "--for=condition=FencingReady", "--timeout=2m", POLICY);
   }
 
-  /**
-   * Replaces the steps by what users had to write before: a Job, here one that succeeds at once.
-   */
+  /** Replaces the steps by a Job that succeeds at once, and releases no Leases. */
   void useJob() {
     fleet.patch(
         POLICY,
         """
-        spec: {steps: [{after: 0s, fence: {methods: [{job: {template: {spec: {restartPolicy: Never, containers: [\
-        {name: power, image: "localhost/kserf-e2e:1", imagePullPolicy: Never, args: [wait, 0s]}]}}}}]}}, {outOfService: {}}]}\
+        spec: {steps: [{after: 0s, fence: {allowControlPlane: true, leases: [], methods: [{job: {template: {spec: {restartPolicy: Never, containers: [\
+        {name: power, image: "localhost/kserf-e2e:1", imagePullPolicy: Never, args: [wait, 0s]}]}}}}]}}]}\
         """);
   }
 
-  /** Cuts the power of a node that runs both pods and leads everything. */
-  Seconds cutPower(String label, boolean bootsByItself) throws IOException {
+  /** Cuts the power of a node that runs both pods and leads everything, and boots it in the end. */
+  Seconds cutPower(String label) throws IOException {
     var node = fleet.nodeOfLeadingOperator();
     placePodsOn(node);
     fleet.cluster.moveLeadersTo(node);
@@ -145,21 +100,36 @@ final class Failover implements AutoCloseable {
     fleet.cluster.cutPower(node);
     loss.expect(WITHOUT_DISK, () -> isReadyOn("diskless-0", Predicate.not(node::equals)));
     awaitFailover(loss, node);
-    if (!bootsByItself) {
-      fleet.cluster.boot(node);
-    }
+    fleet.cluster.boot(node);
     awaitReturn(node, cut);
     return new Seconds(loss.seconds(WITHOUT_DISK), loss.seconds(WITH_DISK));
   }
 
-  /** Disconnects the database's node, which keeps writing to its disk until it is fenced. */
+  /**
+   * Disconnects the database's node, which keeps writing to its disk until it is fenced. Its BMC
+   * refuses one request, and one of its pods has a finalizer.
+   */
   void unplug() throws IOException {
     var node = pod("database-0").getSpec().getNodeName();
+    fleet.kubectl(
+        "run",
+        "finalized",
+        "--image=localhost/kserf-e2e:1",
+        "--image-pull-policy=Never",
+        "--overrides={\"metadata\": {\"finalizers\": [\"example.org/keep\"]}, \"spec\": {\"nodeName\": \"%s\"}}"
+            .formatted(node),
+        "--",
+        "wait",
+        "1h");
+    fleet.kubectl("wait", "--for=condition=Ready", "--timeout=2m", "pod/finalized");
     var cut = Instant.now();
     var loss = fleet.times.after("link lost, the machine keeps writing");
     fleet.cluster.unplug(node);
+    bmcs.refuseOnce(node);
     awaitFailover(loss, node);
     awaitReturn(node, cut);
+    assertThat(bmcs.log()).containsSubsequence(node + " Refused", node + " ForceOff", node + " On");
+    fleet.patch("pod/finalized", "metadata: {finalizers: null}");
 
     // Each line has a number, a node and a time. A second writer would repeat or skip numbers.
     var lines =
@@ -171,6 +141,35 @@ final class Failover implements AutoCloseable {
     assertThat(Instant.parse(lastWrite[2]))
         .as("the machine kept writing")
         .isAfter(cut.plusSeconds(5));
+  }
+
+  /** Drains a node and shuts it down, as for a repair. The fence must leave it off. */
+  void drainAndShutDown() throws IOException {
+    var node =
+        fleet.nodes().stream()
+            .filter(name -> !name.equals(fleet.nodeOfLeadingOperator()))
+            .findFirst()
+            .orElseThrow();
+    var before = bmcs.log();
+    var start = Instant.now();
+    fleet.patch(POLICY, "spec: {evidence: {rebootTimeout: 1s}}");
+    fleet.kubectl(
+        "drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--force", "--timeout=3m");
+    fleet.cluster.command("node", "shutdown", node);
+    fleet.times.until(
+        "the fence has released the drained node",
+        () -> fences().anyMatch(it -> it.phase() == SerfFenceStatus.Phase.RELEASED));
+    assertThat(bmcs.log()).isEqualTo(before);
+
+    fleet.cluster.boot(node);
+    fleet.kubectl("uncordon", node);
+    awaitReturn(node, start);
+    assertThat(bmcs.log()).isEqualTo(before);
+  }
+
+  private Stream<SerfFenceStatus> fences() {
+    return fleet.api.resources(SerfFence.class).list().getItems().stream()
+        .map(SerfFence::statusOrEmpty);
   }
 
   private void awaitFailover(Times.Race loss, String node) {
@@ -188,9 +187,14 @@ final class Failover implements AutoCloseable {
                 && !isOutOfService(node)
                 && !fleet.isTainted(node)
                 && healing(node).outcome() == HealingOutcome.RECOVERED);
-    assertThat(healing(node).steps())
-        .as("outOfService reports a machine that has not rebooted")
-        .noneMatch(step -> step.name().equals("outOfService") && step.detail() != null);
+    fleet.times.until(
+        "the fence has ended",
+        () -> fences().allMatch(it -> it.phase() == SerfFenceStatus.Phase.DONE));
+    assertThat(fences().map(it -> it.condition("Ready").orElseThrow().message()))
+        .as("the machine has rebooted")
+        .containsExactly("the node is back");
+    fleet.kubectl(
+        "delete", "serffences", "--all"); // Otherwise the third fence of a node would be refused.
     fleet.awaitRecovery(node, cut);
   }
 
@@ -235,11 +239,8 @@ final class Failover implements AutoCloseable {
   /** The volume is deleted only after its claim, and the claim only after the pod. */
   @Override
   public void close() {
-    bmcs.forEach(Process::destroy);
+    bmcs.close();
     fleet.kubectl("delete", "--ignore-not-found", "--wait=false", "-f", RESOURCES.toString());
     fleet.kubectl("delete", "--ignore-not-found", "--wait=false", POLICY, "pvc/data-database-0");
-    fleet
-        .nodes()
-        .forEach(node -> fleet.kubectl("delete", "--ignore-not-found", "secret", "bmc-" + node));
   }
 }

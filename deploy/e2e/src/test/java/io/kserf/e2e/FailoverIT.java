@@ -9,7 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A StatefulSet's pod moves with its disk when its node is lost, which Kubernetes alone never does.
- * The operator fences the machine through Redfish, and turns it on again afterwards.
+ * The operator fences the machine through Redfish, and turns it on again only if it has turned it
+ * off.
  */
 @ExtendWith(OnCluster.class)
 @Order(6)
@@ -18,8 +19,9 @@ final class FailoverIT {
   void aDatabaseMovesAndItsNodeReturnsByItself(Fleet fleet, @TempDir Path directory)
       throws IOException {
     try (var failover = new Failover(fleet, directory)) {
-      failover.cutPower("fenced with Redfish", true);
+      failover.cutPower("fenced with Redfish");
       failover.unplug();
+      failover.drainAndShutDown();
     }
   }
 }

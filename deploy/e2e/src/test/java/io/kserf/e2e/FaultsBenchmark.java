@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures what applications lose under each {@link NodeFault}, with Kubernetes alone and with a
@@ -31,7 +32,8 @@ final class FaultsBenchmark {
       "--set-string=operator.nodeSelector.node-role\\.kubernetes\\.io/control-plane=";
 
   @Test
-  void noWorkloadLosesMoreWithKserf() throws IOException, InterruptedException {
+  void noWorkloadLosesMoreWithKserf(@TempDir Path directory)
+      throws IOException, InterruptedException {
     var faults = selected(NodeFault.values(), "faults.only");
     var workloads = selected(Workload.values(), "faults.workloads");
     assertThat(Repository.path("deploy/samples").resolve(SAMPLE)).as("-Dfaults.sample").exists();
@@ -41,12 +43,18 @@ final class FaultsBenchmark {
             : new Scoreboard();
     try (var fleet = Fleet.withoutKserf(5)) {
       fleet.installKserf(OPERATOR_PLACEMENT);
-      try (var drill = new Drill(fleet, NODES, workloads)) {
+      try (var bmcs = new Bmcs(fleet, directory);
+          var drill = new Drill(fleet, NODES, workloads)) {
         for (var fault : faults) {
+          var before = bmcs.log();
           for (int run = 0; run < RUNS; run++) {
             measure(drill, fault, board);
           }
+          assertThat(bmcs.log())
+              .as("no machine is switched after: " + fault.description)
+              .isEqualTo(before);
         }
+
         for (var fault : faults) {
           while (board.cells(fault).stream()
               .anyMatch(cell -> cell.needsAnotherRun() && workloads.contains(cell.workload()))) {

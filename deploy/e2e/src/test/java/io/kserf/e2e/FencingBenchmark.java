@@ -21,9 +21,9 @@ final class FencingBenchmark {
       var redfish = new ArrayList<Failover.Seconds>();
       var job = new ArrayList<Failover.Seconds>();
       for (int i = 0; i < POWER_CUTS; i++) {
-        redfish.add(failover.cutPower("fenced with Redfish", true));
+        redfish.add(failover.cutPower("fenced with Redfish"));
         failover.useJob();
-        job.add(failover.cutPower("fenced with a Job", false));
+        job.add(failover.cutPower("fenced with a Job"));
         failover.useSample();
       }
       fleet.times.note(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the bundle in its image with the validators of the operator framework. */
 class OlmBundleIT {
-  /** Only the operator creates SerfHealings and SerfMemberSlices. */
+  /** Only the operator creates SerfFences, SerfHealings and SerfMemberSlices. */
   private static final String NO_EXAMPLE =
       "Warning: Value kserf.io/v1alpha1, Kind=%s: provided API should have an example annotation";
 
@@ -24,7 +24,7 @@ class OlmBundleIT {
 
     assertThat(ShellCommand.run(program, image.root).lines())
         .containsExactlyInAnyOrder(
-            NO_EXAMPLE.formatted("SerfHealing"), NO_EXAMPLE.formatted("SerfMemberSlice"));
+            NO_EXAMPLE.formatted("SerfFence"), NO_EXAMPLE.formatted("SerfHealing"), NO_EXAMPLE.formatted("SerfMemberSlice"));
   }
 
   /** OLM rejects a bundle that contains kinds outside its allowlist. */

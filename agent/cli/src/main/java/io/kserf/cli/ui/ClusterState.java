@@ -45,6 +45,7 @@ public record ClusterState(
    * @param clusters all SerfClusters that the user may read
    * @param policies all SerfHealingPolicies
    * @param healings all SerfHealings
+   * @param fences all SerfFences
    * @param serfEvents the most recent SerfEvents for this cluster
    * @param problems the resources that cannot be read, as objects with {@code resource}, {@code
    *     since} and {@code reason}
@@ -55,12 +56,14 @@ public record ClusterState(
       List<Map<String, Object>> clusters,
       List<Map<String, Object>> policies,
       List<Map<String, Object>> healings,
+      List<Map<String, Object>> fences,
       List<Map<String, Object>> serfEvents,
       List<Map<String, Object>> problems) {
     public SerfClusterView {
       clusters = List.copyOf(clusters);
       policies = List.copyOf(policies);
       healings = List.copyOf(healings);
+      fences = List.copyOf(fences);
       serfEvents = List.copyOf(serfEvents);
       problems = List.copyOf(problems);
     }
@@ -72,6 +75,7 @@ public record ClusterState(
       json.put("clusters", clusters);
       json.put("policies", policies);
       json.put("healings", healings);
+      json.put("fences", fences);
       json.put("serfEvents", serfEvents);
       json.put("problems", problems);
       return json;

@@ -34,6 +34,7 @@ final class OperatorFollower implements AutoCloseable {
   private final ObjectList clusters = new ObjectList("SerfClusters");
   private final ObjectList policies = new ObjectList("SerfHealingPolicies");
   private final ObjectList healings = new ObjectList("SerfHealings");
+  private final ObjectList fences = new ObjectList("SerfFences");
   private final ObjectList serfEvents = new ObjectList("SerfEvents");
   private final SortedMap<String, Map<String, Object>> problems = new TreeMap<>();
 
@@ -57,6 +58,7 @@ final class OperatorFollower implements AutoCloseable {
     follower.watch(follower.clusters, "", API + "serfclusters", API + inNamespace + "serfclusters");
     follower.watch(follower.policies, "", API + "serfhealingpolicies");
     follower.watch(follower.healings, "", API + "serfhealings");
+    follower.watch(follower.fences, "", API + "serffences");
     follower.watch(follower.serfEvents, "", API + "serfevents", API + inNamespace + "serfevents");
     follower.watch(
         follower.new EventList(),
@@ -83,6 +85,7 @@ final class OperatorFollower implements AutoCloseable {
             List.copyOf(clusters.objects.values()),
             List.copyOf(policies.objects.values()),
             List.copyOf(healings.objects.values()),
+            List.copyOf(fences.objects.values()),
             recentSerfEvents(),
             List.copyOf(problems.values()));
     feed.update(before -> before.withKubernetes(view));

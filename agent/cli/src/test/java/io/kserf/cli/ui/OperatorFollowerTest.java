@@ -53,7 +53,9 @@ class OperatorFollowerTest {
   private SerfClusterView view() {
     return feed.state()
         .kubernetes()
-        .orElse(new SerfClusterView("", "", List.of(), List.of(), List.of(), List.of(), List.of()));
+        .orElse(
+            new SerfClusterView(
+                "", "", List.of(), List.of(), List.of(), List.of(), List.of(), List.of()));
   }
 
   private List<String> clusters() {

@@ -42,7 +42,7 @@ class UiKubernetesIT {
                   line ->
                       assertThat(line)
                           .startsWith("web8 in zone c down for ")
-                          .endsWith("cordoned, powering off; next: release pods and volumes"),
+                          .endsWith("cordoned, fencing; next: delete the Machine"),
                   line ->
                       assertThat(line)
                           .isEqualTo(
@@ -54,11 +54,10 @@ class UiKubernetesIT {
                   "Declared failed",
                   "Confirmed down",
                   "Cordon: done",
-                  "Powering off",
-                  "Release pods and volumes")
+                  "Fencing")
               .last()
               .asString()
-              .matches("Power on, due in [89] min");
+              .matches("Delete the Machine, due in [89] min");
           assertThat(Browser.texts(browser, "#open > :first-child li > small"))
               .startsWith("+6 s", "+3 s")
               .endsWith("+29 s");
@@ -72,6 +71,7 @@ class UiKubernetesIT {
           assertThat(Browser.texts(browser, "#facts li")).containsExactly("Healing: Enforce");
           assertThat(Browser.texts(browser, ":is(#problems, #policies) summary"))
               .containsExactly(
+                  "Machine web8 is being turned off: waiting for a proof that the machine is off",
                   "The cluster is degraded: agent failed",
                   "Policy heal: 1 of 23 nodes unhealthy, limit 5");
           assertThat(Browser.texts(browser, "#past .incident summary"))
@@ -100,8 +100,7 @@ class UiKubernetesIT {
           click(browser, "#members [data-member=web5] th");
           assertThat(Browser.texts(browser, "#plan"))
               .containsExactly(
-                  "Policy heal: cordon, then power off after 30s, then release pods and volumes,"
-                      + " then power on after 10m.");
+                  "Policy heal: cordon, then fence after 30s, then delete the Machine after 10m.");
           click(browser, "#members [data-member=web24] th");
           assertThat(Browser.texts(browser, "#plan")).as("not on Kubernetes").isEmpty();
           click(browser, "#members [data-member=web8] th");
@@ -203,7 +202,8 @@ class UiKubernetesIT {
                   .replace("\"reason\": \"Running\"", "\"reason\": \"Paused\"")
                   .replaceFirst("step fence: [^\"]+", "the node is paused"));
           awaitFirstIncident("waiting: healing is paused");
-          assertThat(Browser.texts(browser, "#open li")).contains("The node is paused", "Power on");
+          assertThat(Browser.texts(browser, "#open li"))
+              .contains("The node is paused", "Delete the Machine");
 
           publish(
               cluster,
@@ -236,8 +236,7 @@ class UiKubernetesIT {
               .containsSubsequence(
                   "Declared failed", "Confirmed down", "Alive again", "Unreachable", "Alive again")
               .doesNotContain("Release pods and volumes");
-          awaitFirstIncident(
-              "cordoned, powering off; the steps are undone once the node is stable");
+          awaitFirstIncident("cordoned, fencing; the steps are undone once the node is stable");
         });
   }
 

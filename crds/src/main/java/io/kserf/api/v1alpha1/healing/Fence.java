@@ -95,7 +95,7 @@ public record Fence(
               "A Job of your own, which must succeed only if the machine is off, and must not start to act after the Unix time in KSERF_NOT_AFTER.")
           @Nullable HealingJob job,
       @JsonPropertyDescription(
-              "A webhook of your own, which gets the event io.kserf.node.fence, and must respond with a success only if the machine is off.")
+              "A webhook of your own, which gets the event io.kserf.node.fence. It must respond with a success only if the machine is off, and must not start to act after the Unix time in data.notAfter.")
           @Nullable HealingWebhook webhook) {
     /** Returns the field that is set. */
     @JsonIgnore

@@ -45,6 +45,7 @@ public record SerfFenceStatus(
     @JsonPropertyDescription(
             "The index of the method that has proven that the machine is off, from 0. Not set if a user has confirmed it.")
         @Nullable Integer provenBy,
+    @JsonPropertyDescription("When beforeRelease started.") @Nullable Instant hookStartTime,
     @JsonPropertyDescription("The result of beforeRelease, once it has ended.")
         @Nullable String hookResult,
     @JsonPropertyDescription("When the Leases, pods and volumes had been released.")
@@ -140,13 +141,19 @@ public record SerfFenceStatus(
           @Nullable Instant attemptTime,
       @JsonPropertyDescription("When the method was last asked to change the power state.")
           @Nullable Instant requestTime,
-      @JsonPropertyDescription("Whether this method may have turned the machine off.")
-          boolean turnedOff,
+      @JsonPropertyDescription(
+              "The number of requests to turn the machine off that may have reached it.")
+          int offRequests,
       @JsonPropertyDescription(
               "The number of attempts in a row that may have failed because of a wrong password.")
           int failures,
       @JsonPropertyDescription(
               "The resourceVersion of the Secret with which these attempts have failed.")
           @Nullable String secretVersion,
-      @JsonPropertyDescription("The last problem of the method.") @Nullable String lastError) {}
+      @JsonPropertyDescription("The last problem of the method.") @Nullable String lastError) {
+    /** Whether this method may have turned the machine off. */
+    public boolean turnedOff() {
+      return offRequests > 0;
+    }
+  }
 }

@@ -48,7 +48,7 @@ class AdmissionIT {
   static void tidyUp() {
     api.kubectl("delete", "kserf", "--all", "-n", "admission");
     api.kubectl("delete", "shp", "columns", "--ignore-not-found");
-    api.kubectl("delete", "serfhealing", "running", "--ignore-not-found", "--wait=false");
+    api.kubectl("delete", "serfhealing,serffence", "running", "--ignore-not-found", "--wait=false");
   }
 
   @Test

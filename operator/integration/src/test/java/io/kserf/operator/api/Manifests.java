@@ -94,6 +94,9 @@ final class Manifests {
       SerfQuery {clusterRef: {name: f}, name: x, target: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
       SerfQuery {clusterRef: {name: f}, name: x, target: {nodes: %n}} | name members by a tag and not one by one
       SerfQuery/asked {clusterRef: {name: f}, name: x, target: {tags: {env: prod}}} => {clusterRef: {name: f}, name: x, target: {tags: {env: test}}} | create a copy to send it again
+      SerfFence/running {%f, after: 30s} => {%f, after: 0s} | annotate it with kserf.io/taken-over=true
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {webhook: {url: 'http://example.org', secretRef: {name: s}}}}}]} | webhook.url takes https
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {job: {template: {spec: {containers: [{name: a, image: a}]}}}}}}]} | needs restartPolicy
       SerfHealing/running {%h, steps: [{cordon: {}}, {evict: {}}]} => {%h, steps: [{cordon: {}}]} | delete it to undo its steps
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{}]} | use a separate step for each action
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}, evict: {}}]} | a step does exactly one thing, such as cordon
@@ -225,12 +228,21 @@ final class Manifests {
       SerfService {clusterRef: {name: f}, ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}], selector: {tags: {role: dns}}}
       SerfService/1st {clusterRef: {name: f}, ports: [{name: http, port: 80, portFromTag: port}], serviceName: web}
       SerfHealing {%h, steps: [{cordon: {}}]}
+      SerfFence {%f, after: 30s}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {webhook: {url: 'https://example.org', secretRef: {name: s}}}}}]}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {job: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}}}]}
       """;
 
   private static final String HEALING_FIELDS =
       """
       policy: {name: p, uid: p}, clusterRef: {name: f, namespace: ns}, node: {name: a, uid: a}, address: 10.0.0.1, mode: Observe, \
       drain: {}, evidence: silent, failureTime: '2026-01-01T00:00:00Z', startTime: '2026-01-01T00:00:00Z'\
+      """;
+
+  private static final String FENCE_FIELDS =
+      """
+      policy: {name: p, uid: p}, healing: {name: h, uid: h}, clusterRef: {name: f, namespace: ns}, node: {name: a, uid: a}, \
+      evidence: silent, startTime: '2026-01-01T00:00:00Z', timeout: 1m, fence: {}\
       """;
 
   private Manifests() {}
@@ -290,7 +302,8 @@ final class Manifests {
   /**
    * In the spec, {@code %s} stands for a text of 512 bytes (498 for a SerfCluster), {@code %u} for
    * one of 300 letters and 600 bytes, {@code %n} for the names of too many members, and {@code %h}
-   * for the fields of a SerfHealing except its steps.
+   * for the fields of a SerfHealing except its steps. {@code %f} stands for those of a SerfFence
+   * except its delay.
    */
   static String of(String kind, String name, String spec) {
     return """
@@ -304,6 +317,7 @@ final class Manifests {
             name,
             NAMESPACE,
             spec.replace("%s", "x".repeat(kind.equals("SerfCluster") ? 498 : 512))
+                .replace("%f", FENCE_FIELDS)
                 .replace("%h", HEALING_FIELDS)
                 .replace("%u", "ä".repeat(300))
                 .replace("%n", many().toString()));

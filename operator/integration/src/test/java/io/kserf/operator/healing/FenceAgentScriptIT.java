@@ -55,6 +55,8 @@ class FenceAgentScriptIT {
       assertThat(directory.resolve("power")).hasContent("0");
       assertThat(run(IPMI, "status", 3)).endsWith("reports the machine as off");
 
+      assertThat(run(IPMI, "off", 3)).endsWith("off already");
+
       success(IPMI, "on");
       assertThat(directory.resolve("power")).hasContent("1");
 
@@ -75,7 +77,7 @@ class FenceAgentScriptIT {
 
     environment.put("KSERF_NOT_AFTER", Long.toString(Instant.now().getEpochSecond() - 1));
     secret.put("username", "admin");
-    assertThat(failure(IPMI, "off")).contains("has started too late");
+    assertThat(run(IPMI, "off", 4)).contains("has started too late");
 
     secret.put("action", "off");
     assertThat(failure(IPMI, "status")).contains("must not have the key action");

@@ -115,7 +115,9 @@ class FencingIT {
         "{agent: {name: fence_apc_snmp, nodeSelector: {trusted: 'yes'}, secretRef: {name: outlet-$(KSERF_NODE)}}}";
     healing.policy(
         "heal",
-        QUICK + ", steps: [{after: 0s, fence: {methods: [%s, %s]}}]".formatted(REDFISH, agent));
+        QUICK
+            + ", nodeSelector: %s, steps: [{after: 0s, fence: {methods: [%s, %s]}}]"
+                .formatted(healing.fixture.fakeNodes.selector(), REDFISH, agent));
 
     healing.die("d");
 

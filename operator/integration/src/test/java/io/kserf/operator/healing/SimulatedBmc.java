@@ -7,6 +7,7 @@ import io.kserf.operator.healing.fence.PowerResult;
 import io.kserf.operator.healing.fence.VerifiedSecrets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 
 /** The BMC of a {@link SimulatedMachine}, with its Secret and its faults. */
 final class SimulatedBmc {
@@ -56,7 +57,8 @@ final class SimulatedBmc {
   }
 
   String digest(Fence.Device device) {
-    return VerifiedSecrets.digest(machine.uid, device, isMiswired ? "spare" : machine.uid);
+    return VerifiedSecrets.digest(
+        machine.uid, device, Map.of("system", isMiswired ? "spare" : machine.uid));
   }
 
   /** Does what {@code RedfishExecutor} does with a real BMC. */

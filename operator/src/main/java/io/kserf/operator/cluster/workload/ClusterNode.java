@@ -98,6 +98,17 @@ public record ClusterNode(
         .allMatch(condition -> "True".equals(condition.getStatus()));
   }
 
+  /**
+   * Whether Kubernetes has stopped hearing from the kubelet. A node that is still joining is only
+   * not ready.
+   */
+  public static boolean isUnheardOf(Node node) {
+    return node.getStatus().getConditions().stream()
+        .anyMatch(
+            condition ->
+                "Ready".equals(condition.getType()) && "Unknown".equals(condition.getStatus()));
+  }
+
   /** Returns the kernel's random ID of the current boot; empty if it is unknown. */
   public static String bootId(Node node) {
     return Optional.ofNullable(node.getStatus().getNodeInfo())

@@ -60,7 +60,10 @@ public record NodeHealth(
    */
   public boolean isUnhealthy() {
     return switch (diagnosis()) {
-      case HEALTHY, AGENT_DOWN -> member.isLost() && !ClusterNode.isReady(node);
+      case HEALTHY, AGENT_DOWN ->
+          member.isLost()
+              ? !ClusterNode.isReady(node)
+              : member == NodeSnapshot.MemberState.ABSENT && ClusterNode.isUnheardOf(node);
       case INSUFFICIENT_DATA -> member.isLost();
       case UNREACHABLE, UNCONFIRMED, REBOOTING, PARTITIONED, NODE_DOWN -> true;
     };

@@ -53,7 +53,10 @@ final class NodeHistory {
       return false;
     }
     // The member of a silent machine is unreachable before it fails. Otherwise, something answered.
-    if (state == (member == MemberState.UNREACHABLE ? MemberState.ALIVE : MemberState.FAILED)) {
+    // If this operator has never seen the member alive, it knows nothing about earlier false
+    // alarms.
+    if (state == (member == MemberState.UNREACHABLE ? MemberState.ALIVE : MemberState.FAILED)
+        || (member == MemberState.ABSENT && state.isLost())) {
       lastFalseAlarm = now;
     }
     member = state;

@@ -17,6 +17,7 @@ import io.kserf.operator.healing.steps.HookRequest;
 import io.kserf.operator.healing.steps.JobExecutor;
 import io.kserf.operator.healing.steps.JobFactory;
 import io.kserf.operator.healing.steps.StepOutcome;
+import io.kserf.operator.kubernetes.Secrets;
 import java.util.Objects;
 
 /**
@@ -27,8 +28,11 @@ import java.util.Objects;
 final class FenceAgentExecutor {
   private static final long USER = 65532;
 
-  /** With this code the script reports that {@code status} has found the machine off. */
+  /** With this code the script reports that the machine was off already. */
   private static final int EXIT_CODE_OFF = 3;
+
+  /** With this code the script reports that it has started too late to act. */
+  private static final int EXIT_CODE_LATE = 4;
 
   /** Jobs that read the power state run for every node, so they are deleted soon. */
   private static final int STATUS_JOB_TTL_SECONDS = 60;
@@ -56,9 +60,8 @@ final class FenceAgentExecutor {
   }
 
   PowerResult execute(Node node, Secret secret, HookRequest request) {
-    // Any key may select the machine, and any may be a password, which must not go into a digest.
-    var version = secret.getMetadata().getUid() + secret.getMetadata().getResourceVersion();
-    var digest = VerifiedSecrets.digest(node.getMetadata().getUid(), agent, version);
+
+    var digest = VerifiedSecrets.digest(node.getMetadata().getUid(), agent, Secrets.texts(secret));
     var job = job(request);
     var outcome = jobs.execute(job, request);
     if (outcome instanceof StepOutcome.Completed(var state, _) && state == StepState.DONE) {
@@ -70,10 +73,12 @@ final class FenceAgentExecutor {
   }
 
   private PowerResult failure(ContainerStateTerminated end, String digest) {
-    return action == PowerAction.READ && end.getExitCode() == EXIT_CODE_OFF
+    return end.getExitCode() == EXIT_CODE_OFF
         ? PowerResult.of(false, digest, false)
         : PowerResult.of(
-            PowerResult.Kind.FAILED, end.getMessage().lines().findFirst().orElse(""), true);
+            PowerResult.Kind.FAILED,
+            end.getMessage().lines().findFirst().orElse(""),
+            end.getExitCode() != EXIT_CODE_LATE);
   }
 
   private String argument() {

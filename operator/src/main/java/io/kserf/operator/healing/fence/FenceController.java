@@ -146,8 +146,14 @@ public final class FenceController {
    * controller-manager and scheduler. The hook precedes the pods, whose names may be reused.
    */
   private FenceEffect release() {
+    if (pass.isNodeUp()) {
+      return pass.waitFor(
+          WaitingFor.PROOF,
+          "the node seems to be alive, so the machine that is off may be another one");
+    }
     var provenAt = clock.instant();
-    BooleanSupplier mayAct = () -> NodeMonitor.isRecent(provenAt, clock.instant()) && pass.mayAct();
+    BooleanSupplier mayAct =
+        () -> NodeMonitor.isRecent(provenAt, clock.instant()) && pass.mayAct() && !pass.isNodeUp();
     if (NodeMarks.of(pass.node()).isReleasedBy(pass.fence())) {
       return taint(mayAct);
     }
@@ -160,13 +166,17 @@ public final class FenceController {
         || pass.status.hookResult() != null) {
       return taint(mayAct);
     }
+    if (pass.status.hookStartTime() == null) {
+      pass.status.hookStartTime(clock.instant());
+      return pass.save(() -> runHook(mayAct));
+    }
     return new RunHook(
         hook,
-        pass.request("hook", pass.status.phaseTime(), mayAct),
+        pass.request("hook", pass.status.hookStartTime(), mayAct),
         outcome -> {
           if (outcome instanceof StepOutcome.Completed(var state, var detail)) {
             pass.status.hookResult(state == StepState.DONE ? "succeeded" : "failed: " + detail);
-          } else if (pass.hasTimedOut(pass.status.phaseTime())) {
+          } else if (pass.hasTimedOut(pass.status.hookStartTime())) {
             pass.status.hookResult("timed out: " + outcome.detail());
           } else {
             return pass.waitFor(
@@ -228,6 +238,7 @@ public final class FenceController {
   private FenceEffect enterTurningOn() {
     pass.enter(Phase.TURNING_ON, WaitingFor.POWER, "the machine is being turned on");
     methods.forgetRequests();
+    methods.forget(PowerState.ON);
     pass.rememberLease();
     return pass.cancelJobs(pass::saveAndRepeat);
   }
@@ -242,6 +253,15 @@ public final class FenceController {
       return devices.isEmpty()
           ? pass.finish("the Node was deleted")
           : askToTurnOn("the Node was deleted");
+    }
+    boolean hasOpenRequest =
+        methods
+            .all()
+            .anyMatch(i -> methods.state(i).turnedOff() && !i.equals(pass.status.provenBy()));
+    if (hasOpenRequest && !pass.hasTimedOut(pass.status.phaseTime())) {
+      return pass.waitFor(
+          WaitingFor.POWER,
+          "the machine stays off until the timeout, because another method may still turn it off");
     }
     return requests.readAll(
         devices,

@@ -107,7 +107,7 @@ public final class FenceExecutor {
       }
       return PowerResult.of(PowerResult.Kind.RUNNING, ApiServerErrors.of(e), true);
     } catch (StepException e) {
-      return PowerResult.of(PowerResult.Kind.RUNNING, String.valueOf(e.getMessage()), true);
+      return PowerResult.of(PowerResult.Kind.FAILED, String.valueOf(e.getMessage()), true);
     }
   }
 

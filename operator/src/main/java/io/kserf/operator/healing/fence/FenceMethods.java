@@ -1,6 +1,7 @@
 package io.kserf.operator.healing.fence;
 
 import io.kserf.api.v1alpha1.healing.Fence;
+import io.kserf.api.v1alpha1.healing.HealingWebhook;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.MethodStatus;
@@ -88,6 +89,10 @@ final class FenceMethods {
     return states.stream().anyMatch(state -> state.running() != null);
   }
 
+  boolean isWebhookRunning() {
+    return all().anyMatch(i -> method(i) instanceof HealingWebhook && state(i).running() != null);
+  }
+
   /** Whether the method's latest attempt has ended with this state. */
   boolean reports(int index, PowerState power) {
     var state = state(index);
@@ -117,15 +122,15 @@ final class FenceMethods {
             state.attemptTime(), BACKOFF.get(Math.min(state.failures(), BACKOFF.size()) - 1));
   }
 
-  /**
-   * Whether the method may be asked to turn the machine off. A device that was silent or off shows
-   * that the network or the power has just returned, so the node gets its delay again.
-   */
+  /** Whether the method may be asked to turn the machine off. */
   boolean mayTurnOff(int index) {
-    return isDevice(index)
-        ? reports(index, PowerState.ON)
-            && isOlder(state(index).onTime(), Durations.parse(spec.after()))
-        : !isBackingOff(index);
+    return isDevice(index) ? reports(index, PowerState.ON) : !isBackingOff(index);
+  }
+
+  /** Whether a device that was silent or off has reported On within the delay. */
+  boolean hasDeviceReturned() {
+    return states.stream()
+        .anyMatch(state -> !isOlder(state.onTime(), Durations.parse(spec.after())));
   }
 
   /** Returns the method that has waited longest for its turn, among those that may be used. */
@@ -152,20 +157,20 @@ final class FenceMethods {
     if (action != PowerAction.READ) {
       state
           .requestTime(clock.instant())
-          .turnedOff(state.turnedOff() || action == PowerAction.TURN_OFF);
+          .offRequests(state.offRequests() + (action == PowerAction.TURN_OFF ? 1 : 0));
     }
     states.set(index, state.build());
   }
 
-  /** Records that no request of this method has reached the machine. */
-  void setUnused(int index) {
-    states.set(index, edit(index).turnedOff(false).build());
+  /** Records that the last request to turn the machine off has not reached it. */
+  void withdrawRequest(int index) {
+    states.set(index, edit(index).offRequests(state(index).offRequests() - 1).build());
   }
 
-  /** Forgets every report that the machine is off, because its node has shown a sign of life. */
-  void voidProofs() {
+  /** Forgets every report of this state, so that the devices are read again. */
+  void forget(PowerState power) {
     all()
-        .filter(i -> state(i).power() == PowerState.OFF)
+        .filter(i -> state(i).power() == power)
         .forEach(i -> states.set(i, edit(i).power(PowerState.UNKNOWN).attemptTime(null).build()));
   }
 
@@ -191,7 +196,9 @@ final class FenceMethods {
     var now = clock.instant();
     var before = state(index);
     var state = edit(index).running(null);
-    if (!result.message().isEmpty()) {
+    // That the next Job is running must not hide why the last one has failed.
+    if (!result.message().isEmpty()
+        && (result.kind() != PowerResult.Kind.RUNNING || before.failures() == 0)) {
       state.lastError(result.message());
     }
     if (method(index) instanceof Fence.Agent) {

@@ -40,6 +40,7 @@ final class FencePass {
   private static final Duration JOB_START_LIMIT = Duration.ofSeconds(30);
 
   private static final Duration SHORTEST_PAUSE = Duration.ofMillis(200);
+  private static final Duration WEBHOOK_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
   final FenceController.Inputs inputs;
@@ -91,6 +92,11 @@ final class FencePass {
   /** Whether the kubelet has renewed its Lease since {@link #rememberLease}. */
   boolean hasRenewed() {
     return seen.leaseRenewTime().filter(time -> !time.equals(status.leaseRenewTime())).isPresent();
+  }
+
+  /** Whether the policy sees the member, the agent or the kubelet alive. */
+  boolean isNodeUp() {
+    return inputs.evidence().get().flatMap(it -> it.node().upSince()).isPresent();
   }
 
   void rememberLease() {
@@ -154,7 +160,9 @@ final class FencePass {
   FenceEffect waitFor(WaitingFor what, String message) {
     long pause =
         Math.clamp(
-            timeInPhase().toMillis() / 10, SHORTEST_PAUSE.toMillis(), LONGEST_PAUSE.toMillis());
+            timeInPhase().toMillis() / 10,
+            (methods.isWebhookRunning() ? WEBHOOK_PAUSE : SHORTEST_PAUSE).toMillis(),
+            LONGEST_PAUSE.toMillis());
     return waitFor(what, message, Duration.ofMillis(pause));
   }
 

@@ -40,7 +40,19 @@ final class MethodRequests {
                 ? then.get()
                 : readAll(indexes.subList(1, indexes.size()), then);
     if (methods.state(index).running() instanceof PowerAction action) {
-      return send(index, action, _ -> next.get());
+      return send(
+          index,
+          action,
+          result -> {
+            // The Job of a fence agent reports whether it has acted. A Job that is missing may have
+            // acted.
+            boolean hasEnded =
+                result.kind() == PowerResult.Kind.OFF || result.kind() == PowerResult.Kind.FAILED;
+            if (action == PowerAction.TURN_OFF && hasEnded && !result.isSent()) {
+              methods.withdrawRequest(index);
+            }
+            return next.get();
+          });
     }
     if (!methods.isReadDue(index, pass.timeInPhase())) {
       return next.get();
@@ -60,7 +72,7 @@ final class MethodRequests {
 
   /** Records an attempt in the status, and then starts it. */
   FenceEffect request(int index, PowerAction action, Supplier<FenceEffect> then) {
-    boolean wasUsed = methods.state(index).turnedOff();
+
     methods.start(index, action);
     return pass.save(
         () ->
@@ -68,8 +80,8 @@ final class MethodRequests {
                 index,
                 action,
                 result -> {
-                  if (!wasUsed && !result.isSent()) {
-                    methods.setUnused(index);
+                  if (action == PowerAction.TURN_OFF && !result.isSent()) {
+                    methods.withdrawRequest(index);
                   }
                   return then.get();
                 }));
@@ -88,21 +100,22 @@ final class MethodRequests {
         pass.node(),
         pass.request(index + " " + action, methods.state(index).attemptTime(), mayAct),
         result -> {
-          methods.record(index, result, verified);
-          if (result.kind() != PowerResult.Kind.RUNNING) {
-            return then.apply(result);
-          }
-          if (methods.hasTimedOut(index)) {
+          // A Job that is collected late says nothing about the present.
+          if (!(methods.method(index) instanceof Fence.Redfish) && methods.hasTimedOut(index)) {
             var failure =
-                PowerResult.of(PowerResult.Kind.FAILED, "timed out: " + result.message(), true);
+                PowerResult.of(
+                    PowerResult.Kind.FAILED, "no result within the step's timeout", true);
             return pass.cancelJobs(
                 () -> {
                   methods.record(index, failure, verified);
                   return then.apply(failure);
                 });
           }
+          methods.record(index, result, verified);
           // A Job acts by itself, so it is stopped as soon as the gate closes.
-          return action == PowerAction.TURN_OFF && !isGateOpen.getAsBoolean()
+          return result.kind() == PowerResult.Kind.RUNNING
+                  && action == PowerAction.TURN_OFF
+                  && !isGateOpen.getAsBoolean()
               ? pass.cancelJobs(() -> then.apply(result))
               : then.apply(result);
         });

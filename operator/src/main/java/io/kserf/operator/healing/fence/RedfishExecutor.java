@@ -11,7 +11,6 @@ import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.Secrets;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /**
  * Reads and changes a machine's power state through its BMC. Only the state that the BMC reports
@@ -23,10 +22,8 @@ final class RedfishExecutor {
   static PowerResult execute(
       Fence.Redfish method, PowerAction action, Node node, Secret secret, BooleanSupplier mayAct) {
     var texts = Secrets.texts(secret);
-    // A new password or certificate does not change which machine the Secret names.
-    var target =
-        Stream.of("url", "system", "uuid").map(key -> texts.getOrDefault(key, "")).toList();
-    var digest = VerifiedSecrets.digest(node.getMetadata().getUid(), method, target.toString());
+
+    var digest = VerifiedSecrets.digest(node.getMetadata().getUid(), method, texts);
     var uuid =
         Optional.ofNullable(node.getStatus().getNodeInfo())
             .map(NodeSystemInfo::getSystemUUID)

@@ -36,6 +36,7 @@ final class TurnOff {
   private final FenceMethods methods;
   private final MethodRequests requests;
   private final Instant startedAt;
+  private final boolean hasRenewed;
   private Quorum quorum = Quorum.UNKNOWN;
   private List<SerfFence> fences;
 
@@ -46,18 +47,19 @@ final class TurnOff {
     methods = pass.methods;
     requests = new MethodRequests(pass, this::mayTurnOff);
     startedAt = clock.instant();
+    hasRenewed = pass.hasRenewed();
     fences = inputs.watchedFences().get();
   }
 
   FenceEffect seekProof() {
 
-    boolean hasRenewed = pass.hasRenewed();
     pass.rememberLease();
     if (hasRenewed) {
-      methods.voidProofs();
+      methods.forget(PowerState.OFF);
+      pass.status.delayStartTime(clock.instant());
     }
     Supplier<FenceEffect> read =
-        () -> requests.readAll(methods.all().toList(), () -> afterReading(hasRenewed));
+        () -> requests.readAll(methods.all().toList(), () -> afterReading());
     if (isWithdrawn() && !methods.haveTurnedOff()) {
       return pass.finish("the fence is no longer needed, and has not touched the machine");
     }
@@ -73,7 +75,7 @@ final class TurnOff {
         });
   }
 
-  private FenceEffect afterReading(boolean hasRenewed) {
+  private FenceEffect afterReading() {
     var now = clock.instant();
     var evidence = inputs.evidence().get();
     var provenBy = methods.all().filter(i -> methods.reports(i, PowerState.OFF)).findFirst();
@@ -86,7 +88,7 @@ final class TurnOff {
       return enterOff(null);
     }
     if (isWithdrawn()) {
-      return awaitLateRequest(hasRenewed);
+      return awaitLateRequest();
     }
     pass.status.returnTime(null);
     boolean isBlocked = gate().flatMap(FenceGate::block).isPresent();
@@ -102,7 +104,7 @@ final class TurnOff {
    * renewals of the Lease must show that the machine is on, because the first renewal may be older
    * than the timeout.
    */
-  private FenceEffect awaitLateRequest(boolean hasRenewed) {
+  private FenceEffect awaitLateRequest() {
     boolean isOver = methods.haveRestedFor(Durations.parse(pass.spec.timeout()));
     boolean isOn =
         (hasRenewed && pass.status.returnTime() != null)
@@ -216,6 +218,15 @@ final class TurnOff {
   }
 
   private Optional<Obstacle> obstacle() {
+    if (hasRenewed) {
+      return Optional.of(new Obstacle(WaitingFor.EVIDENCE, "the node has just renewed its Lease"));
+    }
+    if (methods.hasDeviceReturned()) {
+      return Optional.of(
+          new Obstacle(
+              WaitingFor.PROOF,
+              "a device that was silent or off reports the machine as on, so the delay has started again"));
+    }
     return gate()
         .map(gate -> gate.check(Optional.ofNullable(pass.status.delayStartTime())))
         .orElse(
@@ -226,11 +237,7 @@ final class TurnOff {
   }
 
   private boolean isWithdrawn() {
-    return pass.fence().isMarkedForDeletion() || !pass.seen.isRequested() || isNodeUp();
-  }
-
-  private boolean isNodeUp() {
-    return inputs.evidence().get().flatMap(it -> it.node().upSince()).isPresent();
+    return pass.fence().isMarkedForDeletion() || !pass.seen.isRequested() || pass.isNodeUp();
   }
 
   private FenceEffect enterOff(@Nullable Integer provenBy) {

@@ -92,8 +92,10 @@ public final class StepExecutors {
     @Override
     public StepOutcome undo(StepRequest request) {
       var type = request.isNodeBack() ? "io.kserf.node.back" : "io.kserf.healing.cancelled";
-      webhook.send(type, request.toHook().unconditional());
-      return StepOutcome.completed(StepState.REVERTED);
+      var outcome = webhook.send(type, request.toHook().unconditional());
+      return outcome instanceof StepOutcome.Completed
+          ? StepOutcome.completed(StepState.REVERTED)
+          : outcome;
     }
   }
 

@@ -42,7 +42,8 @@ public final class WebhookExecutor {
 
   /**
    * @param type of the CloudEvent
-   * @throws StepException unless the answer is a success
+   * @return {@link StepOutcome.Retry} if the receiver is still working on the event
+   * @throws StepException if the request has failed
    */
   public StepOutcome send(String type, HookRequest request) {
     var secret = check(request);
@@ -50,9 +51,8 @@ public final class WebhookExecutor {
       return StepRequest.OUTDATED;
     }
     var body = Json.write(event(type, request)).getBytes(StandardCharsets.UTF_8);
-    post(
+    return post(
         httpClients.trusting(secret.authorities()), httpRequest(request.key(), body, secret.key()));
-    return StepOutcome.completed(StepState.DONE);
   }
 
   /** Checks the webhook's URL and returns its Secret. */
@@ -72,18 +72,19 @@ public final class WebhookExecutor {
   }
 
   /** Sends a request. The response body is not read, because it could be endless. */
-  static void post(HttpClient http, HttpRequest request) {
+  static StepOutcome post(HttpClient http, HttpRequest request) {
     var host = request.uri().getHost();
     try {
       var response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
       response.body().close();
       int status = response.statusCode();
       if (status == HttpURLConnection.HTTP_ACCEPTED) {
-        throw new StepException(host + " answers 202: still in progress");
+        return new StepOutcome.Retry(host + " answers 202: still in progress");
       }
       if (status / 100 != 2) {
         throw new StepException(host + " answers " + status);
       }
+      return StepOutcome.completed(StepState.DONE);
     } catch (HttpTimeoutException e) {
       throw new StepException(
           "%s does not answer within %d s"
@@ -102,6 +103,8 @@ public final class WebhookExecutor {
     var data = new TreeMap<>(Map.of("node", request.node(), "reason", request.evidence()));
     Optional.ofNullable(request.variables().get("KSERF_ADDRESS"))
         .ifPresent(it -> data.put("address", it));
+    Optional.ofNullable(request.variables().get("KSERF_NOT_AFTER"))
+        .ifPresent(it -> data.put("notAfter", it));
     return Map.of(
         "specversion",
         "1.0",

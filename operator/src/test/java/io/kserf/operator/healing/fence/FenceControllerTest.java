@@ -147,6 +147,30 @@ class FenceControllerTest {
   }
 
   @Test
+  void aMachineStaysOffWhileTheRequestOfASecondMethodMayTakeEffect() {
+    world = FenceWorld.withMethods(FenceWorld.REDFISH + ", {job: {template: {}}}");
+    while (!world.log.contains("TURN_OFF HealingJob")) {
+      world.now = world.now.plus(world.runPass(Choices.only(Answer.ACTS_LATER)));
+    }
+    world.apply(Event.LATE_REQUEST_TAKES_EFFECT);
+    runFor(55);
+    assertThat(changes()).endsWith("pods");
+
+    runFor(15);
+    assertThat(changes()).endsWith("pods", "TURN_ON Redfish");
+  }
+
+  @Test
+  void noMethodActsJustAfterABmcHasReturned() {
+    world = FenceWorld.withMethods(FenceWorld.REDFISH + ", {job: {template: {}}}");
+    world.runPass(Choices.only(Answer.SILENT));
+    world.log.clear();
+    runFor(29);
+
+    assertThat(changes()).isEmpty();
+  }
+
+  @Test
   void aConfirmationIsVoidOnceTheNodeHasRenewedItsLease() {
     world = FenceWorld.withMethods("");
     runFor(5);

@@ -1,7 +1,6 @@
 package io.kserf.operator.healing.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kserf.operator.certificates.OperatorTestAuthority;
 import java.net.URI;
@@ -20,11 +19,12 @@ class WebhookExecutorTest {
 
   private Optional<String> post(String url, Optional<byte[]> authorities, Duration timeout) {
     var request = HttpRequest.newBuilder(URI.create(url)).timeout(timeout).build();
-    return Optional.ofNullable(
-            catchThrowableOfType(
-                StepException.class,
-                () -> WebhookExecutor.post(httpClients.trusting(authorities), request)))
-        .map(Exception::getMessage);
+    var outcome =
+        StepExecutors.retryIfRefused(
+            () -> WebhookExecutor.post(httpClients.trusting(authorities), request));
+    return Optional.of(outcome)
+        .filter(StepOutcome.Retry.class::isInstance)
+        .map(StepOutcome::detail);
   }
 
   private Optional<String> post(String url) {

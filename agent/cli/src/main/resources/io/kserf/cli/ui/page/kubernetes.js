@@ -24,6 +24,34 @@ export function healingsOf(kubernetes) {
   return kubernetes?.healings.filter(({spec}) => policies.has(spec.policy.name)) ?? [];
 }
 
+const FENCE_WAITS = {
+  Evidence: 'evidence that the node is down',
+  Delay: 'its delay',
+  Limit: 'the end of a limit, a pause or a cordon',
+  Proof: 'a proof that the machine is off',
+  Release: 'the release of its pods',
+  Power: 'the machine to turn on',
+  Node: 'the node to return',
+  User: 'a user',
+};
+
+const FENCE_STATES = {
+  Requested: 'is to be turned off',
+  TurningOff: 'is being turned off',
+  On: 'is on again',
+};
+
+/** The unfinished SerfFences of this cluster as a sentence and its `detail`. They can outlast their healing and their policy. */
+export function fencesOf(kubernetes) {
+  const isOpen = ({spec: {clusterRef}, status}) =>
+    clusterRef.namespace === kubernetes.namespace && clusterRef.name === kubernetes.name && status?.waitingFor;
+  return (kubernetes?.fences ?? []).filter(isOpen).map((fence) => {
+    const {phase, turnedOff, waitingFor} = fence.status;
+    const state = FENCE_STATES[phase] ?? (turnedOff ? 'was turned off by Kserf' : 'was found off');
+    return {text: `Machine ${fence.spec.node.name} ${state}: waiting for ${FENCE_WAITS[waitingFor]}`, detail: conditionOf(fence, 'Ready')?.message};
+  });
+}
+
 export function conditionOf({status}, type) {
   return status?.conditions?.find((condition) => condition.type === type);
 }

@@ -8,11 +8,7 @@ const ACTIONS = {
   evict: () => ['evict pods', 'evicting pods', 'pods evicted'],
   job: () => ['run a Job', 'running a Job', 'Job completed'],
   webhook: () => ['call a webhook', 'calling a webhook', 'webhook called'],
-  fence: ({methods}, method) =>
-    ['power off', methods[method]?.manual ? 'waiting for a person to confirm power-off' : 'powering off', 'powered off'],
-  releaseLeases: () => ['release Leases', 'releasing Leases', 'Leases released'],
-  outOfService: () => ['release pods and volumes', 'releasing pods and volumes', 'pods and volumes released'],
-  powerOn: () => ['power on', 'powering on', 'powered on'],
+  fence: () => ['fence', 'fencing', 'fenced'],
   machine: () => ['delete the Machine', 'deleting the Machine', 'Machine deleted'],
 };
 
@@ -26,9 +22,9 @@ const SUFFIXES = {
 };
 
 /** Returns the `text` for a timeline, where the time next to it is the step's start, and a `summary` for a sentence. */
-function describeStep({after, timeout, ...step}, {state, method = 0} = {}) {
+function describeStep({after, timeout, ...step}, {state} = {}) {
   const [action, settings] = Object.entries(step)[0];
-  const [planned, running, done] = ACTIONS[action]?.(settings, method) ?? [action, `${action}: running`, `${action}: done`];
+  const [planned, running, done] = ACTIONS[action]?.(settings) ?? [action, `${action}: running`, `${action}: done`];
   const text = state === 'Running' ? running : planned + (SUFFIXES[state] ?? '');
   return {text, summary: state === 'Done' ? done : text};
 }

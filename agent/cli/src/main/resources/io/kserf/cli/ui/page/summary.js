@@ -1,7 +1,7 @@
 import {capitalize, commandElement, disclosure, html, numberText, render, setText, withSign} from './dom.js';
 import {kubectl} from './details.js';
 import {openIncidents, pastIncidents} from './incidents.js';
-import {factsOf, policiesOf, problemsOf, selectorText, thisCluster} from './kubernetes.js';
+import {factsOf, fencesOf, policiesOf, problemsOf, selectorText, thisCluster} from './kubernetes.js';
 import {planText} from './steps.js';
 import {durationText, elapsed, remaining, timeElement, timeText} from './time.js';
 
@@ -20,6 +20,7 @@ export function showSummary(state, byStatus, zones) {
   const past = pastIncidents(kubernetes).slice(0, MAX_CARDS);
   const policies = policiesOf(kubernetes);
   const problems = [
+    ...fencesOf(kubernetes),
     ...[thisCluster(kubernetes) ?? {}, ...policies].flatMap(problemsOf),
     ...(kubernetes?.problems ?? []).map(({resource, since, reason}) =>
       ({text: `${resource} cannot be read`, detail: `Since ${timeText(Date.parse(since))}: ${reason}`})),
