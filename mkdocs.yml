@@ -57,6 +57,7 @@ nav:
   - Concepts:
       - concepts/ladder.md
       - concepts/healing.md
+      - concepts/fencing.md
       - concepts/events.md
       - concepts/operator.md
       - concepts/security.md

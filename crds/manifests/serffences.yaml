@@ -13,6 +13,8 @@ spec:
     kind: "SerfFence"
     listKind: "SerfFenceList"
     plural: "serffences"
+    shortNames:
+    - "sf"
     singular: "serffence"
   scope: "Cluster"
   versions:

@@ -13,5 +13,5 @@ spec:
       fence:
         methods:
           - redfish: {secretRef: {name: bmc-$(KSERF_NODE)}}
-      timeout: 1m
+      timeout: 1m  # for one request to take effect
   mode: Observe

@@ -64,7 +64,7 @@ spec:
                                 {"op": "test", "path": "/metadata/annotations/leader", "value": leader},
                                 {"op": "remove", "path": "/metadata/annotations/leader"}])
                             print(f"released the lock of {leader}" if released else "the lock has changed, and is not released")
-      timeout: 1m
+      timeout: 1m  # for one request to take effect
   mode: Observe
 ---
 apiVersion: v1

@@ -31,6 +31,16 @@ final class Failover implements AutoCloseable {
   private static final String WITHOUT_DISK = "pod ready elsewhere";
   private static final String WITH_DISK = "pod with a disk ready elsewhere";
 
+  private static final String FINALIZED_POD =
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: finalized, finalizers: [example.org/keep]}
+      spec:
+        nodeName: %s
+        containers: [{name: wait, image: "localhost/kserf-e2e:1", imagePullPolicy: Never, args: [wait, 1h]}]
+      """;
+
   /** The time from a power cut until each of the two pods is ready on another node. */
   record Seconds(double withoutDisk, double withDisk) {}
 
@@ -111,16 +121,7 @@ final class Failover implements AutoCloseable {
    */
   void unplug() throws IOException {
     var node = pod("database-0").getSpec().getNodeName();
-    fleet.kubectl(
-        "run",
-        "finalized",
-        "--image=localhost/kserf-e2e:1",
-        "--image-pull-policy=Never",
-        "--overrides={\"metadata\": {\"finalizers\": [\"example.org/keep\"]}, \"spec\": {\"nodeName\": \"%s\"}}"
-            .formatted(node),
-        "--",
-        "wait",
-        "1h");
+    fleet.api.resourceList(FINALIZED_POD.formatted(node)).inNamespace(Fleet.NAMESPACE).create();
     fleet.kubectl("wait", "--for=condition=Ready", "--timeout=2m", "pod/finalized");
     var cut = Instant.now();
     var loss = fleet.times.after("link lost, the machine keeps writing");

@@ -24,7 +24,9 @@ class OlmBundleIT {
 
     assertThat(ShellCommand.run(program, image.root).lines())
         .containsExactlyInAnyOrder(
-            NO_EXAMPLE.formatted("SerfFence"), NO_EXAMPLE.formatted("SerfHealing"), NO_EXAMPLE.formatted("SerfMemberSlice"));
+            NO_EXAMPLE.formatted("SerfFence"),
+            NO_EXAMPLE.formatted("SerfHealing"),
+            NO_EXAMPLE.formatted("SerfMemberSlice"));
   }
 
   /** OLM rejects a bundle that contains kinds outside its allowlist. */

@@ -77,7 +77,7 @@ final class HealingCore {
     this.effects = effects;
     this.leadership = leadership;
     this.clock = clock;
-    leases = new NodeLeaseTracker(clock);
+    leases = new NodeLeaseTracker(clock, leadership::onLeaseVersion);
     conditions = new NodeConditions(effects, clock);
   }
 

@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A step that cannot be undone also needs an overdue Lease, and time under a block does not
  *       count towards its delay.
  *   <li>A fence starts at once, because its SerfFence checks these conditions itself. It has no
- *       timeout, and is due again in each absence.
+ *       timeout, and is due again in each absence. If a user takes it over, all later steps are
+ *       skipped.
  *   <li>Steps are undone, the last first, once the node has been back for {@code
  *       recovery.stableFor}. If the node is lost again before that is finished, the undone steps
  *       are due again.
@@ -222,6 +223,11 @@ final class HealingPlanner {
 
   private Decision advance(int index, Diagnosed verdict) {
     var step = steps.get(index);
+    if (IntStream.range(0, index)
+        .anyMatch(
+            i -> steps.get(i).fence() != null && progress.get(i).state() == StepState.FAILED)) {
+      return skip(index, StepState.FAILED, "skipped, because the fence has not released the node");
+    }
     boolean isDryRun = healing.getSpec().mode() == Mode.OBSERVE;
     var waiting =
         step.fence() == null || isDryRun ? awaitDelay(index, verdict) : Optional.<Decision>empty();
@@ -229,8 +235,7 @@ final class HealingPlanner {
       return waiting.get();
     }
     if (isDryRun) {
-      progress.set(index, new StepStatus(step.title(), StepState.DRY_RUN, null, now, null));
-      return new Decision(act(Operation.EXECUTE, index).status(), Optional.empty(), AT_ONCE);
+      return skip(index, StepState.DRY_RUN, null);
     }
     if (!NodeMonitor.isRecent(verdict.observedAt(), now)) {
       return waitFor(
@@ -369,6 +374,11 @@ final class HealingPlanner {
         build(step.name(), conditions().setNotReady(problem)),
         Optional.of(new Action(operation, index)),
         AT_ONCE);
+  }
+
+  private Decision skip(int index, StepState state, @Nullable String why) {
+    progress.set(index, new StepStatus(steps.get(index).title(), state, why, now, null));
+    return new Decision(act(Operation.EXECUTE, index).status(), Optional.empty(), AT_ONCE);
   }
 
   private Decision blocked(Blocker blocker) {

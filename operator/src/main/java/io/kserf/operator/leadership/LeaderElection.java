@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,6 +62,9 @@ public final class LeaderElection implements Leadership {
   private Instant seenSince = Instant.MIN;
   private Instant lastFailure = Instant.MIN;
   private boolean isFailing;
+
+  private boolean isRestored;
+  private final AtomicLong newestOfOtherLeases = new AtomicLong();
 
   /** When the last successful renewal was sent. */
   private volatile Instant renewedAt = Instant.MIN;
@@ -171,6 +175,11 @@ public final class LeaderElection implements Leadership {
     return Optional.of(self.node()).filter(node -> !node.isEmpty());
   }
 
+  @Override
+  public void onLeaseVersion(long version) {
+    newestOfOtherLeases.accumulateAndGet(version, Math::max);
+  }
+
   /** The pause before the next {@link #poll}. */
   public Duration pollInterval() {
     return isExclusive() ? timing.renewInterval() : timing.renewInterval().dividedBy(2);
@@ -186,11 +195,9 @@ public final class LeaderElection implements Leadership {
       if (isFailing) {
         lastFailure = clock.instant(); // The outage may have lasted until this answer.
       }
-      if (lease.filter(this::isFromRestore).isPresent()) {
-        LOG.error(
-            "the Lease is older than one that this operator has read before, so etcd was restored: exiting, because the watches would miss all changes");
-        renewedAt = Instant.MIN;
-        return Role.DEPOSED;
+      isRestored = lease.filter(this::isFromRestore).isPresent();
+      if (isRestored) {
+        return updateRole();
       }
       lease.ifPresent(found -> newestVersion = ResourceNames.versionOf(found));
       if (held != null && lease.filter(this::isStillHeld).isEmpty()) {
@@ -291,6 +298,7 @@ public final class LeaderElection implements Leadership {
 
   private void acquire(Lease current) {
     var sentAt = clock.instant();
+    long newestBefore = newestOfOtherLeases.get();
     var now = sentAt.truncatedTo(ChronoUnit.MICROS).atZone(ZoneOffset.UTC);
     var spec =
         Objects.requireNonNullElseGet(current.getSpec(), LeaseSpec::new)
@@ -311,7 +319,9 @@ public final class LeaderElection implements Leadership {
                 .withSpec(spec.build())
                 .build());
     newestVersion = ResourceNames.versionOf(held);
-    renewedAt = sentAt;
+    isRestored =
+        newestVersion < newestBefore; // The Lease may not have changed since the copy was made.
+    renewedAt = isRestored ? Instant.MIN : sentAt;
     nodeOfOtherLeader = Optional.empty();
   }
 
@@ -327,6 +337,12 @@ public final class LeaderElection implements Leadership {
   }
 
   private Role updateRole() {
+    if (isRestored) {
+      LOG.error(
+          "a Lease is older than one that this operator has read before, so etcd was restored: exiting, because the watches would miss all changes");
+      renewedAt = Instant.MIN;
+      return Role.DEPOSED;
+    }
     var next = leads() ? Role.LEADER : held == null ? Role.STANDBY : Role.PAUSED;
     if (next == Role.LEADER && role != Role.LEADER) {
       LOG.info(

@@ -43,6 +43,12 @@ public interface Leadership {
    */
   boolean isExclusive();
 
+  /**
+   * Reports the resourceVersion of any Lease that this operator has seen. If a later write gets a
+   * lower one, etcd was restored, and the operator has to exit.
+   */
+  default void onLeaseVersion(long version) {}
+
   /** The node on which this operator runs; empty if that is not known. */
   default Optional<String> node() {
     return Optional.empty();

@@ -242,6 +242,16 @@ class HealingPlannerTest {
   }
 
   @Test
+  void noStepRunsAfterAFenceThatAUserHasTakenOver() {
+    use(FENCE);
+    now = START.plusSeconds(60);
+    outcomes.add(StepOutcome.completed(StepState.FAILED));
+
+    assertThat(run(downSince(START))).containsExactly("EXECUTE fence");
+    assertThat(states()).containsOnly(StepState.FAILED);
+  }
+
+  @Test
   void aFenceIsDueAgainInTheNextAbsenceAndStartsNoCooldown() {
     use(FENCE);
     run(downSince(START));

@@ -117,6 +117,14 @@ class LeaderElectionTest {
   }
 
   @Test
+  void aLeaderExitsIfItsRenewalIsOlderThanALeaseThatItHasWatched() {
+    one.election.onLeaseVersion(1_000_000);
+    run(1.25, one);
+
+    assertThat(one.role).isEqualTo(Role.DEPOSED);
+  }
+
+  @Test
   void aCandidateTakesALeaseThatHasNotChangedForItsDuration() {
     run(14.5, two);
     assertThat(two.role).isEqualTo(Role.STANDBY);

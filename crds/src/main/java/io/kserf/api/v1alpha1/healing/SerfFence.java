@@ -7,12 +7,14 @@ import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type;
 import io.fabric8.crd.generator.annotation.AdditionalSelectableField;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.Objects;
 
 /** The fence of one node. */
 @Group("kserf.io")
 @Version("v1alpha1")
+@ShortNames("sf")
 @JsonClassDescription(
     "The fence of one node: the operator turns the machine off, releases its Leases, pods and volumes, and turns it on again. The step fence of a SerfHealing creates it. A Node has at most one unfinished SerfFence. If you delete it, it stays until a machine that it has turned off is on again.")
 @AdditionalPrinterColumn(name = "Node", jsonPath = ".spec.node.name")

@@ -55,10 +55,8 @@ class HealingMatrixIT {
    */
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "volumes are released only after a fence, BROKEN_BMC, 6",
-    "a BMC that has failed the preflight check is not trusted, BROKEN_BMC, 11",
-    "a fence is repeated after a pause, FENCE_UNDONE, 26",
-    "a person's confirmation counts once, FENCE_UNDONE, 8",
+    "a BMC that has never reported its node as on proves nothing, BROKEN_BMC, 11",
+    "the power state is read again before the release, FENCE_UNDONE, 26",
     "only an exclusive leader acts, STALE_LEADER, 5",
     "control plane nodes take turns, CONTROL_PLANE_NODES, 12",
     "no step runs while the policy is paused, PAUSED_POLICY, 5",

@@ -109,7 +109,10 @@ final class NodeHistory {
     boolean answers =
         member == MemberState.ALIVE
             ? snapshot.agentAnswers()
-            : !evaluator.isPortSilentFor(snapshot, Duration.ZERO);
+            : snapshot
+                .port()
+                .map(port -> port.result().answered() > 0)
+                .orElse(!snapshot.wasSilentRecently());
     if (isUp && answers) {
       flapping.onUp();
     }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ public final class NodeLeaseTracker {
   private static final Duration LONGEST_ANSWER = Duration.ofSeconds(2);
 
   private final InstantSource clock;
+  private final LongConsumer versionListener;
   private final Map<String, ObservedLease> seen = new HashMap<>();
 
   /** Since when the API server has answered without a gap, and when it last did. */
@@ -48,7 +50,11 @@ public final class NodeLeaseTracker {
   private record ObservedLease(
       long version, @Nullable ZonedDateTime renewTime, NodeSnapshot.Lease lease) {}
 
-  public NodeLeaseTracker(InstantSource clock) {
+  /**
+   * @param versionListener gets the resourceVersion of each Lease
+   */
+  public NodeLeaseTracker(InstantSource clock, LongConsumer versionListener) {
+    this.versionListener = versionListener;
     this.clock = clock;
   }
 
@@ -106,6 +112,7 @@ public final class NodeLeaseTracker {
   /** Records a Lease as it was read, unless a newer version is known. */
   public void observe(Lease lease) {
     var now = now();
+    versionListener.accept(ResourceNames.versionOf(lease));
     recordAnswer(interval(lease), now);
     seen.merge(
         lease.getMetadata().getName(),

@@ -127,7 +127,9 @@ final class TurnOff {
 
   private FenceEffect hold(Obstacle obstacle) {
     var what = obstacle.waitingFor();
-    var message = obstacle.message() + (what == WaitingFor.USER ? pass.howToConfirm() : "");
+    var message =
+        obstacle.message()
+            + (what == WaitingFor.USER || what == WaitingFor.LIMIT ? pass.howToConfirm() : "");
     Supplier<FenceEffect> wait =
         () ->
             switch (what) {

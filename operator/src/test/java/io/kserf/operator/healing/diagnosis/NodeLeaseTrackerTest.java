@@ -17,7 +17,7 @@ class NodeLeaseTrackerTest {
 
   private Instant now = Instant.parse("2026-01-01T12:00:00Z");
   private final InstantSource time = () -> now;
-  private final NodeLeaseTracker watch = new NodeLeaseTracker(time);
+  private final NodeLeaseTracker watch = new NodeLeaseTracker(time, _ -> {});
 
   private static Lease lease(int version, ZonedDateTime renewed) {
     return lease("n1", version, renewed);
