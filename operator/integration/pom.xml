@@ -166,6 +166,13 @@
               <additionalClasspathElements>${kserf.root}/operator/target/test-classes</additionalClasspathElements>
               <targetClasses>
                 <class>io.kserf.operator.healing.diagnosis.*</class>
+                <class>io.kserf.operator.healing.fence.FenceController</class>
+                <class>io.kserf.operator.healing.fence.FenceGate</class>
+                <class>io.kserf.operator.healing.fence.FenceMethods</class>
+                <class>io.kserf.operator.healing.fence.FencePass</class>
+                <class>io.kserf.operator.healing.fence.Fences</class>
+                <class>io.kserf.operator.healing.fence.MethodRequests</class>
+                <class>io.kserf.operator.healing.fence.TurnOff</class>
                 <class>io.kserf.operator.healing.HealingBudget*</class>
                 <class>io.kserf.operator.healing.HealingController</class>
                 <class>io.kserf.operator.healing.HealingCore*</class>
@@ -184,6 +191,7 @@
                 <test>io.kserf.operator.healing.HealingBudgetTest</test>
                 <test>io.kserf.operator.healing.HealingPlannerTest</test>
                 <test>io.kserf.operator.healing.diagnosis.*Test</test>
+                <test>io.kserf.operator.healing.fence.Fence*Test</test>
                 <test>io.kserf.operator.healing.steps.NodeMarksTest</test>
                 <test>io.kserf.operator.healing.traffic.*Test</test>
               </targetTests>

@@ -113,7 +113,9 @@ public final class NodeHealthEvaluator {
     var answering =
         node.port().map(NodeSnapshot.Port::result).filter(probe -> probe.answered() > 0);
     // A hung machine answers all the time. One that has just started to answer is coming back.
-    if (answering.isPresent() && (!isGivenUp || node.wasSilentRecently())) {
+    // After an outage of the API server, a kubelet that works may need several intervals to renew.
+    if (answering.isPresent()
+        && (!isGivenUp || node.wasSilentRecently() || !hasMissed(node, RENEWALS_WITHOUT_AGENT))) {
       var probe = answering.get();
       return Finding.of(
           probe.isSilentForSome() ? Diagnosis.PARTITIONED : Diagnosis.AGENT_DOWN,
@@ -283,7 +285,10 @@ public final class NodeHealthEvaluator {
    * renewed since the read.
    */
   private boolean isLeaseOverdue(NodeSnapshot node) {
-    int renewals = hasOutlivedAgent(node) ? RENEWALS_WITHOUT_AGENT : 1;
+    return hasMissed(node, hasOutlivedAgent(node) ? RENEWALS_WITHOUT_AGENT : 1);
+  }
+
+  private boolean hasMissed(NodeSnapshot node, int renewals) {
     return node.lease()
         .flatMap(lease -> leasesReadAt.filter(at -> at.isAfter(dueAt(lease, renewals))))
         .isPresent();

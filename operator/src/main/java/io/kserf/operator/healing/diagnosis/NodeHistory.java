@@ -102,7 +102,7 @@ final class NodeHistory {
         diagnosis != Diagnosis.INSUFFICIENT_DATA
             && (member == MemberState.ALIVE
                 || evaluator.isKubeletAlive(snapshot)
-                || (member == MemberState.FAILED && snapshot.agentAnswers()));
+                || (member != MemberState.UNREACHABLE && snapshot.agentAnswers()));
     upSince = isUp ? upSince.or(() -> Optional.of(now)) : Optional.empty();
     // An agent that was frozen can revive a dead member for some seconds with its old member list,
     // and a slow link can deliver a renewal after the machine has failed.
