@@ -175,7 +175,8 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
 
   /**
    * The label hides the healing from this reconciler. Without its finalizer, it can be deleted
-   * while no operator runs.
+   * while no operator runs. The request fails if the healing has changed, as after a restore of
+   * etcd.
    */
   private static void archive(SerfHealing healing, KubernetesClient client) {
     var finalizers =
@@ -183,7 +184,13 @@ public final class SerfHealingReconciler implements Reconciler<SerfHealing>, Cle
             .filter(name -> !name.equals(PolicyController.FINALIZER))
             .toList();
     var metadata =
-        Map.of("labels", Map.of(SerfHealing.FINISHED_LABEL, "true"), "finalizers", finalizers);
+        Map.of(
+            "labels",
+            Map.of(SerfHealing.FINISHED_LABEL, "true"),
+            "finalizers",
+            finalizers,
+            "resourceVersion",
+            healing.getMetadata().getResourceVersion());
     client
         .resource(healing)
         .patch(PatchContext.of(PatchType.JSON_MERGE), Json.write(Map.of("metadata", metadata)));

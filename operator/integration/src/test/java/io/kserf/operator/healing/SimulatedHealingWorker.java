@@ -86,7 +86,10 @@ final class SimulatedHealingWorker {
       case Wait(var pause) -> queue.finish(pause);
       case Archive() ->
           edit(
-              _ -> true,
+              it ->
+                  it.getMetadata()
+                      .getResourceVersion()
+                      .equals(healing.getMetadata().getResourceVersion()),
               it -> {
                 it.getFinalizers().clear();
                 it.getMetadata().getLabels().put(SerfHealing.FINISHED_LABEL, "true");
