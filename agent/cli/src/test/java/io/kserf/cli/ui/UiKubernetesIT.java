@@ -42,7 +42,7 @@ class UiKubernetesIT {
                   line ->
                       assertThat(line)
                           .startsWith("web8 in zone c down for ")
-                          .endsWith("cordoned, fencing; next: delete the Machine"),
+                          .contains("cordoned, fencing; next: delete the Machine, due in "),
                   line ->
                       assertThat(line)
                           .isEqualTo(

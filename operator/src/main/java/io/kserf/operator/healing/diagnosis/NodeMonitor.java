@@ -266,7 +266,8 @@ public final class NodeMonitor {
     // others. So after each new loss all agents are checked, to detect a storm before any step.
     boolean checksAll =
         histories.size() <= MAX_AGENTS_TO_VERIFY
-            && observed.stream().anyMatch(Observed::isJustLost);
+            && observed.stream()
+                .anyMatch(node -> node.isJustLost() || hasJustFallenSilent(node, inputs.now()));
     effects.verifyAlive(
         checksAll
             ? Set.copyOf(histories.keySet())
@@ -287,6 +288,12 @@ public final class NodeMonitor {
         namesOf(observed, isSuspect),
         aliveNodes(inputs).limit(SAMPLED_LEASES).toList(),
         histories.size());
+  }
+
+  /** This is the only sign of a new loss if the node's agent has failed before. */
+  private boolean hasJustFallenSilent(Observed node, Instant now) {
+    return !isRecent(node.history.lastSilence, now)
+        && portProbes.of(node.name()).filter(port -> port.result().answered() == 0).isPresent();
   }
 
   /** The order is unrelated to names, so the first ones are a sample of all racks and zones. */
