@@ -95,7 +95,7 @@ record Verdicts(Map<String, Report> reports) {
         verdict.waitingSince(),
         blocker.map(Blocker::message),
         blocker.filter(it -> it.rule() != BlockedBy.COOLDOWN).isEmpty(),
-        verdict.policy().limits().maxFenced(),
+        verdict.policy(),
         PolicyStatusFactory.statusOf(policy).verifiedSecrets());
   }
 

@@ -63,6 +63,7 @@ public final class Healings {
         Optional.empty(),
         Optional.of(awaySince).filter(_ -> isDown),
         Optional.empty(),
+        true,
         false);
   }
 
@@ -76,6 +77,7 @@ public final class Healings {
         Optional.empty(),
         Optional.empty(),
         Optional.of(upSince),
+        false,
         false);
   }
 

@@ -1,6 +1,6 @@
 package io.kserf.operator.healing;
 
-import static io.kserf.operator.healing.HealingFixture.QUICK;
+import static io.kserf.operator.healing.HealingFixture.QUICK_FENCE;
 import static io.kserf.operator.healing.HealingFixture.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -44,7 +44,7 @@ class FencingIT {
       var namespace = healing.fixture.namespace;
       healing.policy(
           "heal",
-          QUICK
+          QUICK_FENCE
               + ", steps: [{after: 0s, fence: {methods: [%s], leases: [%2$s/lost, %2$s/kept, %2$s/none]}}]"
                   .formatted(REDFISH, namespace));
       assertThat(
@@ -87,7 +87,8 @@ class FencingIT {
       bmc.uuids.put("d", "");
       saveSecret("bmc-", "d", bmc.secret(), Map.of("system", "d"));
       healing.policy(
-          "heal", QUICK + ", steps: [{after: 1h, fence: {methods: [%s]}}]".formatted(REDFISH));
+          "heal",
+          QUICK_FENCE + ", steps: [{after: 1h, fence: {methods: [%s]}}]".formatted(REDFISH));
       healing.awaitPolicy("heal", status -> status.verifiedSecrets().size() == 1);
 
       healing.stopOperator();
@@ -115,7 +116,7 @@ class FencingIT {
         "{agent: {name: fence_apc_snmp, nodeSelector: {trusted: 'yes'}, secretRef: {name: outlet-$(KSERF_NODE)}}}";
     healing.policy(
         "heal",
-        QUICK
+        QUICK_FENCE
             + ", nodeSelector: %s, steps: [{after: 0s, fence: {methods: [%s, %s]}}]"
                 .formatted(healing.fixture.fakeNodes.selector(), REDFISH, agent));
 

@@ -61,6 +61,9 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
   static final String QUICK =
       "recovery: {stableFor: 1s}, drain: {delay: 0s}," + " limits: {maxUnhealthy: 1, cooldown: 0s}";
 
+  /** No agent of these tests probes a port, and a fence would wait for that. */
+  static final String QUICK_FENCE = QUICK + ", evidence: {probePort: 0}";
+
   private static final List<String> NAMES = List.of("a", "b", "c", "d");
 
   /** In place of a member's status: it is alive, and unreachable. */

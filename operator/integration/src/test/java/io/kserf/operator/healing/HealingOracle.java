@@ -205,6 +205,7 @@ final class HealingOracle {
               && (cluster.machineAt(history.machine.ip()) == history.machine
                   || isOlder(history.since, FAILURE_TIMEOUT));
       if (history.isAway) {
+        worseSince.remove(history);
         requireHealing(history);
       } else {
         requireEndpoints(history);

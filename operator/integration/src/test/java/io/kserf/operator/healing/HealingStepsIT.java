@@ -114,7 +114,7 @@ class HealingStepsIT {
   void volumesAreReleasedOnlyAfterTheFenceHasTurnedTheMachineOff() {
     healing.policy(
         "heal",
-        QUICK
+        HealingFixture.QUICK_FENCE
             + ", steps: [{after: 0s, fence: {methods: [%1$s], beforeRelease: %1$s}}]"
                 .formatted(JOB));
     healing.fixture.api.kubectl(

@@ -35,6 +35,8 @@ final class PowerOracle {
   private final Map<SimulatedMachine, Instant> lastDispensable = new HashMap<>();
   private final Map<SimulatedMachine, Instant> lastUncordoned = new HashMap<>();
 
+  private final Set<String> takenOver = new HashSet<>();
+
   private record Request(String fence, Instant at) {}
 
   PowerOracle(SimulatedCluster cluster, HealingOracle oracle, SerfHealingPolicySpec policy) {
@@ -57,6 +59,9 @@ final class PowerOracle {
         lastUncordoned.put(machine, now);
       }
     }
+    cluster.controlPlane.fences.values().stream()
+        .filter(SerfFence::isTakenOver)
+        .forEach(it -> takenOver.add(it.getMetadata().getUid()));
     lastOff.forEach(this::requirePower);
   }
 
@@ -76,7 +81,7 @@ final class PowerOracle {
         cluster.controlPlane.fences.values().stream()
             .filter(it -> it.getSpec().node().uid().equals(machine.uid))
             .toList();
-    if (fences.stream().anyMatch(SerfFence::isTakenOver)) {
+    if (takenOver.contains(request.fence())) {
       return;
     }
     if (fences.stream().allMatch(it -> Fences.problemOf(it).isEmpty())) {

@@ -17,6 +17,7 @@ import java.util.Optional;
  *     if the node is healthy
  * @param awaySince since when the node has shown no sign of life; empty if it shows one
  * @param upSince since when the member, the agent or the kubelet has been alive; empty if none is
+ * @param isProbed whether a recent probe of the machine counts
  * @param isFlapping whether the machine has failed more than once recently
  */
 @RecordBuilder
@@ -28,6 +29,7 @@ public record NodeHealth(
     Optional<Instant> lastHeartbeat,
     Optional<Instant> awaySince,
     Optional<Instant> upSince,
+    boolean isProbed,
     boolean isFlapping) {
   public String name() {
     return node.getMetadata().getName();

@@ -123,7 +123,9 @@ public final class NodeHealthEvaluator {
               .formatted(probe.answered(), probe.agents(), probe.port()));
     }
     var missing =
-        isGivenUp && node.peerReports().isEmpty()
+        isGivenUp
+                && node.peerReports().size() < required.minObservers()
+                && node.peerReports().stream().allMatch(it -> it.state() == MemberState.FAILED)
             ? Optional.<String>empty() // Agents that have restarted since do not know the member.
             : missingObservers(node, state -> state == MemberState.FAILED)
                 .or(() -> isGivenUp ? Optional.empty() : missingSilence(node, isOverdue));
@@ -165,6 +167,11 @@ public final class NodeHealthEvaluator {
           "no probe has shown that the node is silent at all addresses of evidence.addressTags");
     }
     var evidence = "it has no member, its Lease is overdue, and it is not Ready";
+    if (node.wasSilentRecently()
+        && node.port().filter(port -> port.result().answered() > 0).isPresent()) {
+      return Finding.of(
+          Diagnosis.REBOOTING, evidence + ", but its port has just started to answer");
+    }
     return node.awayFor().compareTo(Durations.parse(required.rebootTimeout())) < 0
         ? Finding.of(
             Diagnosis.REBOOTING,

@@ -130,6 +130,7 @@ final class NodeHistory {
             .map(NodeSnapshot.Lease::lastRenewal),
         awaySince,
         upSince,
+        snapshot.port().isPresent(),
         flapping.isFlapping(now));
   }
 

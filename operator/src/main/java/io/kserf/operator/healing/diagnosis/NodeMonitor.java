@@ -381,7 +381,11 @@ public final class NodeMonitor {
                         lease ->
                             now.isAfter(lease.lastRenewal().plus(lease.interval().multipliedBy(5))))
                     .isPresent();
-    Predicate<Observed> isSuspect = node -> node.history.member.isLost() || node.hasJustLeft(now);
+    Predicate<Observed> isSuspect =
+        node ->
+            node.history.member.isLost()
+                || node.hasJustLeft(now)
+                || node.history.awaySince.isPresent();
     return observed.stream()
         .filter(node -> evidence.probePort() != 0 && !node.address.isEmpty())
         .filter(

@@ -1,6 +1,7 @@
 package io.kserf.operator.healing.fence;
 
 import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import java.util.Optional;
  *     the node shows a sign of life
  * @param block why the policy forbids steps that cannot be undone; empty if it allows them
  * @param allowsRelease whether a machine that is off already may be released
- * @param maxFenced see {@code limits.maxFenced}
+ * @param policy the current spec of the policy
  * @param verifiedSecrets see the policy's {@code status.verifiedSecrets}
  */
 public record FenceEvidence(
@@ -24,8 +25,17 @@ public record FenceEvidence(
     Optional<Instant> waitingSince,
     Optional<String> block,
     boolean allowsRelease,
-    int maxFenced,
+    SerfHealingPolicySpec policy,
     List<String> verifiedSecrets) {
+
+  int maxFenced() {
+    return policy.limits().maxFenced();
+  }
+
+  /** Whether a probe would show that the machine is back, unless the policy does without probes. */
+  boolean isProbed() {
+    return node.isProbed() || policy.evidence().probePort() == 0;
+  }
 
   /** Whether the node is down by evidence that has not expired. */
   boolean isDown(Instant now) {

@@ -70,6 +70,9 @@ record FenceGate(
     if (!finding.isLeaseOverdue()) {
       return obstacle(WaitingFor.EVIDENCE, "the node's Lease is not overdue yet");
     }
+    if (!evidence.isProbed() && !fence.getSpec().fence().methods().isEmpty()) {
+      return obstacle(WaitingFor.PROOF, "no agent can probe the machine, so it may be back");
+    }
     if (!evidence.isDown(now) || !leadership.isExclusive()) {
       return obstacle(
           WaitingFor.EVIDENCE, "the evidence is outdated, and is being collected again");

@@ -129,7 +129,7 @@ final class TurnOff {
     var what = obstacle.waitingFor();
     var message =
         obstacle.message()
-            + (what == WaitingFor.USER || what == WaitingFor.LIMIT ? pass.howToConfirm() : "");
+            + (what == WaitingFor.DELAY || what == WaitingFor.EVIDENCE ? "" : pass.howToConfirm());
     Supplier<FenceEffect> wait =
         () ->
             switch (what) {
@@ -156,9 +156,7 @@ final class TurnOff {
       return hold(
           new Obstacle(
               WaitingFor.PROOF,
-              "no method has proven that the machine is off"
-                  + methods.problems()
-                  + pass.howToConfirm()));
+              "no method has proven that the machine is off" + methods.problems()));
     }
     if (pass.status.phase() == Phase.TURNING_OFF) {
       return requestOff(next.get());

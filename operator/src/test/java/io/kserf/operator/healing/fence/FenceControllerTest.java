@@ -79,6 +79,15 @@ class FenceControllerTest {
   }
 
   @Test
+  void aMachineThatNoAgentCanProbeIsNotTurnedOff() {
+    world.isProbed = false;
+    runFor(60);
+
+    assertThat(changes()).isEmpty();
+    assertThat(Fences.problemOf(world.stored)).contains(Fences.Problem.NO_PROOF);
+  }
+
+  @Test
   void oneRefusalCostsTwoSeconds() {
     world.runPass(Choices.only(Answer.REFUSES));
     runFor(3);

@@ -9,9 +9,11 @@ import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.healing.Healings;
+import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
 import io.kserf.operator.healing.fence.FenceEffect.CancelJobs;
 import io.kserf.operator.healing.fence.FenceEffect.CheckQuorum;
 import io.kserf.operator.healing.fence.FenceEffect.Delete;
@@ -50,6 +52,7 @@ final class FenceWorld implements Leadership {
   static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
   static final String REDFISH = "{redfish: {secretRef: {name: bmc}}}";
 
+  private static final SerfHealingPolicySpec POLICY = Healings.policy("{}").getSpec();
   private static final String SECRET = "verified";
 
   /** The fence in the API server; null once it is gone. */
@@ -58,6 +61,7 @@ final class FenceWorld implements Leadership {
   Instant now = START;
   boolean isOn = true;
   boolean isLinkUp;
+  boolean isProbed = true;
   boolean runsPods = true;
   boolean hasPendingOff;
   boolean isOffByFence;
@@ -268,8 +272,10 @@ final class FenceWorld implements Leadership {
         isOn && isLinkUp
             ? Healings.alive("n1", since)
             : Healings.lost("n1", Diagnosis.NODE_DOWN, since);
+    node = NodeHealthBuilder.builder(node).isProbed(isProbed).build();
     return Optional.of(
-        new FenceEvidence(node, now, node.awaySince(), Optional.empty(), true, 1, verifiedSecrets));
+        new FenceEvidence(
+            node, now, node.awaySince(), Optional.empty(), true, POLICY, verifiedSecrets));
   }
 
   private FenceEffect perform(FenceEffect effect, Choices choices) {
