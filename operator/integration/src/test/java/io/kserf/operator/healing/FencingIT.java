@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.healing.fence.StubBmc;
@@ -75,7 +76,10 @@ class FencingIT {
       assertThat(holderOf("kept")).startsWith(healing.full("a"));
       healing.comeBack("d");
       healing.awaitEnd("heal", HealingOutcome.RECOVERED);
-      healing.awaitFence("the node is back");
+      await()
+          .atMost(SOON)
+          .until(
+              () -> healing.fences().getFirst().getStatus().phase() == SerfFenceStatus.Phase.DONE);
       healing.assertUntouched("d");
     }
   }
