@@ -56,7 +56,7 @@ class HealingMatrixIT {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a BMC that has never reported its node as on proves nothing, BROKEN_BMC, 11",
-    "the power state is read again before the release, FENCE_UNDONE, 26",
+    "a node that a user has cordoned is not turned off, MAINTENANCE, 1",
     "only an exclusive leader acts, STALE_LEADER, 5",
     "control plane nodes take turns, CONTROL_PLANE_NODES, 12",
     "no step runs while the policy is paused, PAUSED_POLICY, 5",

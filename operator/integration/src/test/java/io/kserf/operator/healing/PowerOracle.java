@@ -154,14 +154,22 @@ final class PowerOracle {
         !lastOff.containsKey(machine) || !lastOff.get(machine).fence().equals(uid);
     return lastOff.keySet().stream()
         .filter(
+            other -> isFirstRequest && other != machine && cluster.machines.containsValue(other))
+        .filter(
             other ->
-                isFirstRequest
-                    && other != machine
-                    && other.fencedAt.isPresent()
-                    && cluster.machines.containsValue(other))
+                other.fencedAt.isPresent()
+                    || !isOlder(lastOff.get(other).at(), other.bmc.executionTime)
+                    || isAwaitedAfterRelease(other))
         .filter(other -> other.lastRenewal.isBefore(lastOff.get(other).at()))
         .findAny()
-        .map(other -> "while %s is off".formatted(other.name));
+        .map(other -> "while %s is fenced".formatted(other.name));
+  }
+
+  /** An operator whose clock is wrong cannot tell how long ago a machine was turned on. */
+  private boolean isAwaitedAfterRelease(SimulatedMachine machine) {
+    return ControlPlane.isOutOfService(cluster.controlPlane.marksOf(machine))
+        && !isOlder(lastOff.get(machine).at(), Duration.ofMinutes(10))
+        && cluster.machines.values().stream().allMatch(it -> it.clockError.isZero());
   }
 
   void onRelease(SimulatedMachine machine, String what) {
