@@ -89,6 +89,15 @@ class HealingMatrixIT {
     assertThat(scenario.run().violations()).as(rule).isEmpty();
   }
 
+  /** This run breaks a rule of the oracle if {@code limits.maxFenced} is ignored. */
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void onlyOneOfTwoMachinesBehindARestartingSwitchIsTurnedOff() {
+    var restart = new HealingScenario.Injection(Fault.SWITCH_RESTART, Duration.ZERO, 2);
+
+    assertThat(new HealingScenario(6, List.of(restart)).run().violations()).isEmpty();
+  }
+
   /** Prints a row of the table: the runs, the healings, and the runs that break each rule. */
   private static void check(String title, String seeds, LongFunction<HealingScenario> scenarios) {
     record Run(HealingScenario scenario, HealingOracle.Result result) {}
