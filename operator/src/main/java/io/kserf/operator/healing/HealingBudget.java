@@ -51,7 +51,7 @@ final class HealingBudget {
 
     /** Whether this step has to wait. A SerfFence applies the cooldown itself. */
     boolean holds(HealingStep step) {
-      return rule != BlockedBy.COOLDOWN || (isHarmful(step) && step.fence() == null);
+      return rule != BlockedBy.COOLDOWN || hasCooldown(step);
     }
   }
 
@@ -211,11 +211,11 @@ final class HealingBudget {
     var steps = healing.getSpec().steps();
     return status.outcome() != HealingOutcome.RECOVERED
         || IntStream.range(0, Math.min(steps.size(), status.steps().size()))
-            .anyMatch(
-                i ->
-                    isHarmful(steps.get(i))
-                        && steps.get(i).fence() == null
-                        && status.steps().get(i).startTime() != null);
+            .anyMatch(i -> hasCooldown(steps.get(i)) && status.steps().get(i).startTime() != null);
+  }
+
+  private static boolean hasCooldown(HealingStep step) {
+    return isHarmful(step) && step.fence() == null;
   }
 
   private Optional<Blocker> cooldown(Instant end) {

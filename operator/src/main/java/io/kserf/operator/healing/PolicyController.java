@@ -10,7 +10,6 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpecBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
-import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.conditions.Durations;
@@ -395,7 +394,7 @@ final class PolicyController {
    * The name depends only on the node's earlier healings. So neither a repeated request nor a new
    * leader whose watch is late creates a duplicate.
    */
-  private static SerfHealing newHealing(
+  static SerfHealing newHealing(
       SerfHealingPolicy policy, NodeHealth node, List<SerfHealing> watched, Instant now) {
     var awaySince = node.awaySince().orElse(now);
     var uid = policy.getMetadata().getUid();
@@ -412,25 +411,12 @@ final class PolicyController {
         Digest.of(uid, node.uid(), policy.getSpec().mode() + " " + earlier).substring(0, 6);
     var prefix =
         node.name().substring(0, Math.min(node.name().length(), 200)).replaceFirst("[-.]+$", "");
-    var healing = healingOf(policy, prefix + "-" + suffix, ObjectRef.to(node.node()), now);
-    healing.setSpec(
-        SerfHealingSpecBuilder.builder(healing.getSpec())
-            .address(node.address())
-            .controlPlane(node.isControlPlane())
-            .lastHeartbeatTime(node.lastHeartbeat().orElse(null))
-            .failureTime(awaySince)
-            .evidence(node.finding().evidence())
-            .build());
-    return healing;
-  }
 
-  /** Returns a healing of this policy that has no evidence yet. */
-  static SerfHealing healingOf(SerfHealingPolicy policy, String name, ObjectRef node, Instant now) {
     var spec = policy.getSpec();
     var healing = new SerfHealing();
     healing.setMetadata(
         new ObjectMetaBuilder()
-            .withName(name)
+            .withName(prefix + "-" + suffix)
             .withOwnerReferences(ResourceNames.ownerReferenceTo(policy))
             .withFinalizers(FINALIZER)
             .build());
@@ -438,13 +424,13 @@ final class PolicyController {
         new SerfHealingSpec(
             ObjectRef.to(policy),
             spec.clusterRef(),
-            node,
-            "",
-            false,
-            null,
+            ObjectRef.to(node.node()),
+            node.address(),
+            node.isControlPlane(),
+            node.lastHeartbeat().orElse(null),
+            awaySince,
             now,
-            now,
-            "",
+            node.finding().evidence(),
             spec.mode(),
             spec.drain(),
             spec.steps()));

@@ -9,8 +9,6 @@ import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
-import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
-import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
@@ -18,6 +16,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -97,11 +96,11 @@ public final class Healings {
   /** A healing that has not started. The UID of its node is the node's name. */
   public static SerfHealing of(SerfHealingPolicy policy, String node, Instant now) {
     var healing =
-        PolicyController.healingOf(
-            policy, node + "-1", new SerfHealingSpec.ObjectRef(node, node), now);
+        PolicyController.newHealing(policy, lost(node, Diagnosis.NODE_DOWN, now), List.of(), now);
+    healing.getMetadata().setName(node + "-1");
     healing.getMetadata().setUid(node + "-1");
     healing.getMetadata().setGeneration(1L);
-    healing.setSpec(SerfHealingSpecBuilder.builder(healing.getSpec()).address("10.0.0.1").build());
+
     return healing;
   }
 }

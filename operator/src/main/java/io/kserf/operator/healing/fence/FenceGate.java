@@ -55,8 +55,9 @@ record FenceGate(
     if (finding.diagnosis() != Diagnosis.NODE_DOWN) {
       return obstacle(WaitingFor.EVIDENCE, "the node may be alive: " + finding.evidence());
     }
-    if (block().isPresent()) {
-      return block();
+    var block = block();
+    if (block.isPresent()) {
+      return block;
     }
     var after = Durations.parse(fence.getSpec().after());
     if (evidence

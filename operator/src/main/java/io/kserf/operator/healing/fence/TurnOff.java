@@ -52,14 +52,12 @@ final class TurnOff {
   }
 
   FenceEffect seekProof() {
-
     pass.rememberLease();
     if (hasRenewed) {
       methods.forget(PowerState.OFF);
       pass.status.delayStartTime(clock.instant());
     }
-    Supplier<FenceEffect> read =
-        () -> requests.readAll(methods.all().toList(), () -> afterReading());
+    Supplier<FenceEffect> read = () -> requests.readAll(methods.all().toList(), this::afterReading);
     if (isWithdrawn() && !methods.haveTurnedOff()) {
       return pass.finish("the fence is no longer needed, and has not touched the machine");
     }
@@ -127,14 +125,11 @@ final class TurnOff {
 
   private FenceEffect hold(Obstacle obstacle) {
     var what = obstacle.waitingFor();
-    var message =
-        obstacle.message()
-            + (what == WaitingFor.DELAY || what == WaitingFor.EVIDENCE ? "" : pass.howToConfirm());
     Supplier<FenceEffect> wait =
         () ->
             switch (what) {
-              case DELAY, EVIDENCE -> pass.waitFor(what, message, untilDelayEnds());
-              default -> pass.waitFor(what, message);
+              case DELAY, EVIDENCE -> pass.waitFor(what, obstacle.message(), untilDelayEnds());
+              default -> pass.waitFor(what, obstacle.message() + pass.howToConfirm());
             };
     return pass.status.phase() == Phase.REQUESTED ? pass.setFinalizer(false, wait) : wait.get();
   }
