@@ -76,6 +76,10 @@ healing:
   # Whether SerfHealingPolicies may act. Grants the operator permissions to change nodes, evict pods, create Jobs and delete Machines.
   enabled: false
 
+configMapRefresh:
+  # Whether changed ConfigMaps reach the pods of SerfHandlers in seconds instead of minutes. Grants the operator permission to set one annotation on pods.
+  enabled: false
+
 monitoring:
   # Whether to create a PodMonitor for the operator, alert rules, and dashboards for the Grafana sidecar. Requires the Prometheus Operator.
   enabled: false

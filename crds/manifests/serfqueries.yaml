@@ -389,12 +389,14 @@ spec:
                   \ Asking: sent, and responses may still arrive. Done: all members\
                   \ and pods have responded, or the timeout has passed. Failed: the\
                   \ query was refused or is malformed, or its responses were lost\
-                  \ too often."
+                  \ too often. Skipped: restored or copied from another SerfQuery,\
+                  \ and not sent again."
                 enum:
                 - "Asking"
                 - "Done"
                 - "Failed"
                 - "Pending"
+                - "Skipped"
                 type: "string"
               responded:
                 description: "How many members have responded."

@@ -5,6 +5,14 @@ metadata:
   name: kserf-healing
   labels: {app.kubernetes.io/part-of: kserf}
 rules:
+  # Manage a SerfHealing for each node that is down, also in mode Observe.
+  - apiGroups: [kserf.io]
+    resources: [serfhealings]
+    verbs: [create, patch, delete]
+  # Write its status.
+  - apiGroups: [kserf.io]
+    resources: [serfhealings/status]
+    verbs: [patch]
   # Set conditions and taints, cordon nodes, and record in an annotation which policy did it.
   - apiGroups: [""]
     resources: [nodes, nodes/status]

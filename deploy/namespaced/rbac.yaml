@@ -9,16 +9,16 @@ metadata:
 rules:
   # Read the custom resources.
   - apiGroups: [kserf.io]
-    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices, serfmemberslices]
+    resources: [serfevents, serfqueries, serfhandlers, serfservices, serfclusters, serfmemberslices]
     verbs: [get, list, watch]
   # Write their status.
   - apiGroups: [kserf.io]
-    resources: [serfclusters/status, serfevents/status, serfqueries/status, serfhandlers/status, serfservices/status]
+    resources: [serfevents/status, serfqueries/status, serfhandlers/status, serfservices/status, serfclusters/status]
     verbs: [patch]
-  # Delete events and queries when their ttlAfterFinished has passed.
+  # Annotate events and queries, so that restored copies are not sent, and delete them after their ttlAfterFinished.
   - apiGroups: [kserf.io]
     resources: [serfevents, serfqueries]
-    verbs: [delete]
+    verbs: [patch, delete]
   # Write the lists of members.
   - apiGroups: [kserf.io]
     resources: [serfmemberslices]
@@ -27,7 +27,7 @@ rules:
   - apiGroups: [apps]
     resources: [daemonsets]
     verbs: [get, list, watch, create, patch]
-  # Manage the objects of SerfClusters and SerfServices. The operator watches those with its label, and reads others by name: ConfigMaps with a payload, and Services that a SerfService names.
+  # Manage the objects of SerfClusters and SerfServices, and read the ConfigMaps and Services that the custom resources name.
   - apiGroups: [""]
     resources: [configmaps, services, serviceaccounts]
     verbs: [get, list, watch, create, patch]

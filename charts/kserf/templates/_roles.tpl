@@ -4,6 +4,7 @@ Renders a file in files/roles, which is generated for kserf-system, with the nam
   file       the file name
   namespace  the namespace that replaces kserf-system in the objects' metadata
   without    cluster-scoped objects with this name are omitted
+  namespaced turns ClusterRoles and their bindings into Roles and RoleBindings
 */}}
 {{- define "kserf.roles" -}}
 {{- $root := .root }}
@@ -12,8 +13,10 @@ Renders a file in files/roles, which is generated for kserf-system, with the nam
 {{- $account := include "kserf.serviceAccount" $root }}
 {{- $user := printf "system:serviceaccount:%s:%s" $root.Release.Namespace $account }}
 {{- range $text := regexSplit "(?m)^---$" ($root.Files.Get (printf "files/roles/%s" .file)) -1 }}
+{{- if $.namespaced }}{{ $text = replace "ClusterRole" "Role" $text }}{{ end }}
 {{- $object := $text | replace "system:serviceaccount:kserf-system:kserf-operator" $user | fromYaml }}
 {{- $metadata := $object.metadata }}
+{{- if $.namespaced }}{{ $_ := set $metadata "namespace" "kserf-system" }}{{ end }}
 {{- if or $metadata.namespace (ne $metadata.name $without) }}
 {{- if eq ($metadata.namespace | default "") "kserf-system" }}
 {{- $_ := set $metadata "namespace" $.namespace }}

@@ -20,6 +20,13 @@ metadata:
 {{- else }}
 {{- include "kserf.roles" (dict "root" . "file" "base.yaml" "namespace" $namespace) }}
 {{- end }}
+{{- if .Values.configMapRefresh.enabled }}
+{{- range .Values.watchNamespaces }}
+{{- include "kserf.roles" (dict "root" $ "file" "configmap-refresh.yaml" "namespace" . "namespaced" true) }}
+{{- else }}
+{{- include "kserf.roles" (dict "root" $ "file" "configmap-refresh.yaml" "namespace" $namespace) }}
+{{- end }}
+{{- end }}
 {{- if .Values.healing.enabled }}
 {{- include "kserf.roles" (dict "root" . "file" "healing.yaml" "namespace" $namespace) }}
 {{- end }}

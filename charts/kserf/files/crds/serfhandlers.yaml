@@ -33,6 +33,9 @@ spec:
     - jsonPath: ".status.pods.reachable"
       name: "Pods"
       type: "integer"
+    - jsonPath: ".status.config.results.summary"
+      name: "Announced"
+      type: "string"
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
       type: "date"
@@ -40,12 +43,17 @@ spec:
       name: "Events"
       priority: 1
       type: "string"
+    - jsonPath: ".status.config.version"
+      name: "Version"
+      priority: 1
+      type: "string"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
-        description: "Delivers the events and queries of a cluster to pods. The agent\
-          \ on each node sends an HTTP POST with a CloudEvent to the selected ready\
-          \ pods on that node. The body of a pod's response to a query is its answer."
+        description: "Delivers the events and queries of a cluster to pods, and calls\
+          \ them when a ConfigMap changes. The agent on each node sends an HTTP POST\
+          \ with a CloudEvent to the selected ready pods on that node. The body of\
+          \ a pod's response to a query is its answer."
         properties:
           spec:
             description: "The desired state."
@@ -72,6 +80,23 @@ spec:
                 required:
                 - "name"
                 type: "object"
+              configMaps:
+                description: "The names of ConfigMaps in this namespace that the pods\
+                  \ mount as volumes. When one changes, the operator makes the kubelets\
+                  \ refresh the volumes, and then calls the pods. Kubernetes does\
+                  \ not report when a file has arrived, so the call is repeated at\
+                  \ growing intervals."
+                items:
+                  maxLength: 253
+                  type: "string"
+                maxItems: 4
+                minItems: 1
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+                x-kubernetes-validations:
+                - message: "each element of configMaps is the name of a ConfigMap,\
+                    \ without a namespace"
+                  rule: "self.all(name, name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'))"
               events:
                 description: "The events to deliver, in Serf's filter syntax: user,\
                   \ user:NAME, query, query:NAME, member-join, member-leave, member-failed,\
@@ -207,10 +232,12 @@ spec:
                 type: "object"
             required:
             - "clusterRef"
-            - "events"
             - "http"
             - "podSelector"
             type: "object"
+            x-kubernetes-validations:
+            - message: "a SerfHandler needs events, configMaps or both"
+              rule: "has(self.events) || has(self.configMaps)"
           status:
             default:
               observedGeneration: -1
@@ -218,9 +245,12 @@ spec:
             properties:
               conditions:
                 description: "Ready: the agents can deliver to all selected pods that\
-                  \ are ready, and no pod has failed its latest request. Reconciling:\
-                  \ the operator is still working or waiting. Stalled: the operator\
-                  \ cannot finish until you change something."
+                  \ are ready, and no pod has failed its latest request. ConfigAnnounced:\
+                  \ all ready pods have accepted a call since the last change of spec.configMaps.\
+                  \ ConfigRefreshable: the ConfigMaps exist, the pods mount them as\
+                  \ whole volumes, and the operator may make the kubelets refresh\
+                  \ them. Reconciling: the operator is still working or waiting. Stalled:\
+                  \ the operator cannot finish until you change something."
                 items:
                   properties:
                     lastTransitionTime:
@@ -264,6 +294,77 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
                 x-kubernetes-list-type: "map"
+              config:
+                description: "The announcement of spec.configMaps to the pods."
+                properties:
+                  announceTime:
+                    description: "Every selected pod has accepted a call since this\
+                      \ time. Omitted until all have."
+                    format: "date-time"
+                    type: "string"
+                  changeTime:
+                    description: "When the operator first saw this version."
+                    format: "date-time"
+                    type: "string"
+                  results:
+                    description: "The results of the latest call to each pod. A pod\
+                      \ may have accepted a call before its kubelet wrote the files."
+                    properties:
+                      accepted:
+                        description: "How many receivers have accepted the message:\
+                          \ pods with a 2xx response, scripts with exit code 0."
+                        format: "int32"
+                        type: "integer"
+                      expected:
+                        description: "How many receivers the message is meant for:\
+                          \ the pods that were selected and ready when it was sent\
+                          \ and still exist, and for an event the agents that run\
+                          \ a script for it."
+                        format: "int32"
+                        type: "integer"
+                      failures:
+                        description: "Up to 20 receivers that have failed, or that\
+                          \ the message cannot reach at present."
+                        items:
+                          properties:
+                            handler:
+                              description: "The SerfHandler in the namespace of the\
+                                \ pod. Omitted for a script."
+                              type: "string"
+                            httpStatus:
+                              description: "The status code of the pod's last response,\
+                                \ if it responded."
+                              format: "int32"
+                              type: "integer"
+                            message:
+                              description: "What went wrong, and what to check."
+                              type: "string"
+                            node:
+                              description: "The node of the pod or script."
+                              type: "string"
+                            pod:
+                              description: "The pod as NAMESPACE/NAME. Omitted for\
+                                \ a script."
+                              type: "string"
+                          type: "object"
+                        maxItems: 20
+                        type: "array"
+                        x-kubernetes-list-type: "atomic"
+                      notReady:
+                        description: "How many selected pods were not ready when the\
+                          \ message was sent. They do not count as expected."
+                        format: "int32"
+                        type: "integer"
+                      summary:
+                        description: "The numbers of accepted and expected receivers,\
+                          \ such as 11/12."
+                        type: "string"
+                    type: "object"
+                  version:
+                    description: "The existing ConfigMaps as NAME@RESOURCE_VERSION,\
+                      \ separated by commas."
+                    type: "string"
+                type: "object"
               observedGeneration:
                 description: "The generation of the spec that this status reflects."
                 format: "int64"

@@ -7,16 +7,16 @@ metadata:
 rules:
   # Read the custom resources.
   - apiGroups: [kserf.io]
-    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices, serfmemberslices]
+    resources: [serfevents, serfqueries, serfhandlers, serfservices, serfclusters, serfmemberslices]
     verbs: [get, list, watch]
   # Write their status.
   - apiGroups: [kserf.io]
-    resources: [serfclusters/status, serfevents/status, serfqueries/status, serfhandlers/status, serfservices/status]
+    resources: [serfevents/status, serfqueries/status, serfhandlers/status, serfservices/status, serfclusters/status]
     verbs: [patch]
-  # Delete events and queries when their ttlAfterFinished has passed.
+  # Annotate events and queries, so that restored copies are not sent, and delete them after their ttlAfterFinished.
   - apiGroups: [kserf.io]
     resources: [serfevents, serfqueries]
-    verbs: [delete]
+    verbs: [patch, delete]
   # Write the lists of members.
   - apiGroups: [kserf.io]
     resources: [serfmemberslices]
@@ -25,7 +25,7 @@ rules:
   - apiGroups: [apps]
     resources: [daemonsets]
     verbs: [get, list, watch, create, patch]
-  # Manage the objects of SerfClusters and SerfServices. The operator watches those with its label, and reads others by name: ConfigMaps with a payload, and Services that a SerfService names.
+  # Manage the objects of SerfClusters and SerfServices, and read the ConfigMaps and Services that the custom resources name.
   - apiGroups: [""]
     resources: [configmaps, services, serviceaccounts]
     verbs: [get, list, watch, create, patch]
@@ -53,6 +53,14 @@ rules:
   - apiGroups: [cert-manager.io]
     resources: [certificates]
     verbs: [create, patch, delete]
+  # Manage a SerfHealing for each node that is down, also in mode Observe.
+  - apiGroups: [kserf.io]
+    resources: [serfhealings]
+    verbs: [create, patch, delete]
+  # Write its status.
+  - apiGroups: [kserf.io]
+    resources: [serfhealings/status]
+    verbs: [patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -82,17 +90,13 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
-  # Read the healing policies and the fences.
+  # Read the healing policies, the healings and the fences.
   - apiGroups: [kserf.io]
-    resources: [serfhealingpolicies, serffences]
+    resources: [serfhealingpolicies, serfhealings, serffences]
     verbs: [get, list, watch]
-  # Manage a SerfHealing for each node that is down, also in mode Observe.
+  # Write the status of the policies whose SerfCluster this operator manages.
   - apiGroups: [kserf.io]
-    resources: [serfhealings]
-    verbs: [get, list, watch, create, patch, delete]
-  # Write the status of both.
-  - apiGroups: [kserf.io]
-    resources: [serfhealingpolicies/status, serfhealings/status]
+    resources: [serfhealingpolicies/status]
     verbs: [patch]
   # Record Kubernetes Events of nodes and policies, which are in namespace default.
   - apiGroups: [events.k8s.io]
@@ -179,7 +183,7 @@ metadata:
 rules:
   # Users with role view may read the custom resources.
   - apiGroups: [kserf.io]
-    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices, serfmemberslices, serfhealingpolicies, serfhealings, serffences]
+    resources: [serfevents, serfqueries, serfhandlers, serfservices, serfclusters, serfmemberslices, serfhealingpolicies, serfhealings, serffences]
     verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -188,12 +192,12 @@ metadata:
   name: kserf-edit
   labels: {rbac.authorization.k8s.io/aggregate-to-edit: "true", app.kubernetes.io/part-of: kserf}
 rules:
-  # Users with role edit or admin may write them.
+  # Users with role edit or admin may write these kinds. A SerfCluster runs pods on the host network, so it is for administrators.
   - apiGroups: [kserf.io]
-    resources: [serfclusters, serfevents, serfqueries, serfhandlers, serfservices]
+    resources: [serfevents, serfqueries, serfhandlers, serfservices]
     verbs: [create, update, patch, delete, deletecollection]
 ---
-# Limits these permissions, so that an attacker with the operator's token cannot gain more.
+# Limits the operator's permissions, so that an attacker with its token cannot gain more.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -250,4 +254,84 @@ metadata:
   labels: {app.kubernetes.io/part-of: kserf}
 spec:
   policyName: kserf-operator-writes
+  validationActions: [Deny]
+---
+# Limits the operator's permissions, so that an attacker with its token cannot gain more.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: kserf-operator-healings
+  labels: {app.kubernetes.io/part-of: kserf}
+spec:
+  matchConstraints: # With the defaults, so that kubectl apply finds no difference.
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [kserf.io]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE, DELETE]
+        scope: "*"
+        resources: [serfhealings, serfhealings/status, serffences, serffences/status, serfhealingpolicies/status]
+  matchConditions:
+    - name: by-the-operator
+      expression: request.userInfo.username == "system:serviceaccount:kserf-system:kserf-operator"
+  validations:
+    - message: the operator may write only for the SerfClusters that it manages
+      expression: >-
+        authorizer.group("kserf.io").resource("serfclusters").subresource("status")
+        .namespace(dyn(oldObject == null ? object : oldObject).spec.clusterRef.namespace).check("patch").allowed()
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: kserf-operator-healings
+  labels: {app.kubernetes.io/part-of: kserf}
+spec:
+  policyName: kserf-operator-healings
+  validationActions: [Deny]
+---
+# Limits the operator's permissions, so that an attacker with its token cannot gain more.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: kserf-operator-pods
+  labels: {app.kubernetes.io/part-of: kserf}
+spec:
+  matchConstraints: # With the defaults, so that kubectl apply finds no difference.
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [""]
+        apiVersions: ["*"]
+        operations: [UPDATE]
+        scope: "*"
+        resources: [pods]
+  matchConditions:
+    - name: by-the-operator
+      expression: request.userInfo.username == "system:serviceaccount:kserf-system:kserf-operator"
+  variables:
+    - name: after
+      expression: object.metadata.?annotations.orValue({})
+    - name: before
+      expression: oldObject.metadata.?annotations.orValue({})
+  validations:
+    - message: the operator may change only the annotation kserf.io/refresh-time of a pod
+      expression: >-
+        object.spec == oldObject.spec
+        && object.metadata.?labels == oldObject.metadata.?labels
+        && object.metadata.?finalizers == oldObject.metadata.?finalizers
+        && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+        && object.metadata.?generateName == oldObject.metadata.?generateName
+        && variables.before.all(key, key in variables.after)
+        && variables.after.all(key, key == "kserf.io/refresh-time" || variables.after[?key] == variables.before[?key])
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: kserf-operator-pods
+  labels: {app.kubernetes.io/part-of: kserf}
+spec:
+  policyName: kserf-operator-pods
   validationActions: [Deny]

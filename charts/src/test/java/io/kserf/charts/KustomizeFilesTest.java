@@ -16,8 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The manifests in deploy/base, deploy/namespaced and deploy/healing are generated from the chart.
- * To regenerate them:
+ * The kustomize manifests in deploy are generated from the chart. To regenerate them:
  *
  * <pre>
  * ./mvnw -q -pl charts -am test -Dtest=KustomizeFilesTest -Dsurefire.failIfNoSpecifiedTests=false
@@ -42,7 +41,7 @@ class KustomizeFilesTest {
 
   /** The chart's role files are copied instead of rendered, so that they keep their comments. */
   @ParameterizedTest
-  @ValueSource(strings = {"base", "namespaced", "healing"})
+  @ValueSource(strings = {"base", "namespaced", "healing", "configmap-refresh"})
   void theRolesAreCurrent(String name) throws IOException {
     var roles = Repository.read(Rendered.CHART.resolve("files/roles/" + name + ".yaml"));
 

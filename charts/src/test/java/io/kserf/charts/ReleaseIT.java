@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -165,6 +166,66 @@ class ReleaseIT {
     assertThat(install().set("cluster.create", true).set("cluster.namespace", "clusters").call())
         .satisfies(release -> assertThat(release.getStatus()).isEqualTo("deployed"));
     assertThat(uid()).isEqualTo(before);
+  }
+
+  @Test
+  @Order(8)
+  void theOperatorOfATeamCannotDirectHealingOrReachOtherNamespaces() {
+    upgrade().set("watchNamespaces[0]", HOME).set("configMapRefresh.enabled", true).call();
+    var operator = "--as=system:serviceaccount:kserf-system:kserf-operator";
+    for (var namespace : List.of(HOME, "clusters")) {
+      var policy =
+          """
+    apiVersion: kserf.io/v1alpha1
+    kind: SerfHealingPolicy
+    metadata: {name: %1$s}
+    spec: {clusterRef: {namespace: %1$s, name: fleet}}
+    """;
+      assertThat(cluster.run(policy.formatted(namespace), "create", "-f", "-").exit()).isZero();
+    }
+    Function<String, String> writeStatus =
+        policy ->
+            cluster
+                .run(
+                    "",
+                    "patch",
+                    "serfhealingpolicy",
+                    policy,
+                    "--subresource=status",
+                    "--type=merge",
+                    "-p",
+                    "status: {observedGeneration: 1}",
+                    operator)
+                .text();
+    // kubectl reads a subresource before it patches it.
+    cluster.kubectl(
+        "create", "clusterrole", "read", "--verb=get", "--resource=serfhealingpolicies/status");
+    cluster.kubectl(
+        "create",
+        "clusterrolebinding",
+        "read",
+        "--clusterrole=read",
+        "--serviceaccount=kserf-system:kserf-operator");
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () ->
+                assertThat(writeStatus.apply("clusters"))
+                    .contains("only for the SerfClusters that it manages"));
+    assertThat(writeStatus.apply(HOME)).contains("patched");
+    assertThat(
+            List.of(
+                "create serfhealings",
+                "patch serfhealings",
+                "patch serfhealings --subresource=status",
+                "patch pods -n clusters",
+                "patch pods -n " + HOME))
+        .filteredOn(
+            request ->
+                cluster.run("", "auth can-i %s %s".formatted(operator, request).split(" ")).exit()
+                    == 0)
+        .containsExactly("patch pods -n " + HOME);
   }
 
   /** No Job controller runs here, so this method reports the result of the pre-delete hook. */

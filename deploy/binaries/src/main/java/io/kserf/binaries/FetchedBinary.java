@@ -28,6 +28,8 @@ public enum FetchedBinary {
   CHROMEDRIVER("chromedriver"),
   /** Helm 4. */
   HELM("helm"),
+  /** Builds and pushes container images. */
+  CRANE("crane"),
   /** Configures the firewall of a network namespace. */
   NFT("nft"),
   /** The PostgreSQL server. {@code initdb} is in the same directory. */

@@ -39,6 +39,11 @@ interface Cluster extends AutoCloseable {
    */
   List<String> publish();
 
+  /** The address of the registry from which the nodes pull all images. */
+  default String registry() {
+    throw cannot("it has no registry of its own");
+  }
+
   /** Runs containerd's client on a node. */
   default void ctr(String node, String... words) {
     throw cannot("its nodes' containerd is out of reach");

@@ -91,6 +91,7 @@ final class Fleet implements AutoCloseable {
     var command = new ArrayList<>(List.of("upgrade", "--install", "kserf"));
     command.addAll(chart);
     command.add("--set=healing.enabled=true");
+    command.add("--set=configMapRefresh.enabled=true");
     command.add("--set=cluster.spec.tags.role=node");
     cluster.values().forEach((name, value) -> command.add("--set=%s=%s".formatted(name, value)));
     helm.run(command);

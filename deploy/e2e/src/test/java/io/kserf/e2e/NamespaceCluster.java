@@ -78,11 +78,16 @@ final class NamespaceCluster implements Cluster {
   @Override
   public List<String> publish() {
     var publish = Repository.path("deploy/publish").toString();
-    var printed = run(new ProcessBuilder(publish, "--built", run("registry").strip() + "/kserf"));
+    var printed = run(new ProcessBuilder(publish, "--built", registry() + "/kserf"));
     var install = printed.lines().toList().getLast().strip();
     var prefix = "helm install kserf ";
     assertThat(install).startsWith(prefix);
     return List.of(install.substring(prefix.length()).split(" "));
+  }
+
+  @Override
+  public String registry() {
+    return run("registry").strip();
   }
 
   @Override

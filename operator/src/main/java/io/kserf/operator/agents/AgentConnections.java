@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,7 +68,7 @@ public final class AgentConnections implements AutoCloseable {
 
   private final AgentTimeouts timeouts;
   private final Runnable changed;
-  private final PollListener pollListener;
+  private final BiConsumer<String, HandlerStats> pollListener;
   private final AgentCommandExecutor agentCommandExecutor;
   private final KeyringClient keyringClient;
 
@@ -91,15 +93,11 @@ public final class AgentConnections implements AutoCloseable {
   private boolean hasUnreportedAnswers; // guarded by this
   private List<String> agentsWhenClosed = List.of(); // guarded by this
 
-  /** Sends further requests after each poll that an agent has answered. May block. */
-  interface PollListener {
-    void onPoll(String agent, RpcClient calls, HandlerStats stats);
-  }
-
   /**
    * @param changed called when an agent's report or a command's outcome has changed: must not block
    */
-  AgentConnections(AgentTimeouts timeouts, Runnable changed, PollListener pollListener) {
+  AgentConnections(
+      AgentTimeouts timeouts, Runnable changed, BiConsumer<String, HandlerStats> pollListener) {
     this.pollListener = pollListener;
     this.timeouts = timeouts;
     this.changed = changed;
@@ -171,7 +169,7 @@ public final class AgentConnections implements AutoCloseable {
             timeouts,
             connectionPolicy,
             () -> onChange(agent.name()),
-            (calls, stats) -> pollListener.onPoll(agent.name(), calls, stats));
+            stats -> pollListener.accept(agent.name(), stats));
     connections.put(agent.name(), connection);
     reports = reports.with(agent.name(), connection.report());
     connection.start();
@@ -219,6 +217,11 @@ public final class AgentConnections implements AutoCloseable {
   /** The status of each agent. */
   public AgentReports reports() {
     return reports;
+  }
+
+  /** The connection to an agent, for direct calls; empty if there is no such agent. */
+  public synchronized Optional<AgentConnection> to(String agent) {
+    return Optional.ofNullable(connections.get(agent));
   }
 
   /** Polls an agent as soon as possible, if there is such an agent. */
@@ -377,10 +380,7 @@ public final class AgentConnections implements AutoCloseable {
   }
 
   private void execute(AgentCommand command) {
-    AgentConnection connection;
-    synchronized (this) {
-      connection = connections.get(command.agent());
-    }
+    var connection = to(command.agent()).orElse(null);
     if (connection == null) {
       return; // The agent is gone.
     }

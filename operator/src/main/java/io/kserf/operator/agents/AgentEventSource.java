@@ -2,9 +2,9 @@ package io.kserf.operator.agents;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.operator.agents.connection.AgentTimeouts;
 import io.kserf.operator.kubernetes.PerClusterEventSource;
-import io.kserf.rpc.RpcClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,14 +38,15 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
 
   private volatile Consumer<String> controlPlaneListener = _ -> {};
   private Set<String> lostControlPlaneNodes = Set.of(); // Only the scheduler uses it.
-  private volatile PollListener pollListener = (_, _, _, _) -> {};
+  private volatile Set<NamespacedClusterRef> trustedClusters = Set.of();
+  private volatile PollListener pollListener = (_, _, _) -> {};
 
-  /** Sends further requests after each poll that an agent has answered. May block. */
+  /** Called after each poll that an agent has answered. Must not block. */
   public interface PollListener {
     /**
      * @param hasEndpoints whether the agent delivers events to any pods
      */
-    void onPoll(ResourceID cluster, String agent, RpcClient calls, boolean hasEndpoints);
+    void onPoll(ResourceID cluster, String agent, boolean hasEndpoints);
   }
 
   public AgentEventSource(AgentTimeouts timeouts) {
@@ -61,8 +63,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
             new AgentConnections(
                 timeouts,
                 () -> onAgentChange(id),
-                (agent, calls, stats) ->
-                    pollListener.onPoll(id, agent, calls, stats.hasEndpoints())));
+                (agent, stats) -> pollListener.onPoll(id, agent, stats.hasEndpoints())));
   }
 
   /** Sets the only listener for polls. */
@@ -86,10 +87,23 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
     controlPlaneListener = listener;
   }
 
-  /** Whether the agents of any cluster confirm that the machine of a node is gone. */
+  /** Whether the agents of a trusted cluster confirm that the machine of a node is gone. */
   public boolean isMachineGone(String node) {
-    return all().stream()
+    return trusted()
         .anyMatch(connections -> LostMachines.isGone(node, connections.reports().views()));
+  }
+
+  /**
+   * Sets the clusters whose agents may make the operator change its leader or its API server. Only
+   * administrators can write a SerfHealingPolicy, so these are the clusters that the policies name.
+   */
+  public void trust(Set<NamespacedClusterRef> clusters) {
+    trustedClusters = clusters;
+  }
+
+  private Stream<AgentConnections> trusted() {
+    return trustedClusters.stream()
+        .flatMap(cluster -> find(cluster.namespace(), cluster.name()).stream());
   }
 
   /** The connections to a cluster's agents, if they are open. */
@@ -125,7 +139,7 @@ public final class AgentEventSource extends PerClusterEventSource<AgentConnectio
   private void reportControlPlaneLosses() {
     var before = lostControlPlaneNodes;
     lostControlPlaneNodes =
-        all().stream()
+        trusted()
             .flatMap(connections -> connections.suspectedControlPlaneNodes().stream())
             .collect(Collectors.toSet());
     lostControlPlaneNodes.stream()

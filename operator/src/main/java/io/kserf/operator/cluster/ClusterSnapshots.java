@@ -1,7 +1,6 @@
 package io.kserf.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.cluster.members.MemberSliceStore;
@@ -11,7 +10,6 @@ import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.kubernetes.PerClusterEventSource;
-import io.kserf.operator.watches.EventSources;
 import io.kserf.operator.watches.TrimmedItemStore;
 import java.util.Collection;
 import java.util.List;
@@ -26,7 +24,7 @@ final class ClusterSnapshots {
   final MemberSliceStore slices = new MemberSliceStore();
 
   private DiffableMap<Node> watchedNodes = DiffableMap.empty();
-  private DiffableMap<Pod> watchedPods = DiffableMap.empty();
+
   private DiffableMap<ClusterNode> allNodes = DiffableMap.empty();
   private DiffableMap<AgentPod> pods = DiffableMap.empty();
   private @Nullable AgentNodes agentNodes;
@@ -44,22 +42,16 @@ final class ClusterSnapshots {
   }
 
   /** Returns the previous instance if only irrelevant fields have changed, such as heartbeats. */
-  AgentNodes nodes(SerfCluster cluster, DiffableMap<Node> newNodes, DiffableMap<Pod> newPods) {
+  AgentNodes nodes(SerfCluster cluster, DiffableMap<Node> newNodes, DiffableMap<AgentPod> newPods) {
     var before = List.of(allNodes, pods);
     allNodes =
         allNodes.with(
             newNodes.differingKeys(watchedNodes),
             key ->
                 newNodes.get(key) instanceof Node node ? TrimmedItemStore.clusterNode(node) : null);
-    pods =
-        pods.with(
-            newPods.differingKeys(watchedPods),
-            key ->
-                newPods.get(key) instanceof Pod pod
-                    ? EventSources.agentOf(cluster, pod).orElse(null)
-                    : null);
+    pods = newPods;
     watchedNodes = newNodes;
-    watchedPods = newPods;
+
     if (agentNodes == null
         || !agentNodes.spec().equals(cluster.getSpec())
         || !before.equals(List.of(allNodes, pods))) {

@@ -1,6 +1,5 @@
 package io.kserf.operator.cluster;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -31,6 +30,7 @@ import io.kserf.operator.cluster.status.ClusterStatusFactory;
 import io.kserf.operator.cluster.status.ScriptFailures;
 import io.kserf.operator.cluster.status.StatusWriter;
 import io.kserf.operator.cluster.workload.AgentCredentials;
+import io.kserf.operator.cluster.workload.ClusterWatches;
 import io.kserf.operator.cluster.workload.DesiredState;
 import io.kserf.operator.cluster.workload.HostPortLookup;
 import io.kserf.operator.cluster.workload.OwnedResources;
@@ -50,7 +50,6 @@ import io.kserf.operator.leadership.Leadership;
 import io.kserf.operator.membership.DisagreementTracker;
 import io.kserf.operator.watches.EventSources;
 import io.kserf.operator.watches.NodeWatch;
-import io.kserf.operator.watches.OwnedObjectWatches;
 import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -95,6 +94,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final RejectedWrites rejectedWrites = new RejectedWrites(System::nanoTime);
   private final HostPortLookup hostPorts = new HostPortLookup();
   private final ClusterSnapshots.Source snapshotSource = new ClusterSnapshots.Source();
+  private final ClusterWatches clusterWatches = new ClusterWatches();
   private final StatusWriter statusWriter;
   private final KeyringPlanExecutor keyringPlanExecutor;
 
@@ -138,12 +138,14 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
           : Leadership.postponed();
     }
     var connections = agents.of(cluster);
+    var watches = clusterWatches.of(cluster, context.getClient());
     if (EventSources.isDeleted(cluster, context)) {
       agents.onResourceDeleted(cluster);
+      clusterWatches.onResourceDeleted(cluster);
       return UpdateControl.noUpdate();
     }
     if (!leadership.leads()) {
-      return standBy(cluster, snapshots, connections, context);
+      return standBy(cluster, snapshots, watches, connections, context);
     }
     if (hasStoodBy.getAndSet(false)) {
       secrets.clear(); // The previous leader may have changed the cached Secrets.
@@ -151,7 +153,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     if (!cluster.getSpec().suspend()) {
       certificateRotation.request(cluster, context.getClient());
     }
-    var resources = read(cluster, snapshots, connections, context);
+    var resources = read(cluster, snapshots, watches, connections, context);
     connect(resources, connections);
     var certificates =
         cluster.getSpec().suspend()
@@ -168,7 +170,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     } else {
       if (rejectedWrites.tryApply(
           cluster, () -> applySecrets(observed, keyPlans, memberList, connections, context))) {
-        rejectedWrites.tryApply(cluster, () -> applyWorkload(observed, plan, context));
+        rejectedWrites.tryApply(cluster, () -> applyWorkload(observed, plan, watches, context));
       } else {
         status = withPreviousKeys(status, cluster);
       }
@@ -190,10 +192,11 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private UpdateControl<SerfCluster> standBy(
       SerfCluster cluster,
       ClusterSnapshots snapshots,
+      ClusterWatches.OfCluster watches,
       AgentConnections connections,
       Context<SerfCluster> context) {
     try {
-      connect(read(cluster, snapshots, connections, context), connections);
+      connect(read(cluster, snapshots, watches, connections, context), connections);
     } finally {
       hasStoodBy.set(true);
     }
@@ -244,6 +247,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   /** A cluster's objects in the API server. */
   private record Resources(
       SerfCluster cluster,
+      ClusterWatches.OfCluster watches,
       Instant now,
       AgentNodes nodes,
       Optional<DaemonSet> daemonSet,
@@ -254,12 +258,13 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private Resources read(
       SerfCluster cluster,
       ClusterSnapshots snapshots,
+      ClusterWatches.OfCluster watches,
       AgentConnections connections,
       Context<SerfCluster> context) {
     var now = Instant.now(clock).truncatedTo(ChronoUnit.SECONDS);
     var daemonSet =
-        context
-            .getSecondaryResource(DaemonSet.class)
+        watches
+            .get(DaemonSet.class, ResourceNames.agents(cluster))
             .filter(set -> ResourceNames.isOwnedBy(cluster, set));
     var keys =
         keyringResolver.resolve(
@@ -268,12 +273,11 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
             daemonSet.isPresent(),
             context.getClient(),
             now);
-    var pods =
-        OwnedObjectWatches.snapshot(Pod.class, cluster.getMetadata().getNamespace(), context);
     return new Resources(
         cluster,
+        watches,
         now,
-        snapshots.nodes(cluster, nodes.snapshot(), pods),
+        snapshots.nodes(cluster, nodes.snapshot(), watches.pods()),
         daemonSet,
         keys,
         rpcTokenProvider.credentials(cluster, keys, context.getClient()),
@@ -318,7 +322,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
                 resources.keys(), resources.nodes().pods().values(), connections.commands()))
         .keyringObservation(connections.keyringClient().observation())
         .certificates(certificates)
-        .conflictingObjects(owned.conflictingObjects(cluster, context))
+        .conflictingObjects(owned.conflictingObjects(cluster, resources.watches(), context))
         .rejectedWrite(rejectedWrites.lastProblem(cluster))
         .portConflict(
             PortConflict.of(cluster, context.getPrimaryCache().list(), snapshots.allNodes()))
@@ -356,7 +360,11 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
         .build();
   }
 
-  private void applyWorkload(ObservedState observed, AgentPlan plan, Context<SerfCluster> context) {
+  private void applyWorkload(
+      ObservedState observed,
+      AgentPlan plan,
+      ClusterWatches.OfCluster watches,
+      Context<SerfCluster> context) {
     if (observed.credentials().problem().isPresent()) {
       return;
     }
@@ -365,7 +373,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     var desired =
         new DesiredState(
             cluster, settings.agentImage(), observed.credentials(), certificates, observed.seeds());
-    owned.apply(desired, observed.conflictingObjects(), context);
+    owned.apply(desired, observed.conflictingObjects(), watches, context);
     var pods = context.getClient().pods().inNamespace(cluster.getMetadata().getNamespace());
     plan.rollout().podsToDelete().forEach(pod -> pods.withName(pod).delete());
   }
@@ -374,8 +382,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   public List<EventSource<?, SerfCluster>> prepareEventSources(
       EventSourceContext<SerfCluster> context) {
     var sources = new ArrayList<EventSource<?, SerfCluster>>();
-    sources.addAll(owned.eventSources(context));
-    sources.addAll(EventSources.podSources(context));
+    sources.add(clusterWatches);
     sources.addAll(MemberSliceStore.sources(context));
     sources.add(EventSources.nodeSource(nodes, context));
     sources.add(KeySecretPoller.source(context));

@@ -2,6 +2,8 @@ package io.kserf.operator.handler;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.conditions.ProblemException;
+import io.kserf.operator.tenants.TenantLimits;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.rpc.protocol.RpcRequest;
@@ -17,25 +19,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Synchronizes the agents of one cluster with its SerfHandlers and running {@link Delivery
- * deliveries}. Whenever the operator polls an agent, it sends everything that the agent should
- * have, so an agent that has restarted or missed a request needs no special treatment. A change
- * only makes the next poll happen sooner. Thread-safe.
+ * deliveries}. Each request carries everything that the agent should have, so an agent that has
+ * restarted or missed a request needs no special treatment. Each node has at most one request in
+ * progress, on a thread of its own. Thread-safe.
  */
 public final class ClusterHandlers {
-  /** The maximum number of messages that a request carries for one endpoint. */
-  private static final int MAX_MESSAGES_PER_ENDPOINT = 32;
-
   private static final Duration MIN_PAUSE = Duration.ofMillis(10);
   private static final Duration MAX_PAUSE_WHILE_DELIVERING = Duration.ofSeconds(2);
 
@@ -46,7 +44,7 @@ public final class ClusterHandlers {
   private static final Duration IDLE_PAUSE = Duration.ofSeconds(15);
 
   private final Agents agents;
-  private final Predicate<SelectedPod> stillHasAddress;
+  private final Predicate<Receiver> stillHasAddress;
   private final Consumer<ResourceID> statusChanged;
   private final Clock clock;
 
@@ -55,13 +53,16 @@ public final class ClusterHandlers {
   private final Map<String, Node> nodes = new HashMap<>();
   private final List<Delivery> deliveries = new ArrayList<>();
 
-  /** The agents of the cluster. No method blocks. */
+  /** The agents of the cluster. */
   interface Agents {
     /** Empty if the node has no agent. */
     Optional<AgentReport> report(String node);
 
-    /** Makes the operator poll the agent of a node now. */
-    void poll(String node);
+    /** Whether this operator may send requests. */
+    boolean isActive();
+
+    /** Sends a request, and blocks until the agent has responded. Throws {@link RpcException}. */
+    HandlerSync.Report sync(String node, Supplier<RpcRequest.SyncHandlers> request);
   }
 
   /**
@@ -84,10 +85,14 @@ public final class ClusterHandlers {
     final Map<String, Long> confirmedEpochs = new HashMap<>();
     Map<String, HandlerSync.EndpointState> states = Map.of();
     Set<String> excess = Set.of();
-    @Nullable RpcException error;
+    @Nullable RuntimeException error;
     Optional<Instant> busySince = Optional.empty();
     CompletableFuture<Boolean> nextPoll = new CompletableFuture<>();
     boolean isConfirming;
+    boolean isPolling;
+
+    /** Whether the agent needs another request as soon as possible. */
+    boolean isOutdated;
   }
 
   /**
@@ -96,7 +101,7 @@ public final class ClusterHandlers {
    */
   ClusterHandlers(
       Agents agents,
-      Predicate<SelectedPod> stillHasAddress,
+      Predicate<Receiver> stillHasAddress,
       Consumer<ResourceID> statusChanged,
       Clock clock) {
     this.agents = agents;
@@ -140,13 +145,33 @@ public final class ClusterHandlers {
     List.copyOf(nodes.keySet()).forEach(this::pollNow);
   }
 
+  /** Polls an agent that has come back, has restarted, or has endpoints of a previous operator. */
+  synchronized void onAgentAnswered(String name, boolean hasEndpoints) {
+    if (nodes.get(name) instanceof Node node
+        ? node.isOutdated || hasEndpoints == node.states.isEmpty()
+        : hasEndpoints
+            || deliveries.stream().anyMatch(delivery -> delivery.nodes().contains(name))) {
+      pollNow(name);
+    }
+  }
+
   private void pollNow(String name) {
+    node(name).busySince = Optional.empty();
+    poll(name);
+  }
+
+  private synchronized void poll(String name) {
     var node = node(name);
-    node.busySince = Optional.empty();
-    if (node.receivers.isEmpty()) {
+    node.isOutdated = true;
+    if (node.isPolling) {
+      return;
+    }
+    if (agents.isActive() && agentAnswers(name)) {
+      node.isPolling = true;
+      Thread.ofVirtual().name("handlers-" + name).start(() -> synchronize(name));
+    } else if (node.receivers.isEmpty()) {
       nodes.remove(name);
     }
-    agents.poll(name);
   }
 
   private Node node(String name) {
@@ -159,6 +184,7 @@ public final class ClusterHandlers {
    * @param isTarget whether the message is meant for a node
    * @param scriptNodes the nodes whose agents run a script for the message
    * @param sentAt when a previous operator sent the message; empty if it is sent now
+   * @throws ProblemException if the namespace has too many deliveries in progress
    */
   public synchronized Delivery.Plan plan(
       HandlerSync.Message message,
@@ -183,8 +209,7 @@ public final class ClusterHandlers {
     for (var receiver : receivers) {
       var pod = receiver.pod();
       if (sentAt.map(pod::mayHaveBeenReadyAt).orElse(pod.isReady())) {
-        var handler = receiver.handler().id().getName();
-        targets.add(new Delivery.Target(pod.node(), receiver.id(), pod.path(), handler));
+        targets.add(receiver.target());
       } else {
         notReady.add(pod.uid());
       }
@@ -192,11 +217,18 @@ public final class ClusterHandlers {
     scriptNodes.stream()
         .filter(isTarget)
         .forEach(node -> targets.add(new Delivery.Target(node, HandlerSync.SCRIPTS, null, null)));
-    var byNode =
-        targets.stream()
-            .collect(
-                Collectors.groupingBy(Delivery.Target::node, TreeMap::new, Collectors.toList()));
-    return new Delivery.Plan(byNode, notReady.size(), !interested.isEmpty() || !targets.isEmpty());
+    long waiting =
+        deliveries.stream()
+            .filter(it -> it.message().namespace().equals(message.namespace()))
+            .flatMap(Delivery::targets)
+            .count();
+    if (!message.namespace().isEmpty() && waiting + targets.size() > TenantLimits.RECEIVERS) {
+      throw ProblemException.temporary(
+          TenantLimits.EXCEEDED,
+          "the unfinished messages of a namespace may have %d receivers in total, so this message waits for earlier ones"
+              .formatted(TenantLimits.RECEIVERS));
+    }
+    return Delivery.Plan.of(targets, notReady.size(), !interested.isEmpty() || !targets.isEmpty());
   }
 
   /**
@@ -216,44 +248,26 @@ public final class ClusterHandlers {
     deliveries.remove(delivery);
   }
 
-  /**
-   * Sends an agent its endpoints and messages, and blocks until it has responded.
-   *
-   * @param hasEndpoints whether the agent has any endpoints, which may have to be removed
-   * @param agent sends the request; throws {@link RpcException}
-   */
-  void synchronize(
-      String name,
-      boolean hasEndpoints,
-      Function<RpcRequest.SyncHandlers, HandlerSync.Report> agent) {
-    RpcRequest.SyncHandlers request;
+  /** Sends an agent its endpoints and messages, and blocks until it has responded. */
+  void synchronize(String name) {
     List<Delivery> running;
     synchronized (this) {
-      request = requestFor(name);
+      node(name).isOutdated = false;
       running = List.copyOf(deliveries);
     }
     var report = new HandlerSync.Report(List.of(), List.of());
-    RpcException error = null;
-    if (hasEndpoints || !request.endpoints().isEmpty() || !request.deliveries().isEmpty()) {
-      try {
-        report = agent.apply(request);
-      } catch (RpcException e) {
-        error = e;
-      }
+    RuntimeException error = null;
+    try {
+      report = agents.sync(name, () -> requestFor(name));
+    } catch (RuntimeException e) {
+      error = e;
     }
     onReport(name, report, error, running);
   }
 
-  private RpcRequest.SyncHandlers requestFor(String name) {
+  private synchronized RpcRequest.SyncHandlers requestFor(String name) {
     var node = node(name);
-    // The oldest handlers come first, so that a new handler cannot displace them.
-    var receivers =
-        node.receivers.values().stream()
-            .filter(Receiver::hasAddress)
-            .sorted(
-                Comparator.comparing((Receiver receiver) -> receiver.handler().createdAt())
-                    .thenComparing(Receiver::id))
-            .toList();
+    var receivers = SyncRequests.byPriority(node.receivers.values());
     node.excess =
         receivers.stream()
             .skip(HandlerSync.MAX_ENTRIES)
@@ -265,51 +279,16 @@ public final class ClusterHandlers {
             .map(
                 receiver -> receiver.endpoint(node.confirmedEpochs.getOrDefault(receiver.id(), 0L)))
             .toList();
-
-    // If the messages do not fit, each endpoint gets fewer, so that stuck pods leave room for
-    // others.
-    var messages = messagesFor(name, endpoints, MAX_MESSAGES_PER_ENDPOINT);
-    for (int limit = MAX_MESSAGES_PER_ENDPOINT / 2;
-        limit > 0 && messages.size() > HandlerSync.MAX_ENTRIES;
-        limit /= 2) {
-      messages = messagesFor(name, endpoints, limit);
-    }
-    return new RpcRequest.SyncHandlers(
-        endpoints, messages.stream().limit(HandlerSync.MAX_ENTRIES).toList());
-  }
-
-  /**
-   * The oldest unfinished messages of each endpoint. A new gossiped message is sent regardless of
-   * the limit: otherwise gossip, which keeps no order, would decide its place in the pod's queue.
-   */
-  private List<HandlerSync.Delivery> messagesFor(
-      String name, List<HandlerSync.Endpoint> endpoints, int limit) {
-    var room = new HashMap<String, Integer>(Map.of(HandlerSync.SCRIPTS, limit));
-    endpoints.forEach(endpoint -> room.put(endpoint.id(), limit));
-    var messages = new ArrayList<HandlerSync.Delivery>();
-    var now = clock.instant();
-    for (var delivery : deliveries) {
-      var timeLeft = delivery.timeLeft(now);
-      boolean isNewGossip = delivery.message().namespace().isEmpty() && !delivery.hasTried(name);
-      var pending =
-          delivery
-              .pendingOn(name)
-              .filter(id -> room.get(id) instanceof Integer left && (left > 0 || isNewGossip))
-              .toList();
-      if (timeLeft.isPositive() && !pending.isEmpty()) {
-        pending.forEach(id -> room.merge(id, -1, Integer::sum));
-        messages.add(new HandlerSync.Delivery(delivery.message(), timeLeft, pending));
-      }
-    }
-    return messages;
+    return SyncRequests.of(name, endpoints, deliveries, clock.instant());
   }
 
   private synchronized void onReport(
       String name,
       HandlerSync.Report report,
-      @Nullable RpcException error,
+      @Nullable RuntimeException error,
       List<Delivery> running) {
     var node = node(name);
+    node.isPolling = false;
     var states =
         report.endpoints().stream()
             .collect(Collectors.toMap(HandlerSync.EndpointState::id, state -> state));
@@ -325,7 +304,11 @@ public final class ClusterHandlers {
     node.confirmedEpochs.keySet().retainAll(states.keySet());
     running.forEach(delivery -> delivery.onSync(name, report.results()));
     confirmAddresses(name, node);
-    scheduleNextPoll(name, node);
+    if (node.isOutdated) {
+      poll(name);
+    } else {
+      scheduleNextPoll(name, node);
+    }
   }
 
   /**
@@ -354,7 +337,7 @@ public final class ClusterHandlers {
     try {
       epochs.forEach(
           (receiver, epoch) -> {
-            if (stillHasAddress.test(receiver.pod())) {
+            if (stillHasAddress.test(receiver)) {
               confirmed.put(receiver.id(), epoch);
             }
           });
@@ -401,7 +384,7 @@ public final class ClusterHandlers {
             .orElse(longest);
     node.nextPoll =
         new CompletableFuture<Boolean>().completeOnTimeout(true, pause, TimeUnit.MILLISECONDS);
-    var _ = node.nextPoll.thenRun(() -> agents.poll(name));
+    var _ = node.nextPoll.thenRun(() -> poll(name));
   }
 
   /**
@@ -466,7 +449,7 @@ public final class ClusterHandlers {
     if (!agentAnswers(name)) {
       return agentProblem(name);
     }
-    if (node.error instanceof RpcException e) {
+    if (node.error instanceof RuntimeException e) {
       return Optional.of(
           "the agent on node %s did not accept its list of pods: %s"
               .formatted(name, e.getMessage()));

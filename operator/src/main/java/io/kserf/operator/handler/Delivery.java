@@ -16,16 +16,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The delivery of one SerfEvent or SerfQuery to pods and scripts. The receivers are chosen once,
- * when the message is sent. A pod that is deleted in the meantime no longer counts. Thread-safe:
- * the lock of the cluster's {@link ClusterHandlers} guards all state.
+ * The delivery of one message to pods and scripts. The receivers are chosen once, when the message
+ * is sent. A pod that is deleted in the meantime no longer counts. Thread-safe: the lock of the
+ * cluster's {@link ClusterHandlers} guards all state.
  */
-public final class Delivery implements AutoCloseable {
+public final class Delivery implements AutoCloseable, ConfigAnnouncer.Call {
   private final ClusterHandlers cluster;
   private final HandlerSync.Message message;
   private final Instant deadline;
@@ -34,6 +35,7 @@ public final class Delivery implements AutoCloseable {
   private final Map<Target, HandlerSync.Result> results = new HashMap<>();
   private final Set<String> nodesNotTried;
   private int answersKept;
+  private boolean isAbandoned;
   private @Nullable Progress finalProgress;
 
   /**
@@ -44,7 +46,11 @@ public final class Delivery implements AutoCloseable {
    * @param handler the name of the SerfHandler; null for the agent's scripts
    */
   public record Target(
-      String node, String endpoint, @Nullable String pod, @Nullable String handler) {}
+      String node, String endpoint, @Nullable String pod, @Nullable String handler) {
+    HandlerResults.Failure failure(@Nullable Integer httpStatus, String why) {
+      return new HandlerResults.Failure(pod, node, handler, httpStatus, why);
+    }
+  }
 
   /**
    * The receivers of a message.
@@ -54,6 +60,14 @@ public final class Delivery implements AutoCloseable {
    * @param hasHandlers whether any SerfHandler or script is registered for the message
    */
   public record Plan(SortedMap<String, List<Target>> targets, int notReady, boolean hasHandlers) {
+    static Plan of(List<Target> targets, int notReady, boolean hasHandlers) {
+      return new Plan(
+          targets.stream()
+              .collect(Collectors.groupingBy(Target::node, TreeMap::new, Collectors.toList())),
+          notReady,
+          hasHandlers);
+    }
+
     public boolean hasReceivers() {
       return !targets.isEmpty();
     }
@@ -130,7 +144,7 @@ public final class Delivery implements AutoCloseable {
             .forEach(target -> results.computeIfAbsent(target, _ -> bounded(result)));
       }
     }
-    boolean wasLastNode = nodesNotTried.remove(node) && nodesNotTried.isEmpty();
+    boolean wasLastNode = nodesNotTried.remove(node) && hasReachedAgents();
     if (wasLastNode || (results.size() > before && targets().allMatch(results::containsKey))) {
       changed.run();
     }
@@ -160,7 +174,7 @@ public final class Delivery implements AutoCloseable {
           targets()
               .filter(target -> results.containsKey(target) || cluster.exists(target))
               .toList();
-      boolean isLate = !now.isBefore(deadline);
+      boolean isLate = isAbandoned || !now.isBefore(deadline);
       boolean isOver = isLate || targets.stream().allMatch(results::containsKey);
       var progress =
           new Progress(
@@ -175,7 +189,28 @@ public final class Delivery implements AutoCloseable {
     }
   }
 
-  private Stream<Target> targets() {
+  /** Makes the results final before the deadline. An agent still delivers what it has queued. */
+  public void abandon() {
+    synchronized (cluster) {
+      isAbandoned = true;
+    }
+  }
+
+  @Override
+  public boolean hasFinished(Target target, Instant now) {
+    synchronized (cluster) {
+      return results.containsKey(target) || !now.isBefore(deadline);
+    }
+  }
+
+  @Override
+  public Optional<HandlerResults.Failure> failureOf(Target target) {
+    synchronized (cluster) {
+      return failure(target, true);
+    }
+  }
+
+  Stream<Target> targets() {
     return plan.targets.values().stream().flatMap(List::stream);
   }
 
@@ -212,13 +247,13 @@ public final class Delivery implements AutoCloseable {
                 .or(
                     () ->
                         isLate
-                            ? Optional.of("not finished before the deadline")
+                            ? Optional.of(
+                                isAbandoned
+                                    ? "the operator has stopped waiting for the result, because too many messages are unfinished"
+                                    : "not finished before the deadline")
                             : Optional.empty());
     Integer httpStatus = result == null || result.httpStatus() == 0 ? null : result.httpStatus();
-    return why.map(
-        text ->
-            new HandlerResults.Failure(
-                target.pod(), target.node(), target.handler(), httpStatus, text));
+    return why.map(text -> target.failure(httpStatus, text));
   }
 
   private List<Answer> answers(List<Target> targets) {

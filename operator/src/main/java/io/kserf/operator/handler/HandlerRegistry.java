@@ -7,27 +7,24 @@ import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.leadership.Leadership;
-import io.kserf.rpc.RpcClient;
-import jakarta.inject.Singleton;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.protocol.HandlerSync;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The SerfHandlers of all clusters. Until the operator has read the handlers of a cluster and their
  * pods, it leaves the agents' endpoints as they are and sends no message: an incomplete list would
  * remove endpoints that work, and leave pods out. Thread-safe.
  */
-@Singleton
 public final class HandlerRegistry {
   /** How long a SerfHandler that cannot be read may delay the others. */
   private static final Duration MAX_LOADING_TIME = Duration.ofSeconds(30);
@@ -39,21 +36,7 @@ public final class HandlerRegistry {
   private final Map<ResourceID, Loaded> loaded = new ConcurrentHashMap<>();
   private final Map<NamespacedClusterRef, Instant> loadingSince = new ConcurrentHashMap<>();
   private final Set<NamespacedClusterRef> synchronizing = ConcurrentHashMap.newKeySet();
-  private volatile @Nullable Source source;
-
-  /** The controller of SerfHandlers. */
-  interface Source {
-    /** All SerfHandlers in the informer's cache. */
-    Stream<SerfHandler> handlers();
-
-    /**
-     * Reads a pod from the API server, and returns whether it is the same pod at the same address.
-     */
-    boolean stillHasAddress(SelectedPod pod);
-
-    /** Triggers a reconciliation. */
-    void reconcile(ResourceID handler);
-  }
+  private final SerfHandlerReconciler reconciler;
 
   private record Loaded(String uid, long generation, NamespacedClusterRef cluster) {
     static Loaded of(SerfHandler handler) {
@@ -65,42 +48,46 @@ public final class HandlerRegistry {
     }
   }
 
-  public HandlerRegistry(AgentEventSource agents, Leadership leadership, Clock clock) {
+  HandlerRegistry(
+      SerfHandlerReconciler reconciler,
+      AgentEventSource agents,
+      Leadership leadership,
+      Clock clock) {
+    this.reconciler = reconciler;
     this.agents = agents;
     this.leadership = leadership;
     this.clock = clock;
     agents.onPoll(this::onPoll);
   }
 
-  /** Called when the watch of SerfHandlers is complete. */
-  void start(Source started) {
-    source = started;
+  /**
+   * The handlers of a cluster, for a message of a namespace; empty while some have not been read
+   * yet. After the operator's start, only the handlers of that namespace can delay the message.
+   */
+  public Optional<ClusterHandlers> ifLoaded(NamespacedClusterRef cluster, String namespace) {
+    return startIfLoaded(cluster)
+            && reconciler.list(namespace).stream().noneMatch(handler -> isLoading(handler, cluster))
+        ? Optional.of(of(cluster))
+        : Optional.empty();
   }
 
-  /** The handlers of a cluster; empty while some have not been read yet. */
-  public Optional<ClusterHandlers> ifLoaded(NamespacedClusterRef cluster) {
-    var current = source;
-    if (current == null) {
-      return Optional.empty();
+  /** Returns whether the agents of a cluster are being synchronized. */
+  private boolean startIfLoaded(NamespacedClusterRef cluster) {
+    if (!synchronizing.contains(cluster) && leadership.leads() && reconciler.isListed()) {
+      var now = clock.instant();
+      boolean isLate =
+          now.isAfter(loadingSince.computeIfAbsent(cluster, _ -> now).plus(MAX_LOADING_TIME));
+      if ((isLate || reconciler.list().stream().noneMatch(handler -> isLoading(handler, cluster)))
+          && synchronizing.add(cluster)) {
+        of(cluster).pollAll();
+      }
     }
-    var now = clock.instant();
-    if (current.handlers().filter(handler -> isLoading(handler, cluster)).findAny().isEmpty()) {
-      loadingSince.remove(cluster);
-    } else if (now.isBefore(
-        loadingSince.computeIfAbsent(cluster, _ -> now).plus(MAX_LOADING_TIME))) {
-      return Optional.empty();
-    }
-    var handlers = of(cluster);
-    if (synchronizing.add(cluster)) {
-      handlers.pollAll();
-    }
-    return Optional.of(handlers);
+    return synchronizing.contains(cluster);
   }
 
   private boolean isLoading(SerfHandler handler, NamespacedClusterRef cluster) {
     var current = Loaded.of(handler);
     return current.cluster().equals(cluster)
-        && handler.getMetadata().getDeletionTimestamp() == null
         && !current.equals(loaded.get(ResourceID.fromResource(handler)));
   }
 
@@ -111,12 +98,11 @@ public final class HandlerRegistry {
     var id = ResourceID.fromResource(handler);
     var states = of(current.cluster()).put(Receiver.Handler.of(handler, signingKey), pods);
     if (loaded.put(id, current) instanceof Loaded previous
-        && !previous.cluster().equals(current.cluster())) {
-      of(previous.cluster()).remove(id);
+        && !previous.cluster().equals(current.cluster())
+        && clusters.get(previous.cluster()) instanceof ClusterHandlers former) {
+      former.remove(id);
     }
-    if (!synchronizing.contains(current.cluster())) {
-      ifLoaded(current.cluster());
-    }
+    startIfLoaded(current.cluster());
     return states;
   }
 
@@ -134,20 +120,19 @@ public final class HandlerRegistry {
     }
   }
 
-  private void onPoll(ResourceID id, String agent, RpcClient calls, boolean hasEndpoints) {
+  private void onPoll(ResourceID id, String agent, boolean hasEndpoints) {
     var cluster = new NamespacedClusterRef(id.getNamespace().orElseThrow(), id.getName());
-    if (leadership.leads() && (synchronizing.contains(cluster) || ifLoaded(cluster).isPresent())) {
-      of(cluster).synchronize(agent, hasEndpoints, calls::syncHandlers);
+    if (startIfLoaded(cluster)) {
+      of(cluster).onAgentAnswered(agent, hasEndpoints);
     }
   }
 
-  private ClusterHandlers of(NamespacedClusterRef cluster) {
-    var started = Objects.requireNonNull(source, "handlers are read after the start");
+  ClusterHandlers of(NamespacedClusterRef cluster) {
     return clusters.computeIfAbsent(
         cluster,
         _ ->
             new ClusterHandlers(
-                agentsOf(cluster), started::stillHasAddress, started::reconcile, clock));
+                agentsOf(cluster), reconciler::stillHasAddress, reconciler::trigger, clock));
   }
 
   private ClusterHandlers.Agents agentsOf(NamespacedClusterRef cluster) {
@@ -160,8 +145,17 @@ public final class HandlerRegistry {
       }
 
       @Override
-      public void poll(String node) {
-        connections.get().ifPresent(found -> found.pollNow(node));
+      public boolean isActive() {
+        return leadership.leads() && synchronizing.contains(cluster);
+      }
+
+      @Override
+      public HandlerSync.Report sync(String node, Supplier<RpcRequest.SyncHandlers> request) {
+        return connections
+            .get()
+            .flatMap(found -> found.to(node))
+            .orElseThrow(() -> new RpcException("the agent is gone"))
+            .call(agent -> agent.syncHandlers(request.get()));
       }
     };
   }

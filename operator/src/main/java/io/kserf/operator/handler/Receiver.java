@@ -63,9 +63,11 @@ record Receiver(String id, Handler handler, SelectedPod pod) {
 
   /** Empty if the pod has no port with the name that the handler uses. */
   Optional<Integer> port() {
-    var port = handler.spec().http().port();
-    return Optional.ofNullable(
-        port.getIntVal() != null ? port.getIntVal() : pod.ports().get(port.getStrVal()));
+    return pod.port();
+  }
+
+  Delivery.Target target() {
+    return new Delivery.Target(pod.node(), id, pod.path(), handler.id().getName());
   }
 
   boolean hasAddress() {

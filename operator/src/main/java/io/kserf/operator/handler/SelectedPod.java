@@ -1,15 +1,25 @@
 package io.kserf.operator.handler;
 
+import io.fabric8.kubernetes.api.model.ConfigMapEnvSource;
+import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
+import io.fabric8.kubernetes.api.model.ConfigMapProjection;
+import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
+import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.watches.Fields;
 import io.netty.util.NetUtil;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node empty until the pod is scheduled
  * @param ip empty until the pod has an address
- * @param ports the TCP ports of its containers, by name
+ * @param port the port that the SerfHandler calls; empty if the pod has none of that name
+ * @param configProblem why a change of the SerfHandler's ConfigMaps does not reach the pod
  * @param readyChangedAt when its condition Ready last changed
  * @param isEnding whether it is being deleted, or has finished
  */
@@ -28,13 +39,44 @@ record SelectedPod(
     String uid,
     String node,
     String ip,
-    Map<String, Integer> ports,
+    Optional<Integer> port,
+    Optional<Problem> configProblem,
     Instant createdAt,
     boolean isReady,
     Instant readyChangedAt,
     boolean isEnding) {
 
-  static SelectedPod of(Pod pod) {
+  /** The fields of a pod that {@link #of} reads. */
+  static final Fields FIELDS =
+      Fields.of(
+          Stream.concat(
+                  Stream.of(
+                      "spec.nodeName",
+                      "spec.hostNetwork",
+                      "spec.volumes.name",
+                      "spec.volumes.configMap.name",
+                      "spec.volumes.projected.sources.configMap.name",
+                      "status.phase",
+                      "status.hostIP",
+                      "status.podIP",
+                      "status.conditions.type",
+                      "status.conditions.status",
+                      "status.conditions.lastTransitionTime"),
+                  Stream.of(
+                          "restartPolicy",
+                          "ports",
+                          "volumeMounts.name",
+                          "volumeMounts.subPath",
+                          "volumeMounts.subPathExpr",
+                          "envFrom.configMapRef.name",
+                          "env.valueFrom.configMapKeyRef.name")
+                      .flatMap(
+                          field ->
+                              Stream.of(
+                                  "spec.containers." + field, "spec.initContainers." + field)))
+              .toArray(String[]::new));
+
+  static SelectedPod of(Pod pod, SerfHandlerSpec handler) {
     var metadata = pod.getMetadata();
     var status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
     var createdAt = Instant.parse(metadata.getCreationTimestamp());
@@ -52,7 +94,10 @@ record SelectedPod(
         metadata.getUid(),
         Objects.requireNonNullElse(pod.getSpec().getNodeName(), ""),
         canonical(ip),
-        namedPorts(pod),
+        port(pod, handler.http().port()),
+        handler.configMaps().stream()
+            .flatMap(name -> configProblem(pod, name).stream())
+            .findFirst(),
         createdAt,
         ready.filter(condition -> "True".equals(condition.getStatus())).isPresent(),
         ready.map(PodCondition::getLastTransitionTime).map(Instant::parse).orElse(createdAt),
@@ -67,15 +112,83 @@ record SelectedPod(
     return address == null ? "" : NetUtil.toAddressString(address);
   }
 
-  /** Sidecars are init containers, and may have ports too. */
-  private static Map<String, Integer> namedPorts(Pod pod) {
+  /** The containers that keep running. Sidecars are init containers. */
+  private static Stream<Container> containers(Pod pod) {
     return Stream.concat(
-            pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
-        .flatMap(container -> container.getPorts().stream())
-        .filter(port -> port.getName() != null && "TCP".equals(port.getProtocol()))
-        .collect(
-            Collectors.toUnmodifiableMap(
-                ContainerPort::getName, ContainerPort::getContainerPort, (first, _) -> first));
+        pod.getSpec().getContainers().stream(),
+        pod.getSpec().getInitContainers().stream()
+            .filter(container -> "Always".equals(container.getRestartPolicy())));
+  }
+
+  private static Optional<Integer> port(Pod pod, IntOrString wanted) {
+    return Optional.ofNullable(wanted.getIntVal())
+        .or(
+            () ->
+                containers(pod)
+                    .flatMap(container -> container.getPorts().stream())
+                    .filter(
+                        port ->
+                            wanted.getStrVal().equals(port.getName())
+                                && "TCP".equals(port.getProtocol()))
+                    .map(ContainerPort::getContainerPort)
+                    .findFirst());
+  }
+
+  /** A kubelet refreshes only the volumes that are mounted as a whole. */
+  private static Optional<Problem> configProblem(Pod pod, String configMap) {
+    var volumes =
+        pod.getSpec().getVolumes().stream()
+            .filter(volume -> configMapsOf(volume).anyMatch(configMap::equals))
+            .map(Volume::getName)
+            .toList();
+    var mounts =
+        containers(pod)
+            .flatMap(container -> container.getVolumeMounts().stream())
+            .filter(mount -> volumes.contains(mount.getName()))
+            .toList();
+    if (mounts.stream()
+        .anyMatch(mount -> mount.getSubPath() != null || mount.getSubPathExpr() != null)) {
+      return Optional.of(
+          Problem.permanent(
+              "SubPathMount",
+              "ConfigMap %s is mounted with subPath, which Kubernetes never refreshes: mount the whole volume"
+                  .formatted(configMap)));
+    }
+    if (containers(pod).flatMap(SelectedPod::configMapsInEnvironment).anyMatch(configMap::equals)) {
+      return Optional.of(
+          Problem.permanent(
+              "EnvironmentVariable",
+              "ConfigMap %s sets environment variables, which change only when a container restarts: read these values from a volume"
+                  .formatted(configMap)));
+    }
+    return mounts.isEmpty()
+        ? Optional.of(
+            Problem.permanent(
+                "NotMounted",
+                "no running container mounts ConfigMap %s: check spec.configMaps and spec.podSelector"
+                    .formatted(configMap)))
+        : Optional.empty();
+  }
+
+  private static Stream<String> configMapsOf(Volume volume) {
+    return Stream.concat(
+        Stream.ofNullable(volume.getConfigMap()).map(ConfigMapVolumeSource::getName),
+        Stream.ofNullable(volume.getProjected())
+            .flatMap(projected -> Stream.ofNullable(projected.getSources()))
+            .flatMap(List::stream)
+            .flatMap(source -> Stream.ofNullable(source.getConfigMap()))
+            .map(ConfigMapProjection::getName));
+  }
+
+  private static Stream<String> configMapsInEnvironment(Container container) {
+    return Stream.concat(
+        container.getEnvFrom().stream()
+            .flatMap(source -> Stream.ofNullable(source.getConfigMapRef()))
+            .map(ConfigMapEnvSource::getName),
+        container.getEnv().stream()
+            .flatMap(variable -> Stream.ofNullable(variable.getValueFrom()))
+            .flatMap(source -> Stream.ofNullable(source.getConfigMapKeyRef()))
+            .map(ConfigMapKeySelector::getName));
   }
 
   /** {@code NAMESPACE/NAME}. */

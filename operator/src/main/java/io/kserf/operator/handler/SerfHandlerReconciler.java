@@ -1,118 +1,125 @@
 package io.kserf.operator.handler;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
-import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
-import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import io.kserf.api.v1alpha1.common.SecretRef;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
 import io.kserf.api.v1alpha1.handler.SerfHandlerStatus;
+import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.conditions.Conditions;
+import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.conditions.ProblemException;
-import io.kserf.operator.config.OperatorSettings;
 import io.kserf.operator.handler.ClusterHandlers.PodState;
 import io.kserf.operator.kubernetes.EventRecorder;
-import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.kubernetes.StatusPatcher;
 import io.kserf.operator.kubernetes.WebhookSecret;
-import io.kserf.operator.leadership.LeaderOnlyReconciler;
-import io.kserf.operator.leadership.Leadership;
-import io.kserf.operator.watches.EventSources;
+import io.kserf.operator.tenants.TenantController;
+import io.kserf.operator.tenants.TenantLimits;
+import io.kserf.operator.watches.Fields;
 import io.kserf.operator.watches.SerfClusterLookup;
-import jakarta.inject.Singleton;
+import io.kserf.operator.watches.StreamingClient;
+import io.kserf.rpc.protocol.HandlerSync;
 import java.net.HttpURLConnection;
-import java.time.Clock;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
- * Registers each SerfHandler and its pods in the {@link HandlerRegistry}, and reports in its status
- * whether events reach the pods. If the API server does not answer, the pods stay registered.
+ * Registers each SerfHandler and its pods in the {@link HandlerRegistry}, runs its {@link
+ * ConfigAnnouncer}, and reports in its status whether events reach the pods. If the API server does
+ * not answer, the pods stay registered.
  */
-@Singleton
-@GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
-@ControllerConfiguration(name = "serfhandler", fieldManager = ResourceNames.MANAGER)
-public final class SerfHandlerReconciler extends LeaderOnlyReconciler<SerfHandler> {
+public final class SerfHandlerReconciler extends TenantController<SerfHandler, SerfHandlerStatus> {
   /** The SerfCluster, the labels of the namespace and the signing Secret are not watched. */
   private static final Duration RESYNC = Duration.ofSeconds(10);
 
   private static final Duration RESYNC_WHEN_NOT_READY = Duration.ofSeconds(3);
-  private static final String HANDLER_FAILED = "HandlerFailed";
+
+  /** Each attempt lists the pods again. */
+  private static final Duration RESYNC_OVER_LIMIT = Duration.ofMinutes(1);
+
+  /** The name of the event that announces the ConfigMaps. Its payload is their version. */
+  private static final String CONFIG_EVENT = "configmap-changed";
+
+  /** How long that event may wait for earlier events of its pod. */
+  private static final Duration QUEUE_TIME = Duration.ofSeconds(30);
+
+  /** The only annotation of a pod that the operator's admission policy lets it change. */
+  private static final String REFRESH_ANNOTATION = "kserf.io/refresh-time";
+
+  private static final String CANNOT_ANNOTATE = "CannotAnnotatePods";
+  private static final int CONCURRENT_REFRESHES = 8;
 
   private final HandlerRegistry registry;
-
-  private final Clock clock;
   private final EventRecorder eventRecorder;
-  private final StatusPatcher<SerfHandler, SerfHandlerStatus> statusPatcher;
-  private @Nullable PodWatches podWatches;
+  private final Map<ResourceID, Running> running = new ConcurrentHashMap<>();
 
-  public SerfHandlerReconciler(
-      OperatorSettings settings, HandlerRegistry registry, Leadership leadership, Clock clock) {
-    super(leadership);
-    this.registry = registry;
-    this.clock = clock;
-    eventRecorder = new EventRecorder(settings.instance());
-    statusPatcher = new StatusPatcher<>(SerfHandler::new, clock);
+  public SerfHandlerReconciler(AgentEventSource agents, Environment environment) {
+    super(SerfHandler.class, TenantLimits.HANDLERS, Fields.of("spec", "status"), environment);
+    eventRecorder = new EventRecorder(environment.settings().instance());
+    registry = new HandlerRegistry(this, agents, environment.leadership(), clock);
+  }
+
+  public HandlerRegistry registry() {
+    return registry;
   }
 
   @Override
-  protected UpdateControl<SerfHandler> reconcileAsLeader(
-      SerfHandler handler, Context<SerfHandler> context) {
-
-    Optional<SerfHandlerStatus> status;
+  protected Duration reconcile(SerfHandler handler) {
+    var status = new HandlerStatusFactory(handler, clock.instant());
+    List<PodState> pods;
+    Duration nextAnnouncement;
     try {
-      status = register(handler, context.getClient());
+      SerfClusterLookup.requireWithAgents(
+          handler,
+          handler.getSpec().clusterRef(),
+          "deliver events: set spec.clusterRef to another SerfCluster",
+          client);
+      var signingKey = signingKey(handler, client);
+      var current = run(handler);
+      pods = registry.put(handler, signingKey, current.watches.pods());
+      nextAnnouncement =
+          handler.getSpec().configMaps().isEmpty() ? RESYNC : current.announce(pods, status);
     } catch (ProblemException e) {
-      status = Optional.of(disable(handler, e.problem()));
+      return disable(handler, e.problem());
     } catch (KubernetesClientException e) {
-      status = Optional.of(disable(handler, problemOf(e).orElseThrow(() -> e)));
+      return disable(handler, problemOf(e).orElseThrow(() -> e));
     }
-    if (EventSources.isDeleted(handler, context)) {
-      podWatches().onResourceDeleted(handler);
-      return UpdateControl.noUpdate();
-    }
-    if (status.isEmpty()) {
-      return UpdateControl.<SerfHandler>noUpdate().rescheduleAfter(RESYNC_WHEN_NOT_READY);
-    }
-    var ready = status.get().condition(Conditions.READY).orElseThrow();
-    var wasFailing =
-        previous(handler)
-            .condition(Conditions.READY)
-            .filter(before -> before.reason().equals(HANDLER_FAILED))
-            .isPresent();
-    var control =
-        statusPatcher.write(
-            handler, status.get(), ready.isTrue() ? RESYNC : RESYNC_WHEN_NOT_READY, context);
-    if (ready.reason().equals(HANDLER_FAILED) && !wasFailing) {
-      eventRecorder.record(handler, HANDLER_FAILED, true, ready.message(), context.getClient());
-    }
-    return control;
+    var updated = status.registered(pods);
+    writeStatus(handler, updated);
+    recordNewProblems(handler, updated);
+    boolean isReady = updated.condition(Conditions.READY).orElseThrow().isTrue();
+    return Collections.min(List.of(nextAnnouncement, isReady ? RESYNC : RESYNC_WHEN_NOT_READY));
   }
 
-  /** Returns the new status; empty while the pods are being listed. */
-  private Optional<SerfHandlerStatus> register(SerfHandler handler, KubernetesClient client) {
-    SerfClusterLookup.requireWithAgents(
-        handler,
-        handler.getSpec().clusterRef(),
-        "deliver events: set spec.clusterRef to another SerfCluster",
-        client);
-    var signingKey = signingKey(handler, client);
-    return podWatches()
-        .of(handler)
-        .map(pods -> statusOf(handler, registry.put(handler, signingKey, pods)));
+  private void recordNewProblems(SerfHandler handler, SerfHandlerStatus updated) {
+    var previous = HandlerStatusFactory.statusOf(handler);
+    Stream.of(
+            updated
+                .condition(Conditions.READY)
+                .filter(it -> it.reason().equals(HandlerStatusFactory.HANDLER_FAILED)),
+            updated.condition(HandlerStatusFactory.REFRESHABLE).filter(it -> !it.isTrue()))
+        .flatMap(Optional::stream)
+        .filter(
+            it ->
+                previous
+                    .condition(it.type())
+                    .filter(before -> before.reason().equals(it.reason()))
+                    .isEmpty())
+        .forEach(it -> eventRecorder.record(handler, it.reason(), true, it.message(), client));
   }
 
   /** The key in base64, or an empty string if requests are not signed. */
@@ -139,88 +146,157 @@ public final class SerfHandlerReconciler extends LeaderOnlyReconciler<SerfHandle
         : ApiServerErrors.missingPermission(failure);
   }
 
-  private SerfHandlerStatus disable(SerfHandler handler, Problem problem) {
-    podWatches().close(ResourceID.fromResource(handler));
+  private Duration disable(SerfHandler handler, Problem problem) {
+    close(handler);
     registry.disable(handler);
-    return new SerfHandlerStatus(
-        handler.getMetadata().getGeneration(),
-        null,
-        conditions(handler).setNotReady(problem).list());
-  }
-
-  private SerfHandlerStatus statusOf(SerfHandler handler, List<PodState> selected) {
-    var ready = selected.stream().filter(pod -> pod.receiver().pod().isReady()).toList();
-    var counts =
-        new SerfHandlerStatus.Pods(
-            selected.size(),
-            ready.size(),
-            (int) ready.stream().filter(PodState::isReachable).count(),
-            (int) ready.stream().filter(pod -> pod.lastFailure().isPresent()).count());
-    var conditions = conditions(handler);
-    problem(selected, ready)
-        .ifPresentOrElse(
-            conditions::setNotReady,
-            () ->
-                conditions.setReady(
-                    "AgentsReady", "the agents deliver to %d ready pods".formatted(ready.size())));
-    return new SerfHandlerStatus(handler.getMetadata().getGeneration(), counts, conditions.list());
-  }
-
-  /** The most important reason why events do not reach all ready pods. */
-  private static Optional<Problem> problem(List<PodState> selected, List<PodState> ready) {
-    if (selected.isEmpty()) {
-      return Optional.of(
-          Problem.temporary("NoMatchingPods", "no pod in this namespace matches spec.podSelector"));
-    }
-    var portNotFound =
-        describe(
-            "PortNotFound",
-            selected,
-            pod -> pod.obstacle().filter(_ -> pod.receiver().port().isEmpty()));
-    if (portNotFound.isEmpty() && ready.isEmpty()) {
-      var message = "none of the %d selected pods is ready".formatted(selected.size());
-      return Optional.of(Problem.temporary("NoReadyPods", message));
-    }
-    var verifying = Optional.of("the node's agent is verifying the pod's address");
-    return portNotFound
-        .or(() -> describe(HANDLER_FAILED, ready, PodState::lastFailure))
-        .or(() -> describe("PodsUnreachable", ready, PodState::obstacle))
-        .or(() -> describe("Connecting", ready, pod -> verifying.filter(_ -> !pod.isReachable())));
-  }
-
-  /** Counts the pods that have a problem, and names the first. */
-  private static Optional<Problem> describe(
-      String reason, List<PodState> pods, Function<PodState, Optional<String>> problemOf) {
-    var affected = pods.stream().filter(pod -> problemOf.apply(pod).isPresent()).toList();
-    if (affected.isEmpty()) {
-      return Optional.empty();
-    }
-    var first = affected.getFirst();
-    var example = first.receiver().pod().name() + ": " + problemOf.apply(first).orElseThrow();
-    var message =
-        "%d of %d pods are affected, such as %s".formatted(affected.size(), pods.size(), example);
-    return Optional.of(Problem.temporary(reason, message));
-  }
-
-  private Conditions conditions(SerfHandler handler) {
-    return new Conditions(
-        previous(handler).conditions(),
-        handler.getMetadata().getGeneration(),
-        clock.instant().truncatedTo(ChronoUnit.SECONDS));
-  }
-
-  private static SerfHandlerStatus previous(SerfHandler handler) {
-    return Objects.requireNonNullElse(handler.getStatus(), SerfHandlerStatus.empty());
+    writeStatus(handler, new HandlerStatusFactory(handler, clock.instant()).disabled(problem));
+    return problem.reason().equals(TenantLimits.EXCEEDED)
+        ? RESYNC_OVER_LIMIT
+        : RESYNC_WHEN_NOT_READY;
   }
 
   @Override
-  public List<EventSource<?, SerfHandler>> prepareEventSources(
-      EventSourceContext<SerfHandler> context) {
-    podWatches = new PodWatches(registry, context);
-    return List.of(podWatches);
+  protected SerfHandlerStatus statusOverLimit(SerfHandler handler, Problem problem) {
+    return new HandlerStatusFactory(handler, clock.instant()).disabled(problem);
   }
 
-  private PodWatches podWatches() {
-    return Objects.requireNonNull(podWatches, "event sources are prepared before anything else");
+  @Override
+  protected void forget(SerfHandler handler) {
+    close(handler);
+    registry.remove(handler);
+  }
+
+  /**
+   * Reads a pod from the API server, and returns whether it is the same pod at the same address.
+   */
+  boolean stillHasAddress(Receiver receiver) {
+    var known = receiver.pod();
+    return StreamingClient.of(client, Pod.class, SelectedPod.FIELDS)
+        .inNamespace(known.namespace())
+        .get(known.name())
+        .filter(pod -> SelectedPod.of(pod, receiver.handler().spec()).hasSameAddressAs(known))
+        .isPresent();
+  }
+
+  /** Starts the watches of a handler, and starts them again if its spec has changed. */
+  private synchronized Running run(SerfHandler handler) {
+    var id = ResourceID.fromResource(handler);
+    if (running.get(id) instanceof Running known
+        && known.handler.getSpec().equals(handler.getSpec())) {
+      return known;
+    }
+    close(handler);
+    var podQuota =
+        running.values().stream()
+            .filter(other -> other.id.getNamespace().equals(id.getNamespace()))
+            .map(other -> other.podQuota)
+            .findAny()
+            .orElseGet(() -> new Semaphore(TenantLimits.SELECTED_PODS));
+    var started = new Running(handler, podQuota);
+    running.put(id, started);
+    return started;
+  }
+
+  private void close(SerfHandler handler) {
+    if (running.remove(ResourceID.fromResource(handler)) instanceof Running known) {
+      known.watches.close();
+      known.announcer.close();
+    }
+  }
+
+  /** The state for one spec of a SerfHandler. */
+  private final class Running implements ConfigAnnouncer.Effects {
+    final SerfHandler handler;
+    final ResourceID id;
+    final Semaphore podQuota;
+    final HandlerWatches watches;
+    final ConfigAnnouncer announcer;
+    Optional<Problem> refreshProblem;
+
+    Running(SerfHandler handler, Semaphore podQuota) {
+      this.handler = handler;
+      this.podQuota = podQuota;
+      id = ResourceID.fromResource(handler);
+      watches = new HandlerWatches(handler, podQuota, () -> trigger(id), client);
+      var inherited =
+          Optional.of(HandlerStatusFactory.statusOf(handler))
+              .filter(
+                  status ->
+                      handler.getMetadata().getGeneration().equals(status.observedGeneration()));
+      announcer = new ConfigAnnouncer(inherited.map(SerfHandlerStatus::config), this, clock);
+      refreshProblem =
+          inherited
+              .flatMap(status -> status.condition(HandlerStatusFactory.REFRESHABLE))
+              .filter(it -> it.reason().equals(CANNOT_ANNOTATE))
+              .map(it -> Problem.temporary(it.reason(), it.message()));
+    }
+
+    /** Returns the time until the next step. */
+    Duration announce(List<PodState> pods, HandlerStatusFactory status) {
+      var versions = watches.configMapVersions();
+      var version =
+          versions.entrySet().stream()
+              .map(it -> it.getKey() + "@" + it.getValue())
+              .collect(Collectors.joining(","));
+      var next = announcer.advance(version, pods);
+      var missing =
+          handler.getSpec().configMaps().stream()
+              .filter(name -> !versions.containsKey(name))
+              .toList();
+      status.addConfig(announcer.status(pods), pods, missing, refreshProblem);
+      return next;
+    }
+
+    @Override
+    public void refresh(List<SelectedPod> pods) {
+      var problems =
+          pods.stream()
+              .gather(Gatherers.mapConcurrent(CONCURRENT_REFRESHES, this::refresh))
+              .toList();
+      refreshProblem = problems.stream().flatMap(Optional::stream).findFirst();
+    }
+
+    private Optional<Problem> refresh(SelectedPod pod) {
+      try {
+        StreamingClient.of(client, Pod.class, Fields.of())
+            .inNamespace(pod.namespace())
+            .annotate(pod.name(), pod.uid(), REFRESH_ANNOTATION, clock.instant().toString());
+        return Optional.empty();
+      } catch (KubernetesClientException e) {
+        var why =
+            ApiServerErrors.missingPermission(e).isPresent()
+                ? "set configMapRefresh.enabled in the Helm release, or apply deploy/configmap-refresh"
+                : ApiServerErrors.of(e);
+        return e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+            ? Optional.empty()
+            : Optional.of(
+                Problem.temporary(
+                    CANNOT_ANNOTATE,
+                    "changes take minutes instead of seconds, because the operator cannot annotate the pods: "
+                        + why));
+      }
+    }
+
+    @Override
+    public Delivery call(List<Receiver> receivers, String version) {
+      var message =
+          new HandlerSync.Message(
+              UUID.randomUUID().toString(),
+              false,
+              handler.getMetadata().getNamespace(),
+              CONFIG_EVENT,
+              version.getBytes(StandardCharsets.UTF_8),
+              0,
+              false);
+      var plan = Delivery.Plan.of(receivers.stream().map(Receiver::target).toList(), 0, true);
+      var deadline =
+          clock
+              .instant()
+              .plus(QUEUE_TIME)
+              .plus(Durations.parse(handler.getSpec().http().timeout()));
+      return registry
+          .of(handler.getSpec().clusterRef().from(handler))
+          .start(message, plan, deadline, () -> trigger(id));
+    }
   }
 }

@@ -51,6 +51,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -299,6 +300,10 @@ public final class HealingRunner {
         List<SerfHealingPolicy> watchedPolicies, List<SerfHealing> watchedHealings) {
       boolean leads = leadership.leads();
       var earlier = verdicts();
+      agents.trust(
+          watchedPolicies.stream()
+              .map(policy -> policy.getSpec().clusterRef())
+              .collect(Collectors.toSet()));
       lastPass = core.run(watchedPolicies, nodeWatch.snapshot(), watchedHealings);
       ledInLastPass = leads;
       watchedHealings.stream()

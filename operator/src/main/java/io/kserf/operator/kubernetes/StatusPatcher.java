@@ -11,9 +11,7 @@ import io.kserf.operator.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -131,23 +129,6 @@ public final class StatusPatcher<P extends CustomResource<?, S>, S> {
                 return current;
               });
     }
-  }
-
-  /**
-   * Deletes an object that has expired, or schedules its deletion.
-   *
-   * @param expiry empty if the object never expires
-   */
-  public UpdateControl<P> deleteIfExpired(P object, Optional<Instant> expiry, Context<P> context) {
-    if (expiry.isEmpty()) {
-      return UpdateControl.noUpdate();
-    }
-    var left = Duration.between(clock.instant(), expiry.get());
-    if (left.isPositive()) {
-      return UpdateControl.<P>noUpdate().rescheduleAfter(left);
-    }
-    context.getClient().resource(object).delete();
-    return UpdateControl.noUpdate();
   }
 
   /** The patch carries the UID, so the API server rejects it if the object has been recreated. */

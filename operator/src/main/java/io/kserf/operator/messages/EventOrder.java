@@ -3,23 +3,22 @@ package io.kserf.operator.messages;
 import static java.util.Comparator.comparing;
 import static java.util.function.Predicate.not;
 
-import io.javaoperatorsdk.operator.api.reconciler.IndexedResourceCache;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
 import io.kserf.operator.agents.AgentSession;
 import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.kubernetes.TriggeringEventSource;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,15 +28,14 @@ import java.util.stream.Stream;
  * the same name, and only until its deadline. The same applies to an event that <i>may be
  * repeated</i>. Thread-safe.
  */
-final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
-    implements ResourceEventAware<SerfEvent> {
+final class EventOrder {
   /**
    * Creation timestamps have a resolution of one second. Ties are broken by the resource version
    * that the operator saw first. Kubernetes guarantees since 1.35 that the versions of a kind
    * increase.
    */
   static final Comparator<SerfEvent> CREATION_ORDER =
-      comparing((SerfEvent event) -> Instant.parse(event.getMetadata().getCreationTimestamp()))
+      comparing((SerfEvent event) -> event.getMetadata().getCreationTimestamp())
           .thenComparing(EventStatusTransitions::createdVersion, comparing(String::length))
           .thenComparing(EventStatusTransitions::createdVersion)
           .thenComparing(ResourceNames::nameOf);
@@ -52,7 +50,8 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
           StatusTransitions.NO_HANDLER,
           BEHIND_SAME_NAME);
 
-  private final IndexedResourceCache<SerfEvent> events;
+  private final Function<String, List<SerfEvent>> events;
+  private final Consumer<ResourceID> trigger;
   private final Predicate<SerfEvent> isSent;
   private final Clock clock;
 
@@ -60,12 +59,17 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
   private final Set<String> failedEvents = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param events the informer's cache of all SerfEvents
+   * @param events returns the unfinished SerfEvents of a namespace
+   * @param trigger requests a reconciliation
    * @param isSent whether later events can no longer overtake an event, although its status is not
    *     final
    */
-  EventOrder(IndexedResourceCache<SerfEvent> events, Predicate<SerfEvent> isSent, Clock clock) {
-    super(SerfEvent.class, "event-order");
+  EventOrder(
+      Function<String, List<SerfEvent>> events,
+      Consumer<ResourceID> trigger,
+      Predicate<SerfEvent> isSent,
+      Clock clock) {
+    this.trigger = trigger;
     this.events = events;
     this.isSent = isSent;
     this.clock = clock;
@@ -123,10 +127,10 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
   }
 
   /** Triggers the events that the new status of this event unblocks. */
-  void onStatus(SerfEvent event, SerfEventStatus status) {
-    if (isFinal(status) && !isFinal(EventStatusTransitions.statusOf(event))) {
+  void onStatus(SerfEvent event) {
+    if (isSent.test(event)) {
       onSent(event);
-    } else if (!isFinal(status) && isStuck(status)) {
+    } else if (isStuck(event)) {
       triggerFirst(othersWaiting(event).filter(not(this::isStuck)));
     }
   }
@@ -139,7 +143,7 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
   }
 
   private void triggerFirst(Stream<SerfEvent> candidates) {
-    candidates.min(CREATION_ORDER).map(ResourceID::fromResource).ifPresent(this::reconcile);
+    candidates.min(CREATION_ORDER).map(ResourceID::fromResource).ifPresent(trigger);
   }
 
   /** Other events of the same namespace and cluster that are still to be sent. */
@@ -150,14 +154,11 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
   private Stream<SerfEvent> othersUnfinished(SerfEvent event) {
     var cluster = event.getSpec().clusterRef().from(event);
     var now = clock.instant();
-    return events
-        .list(
-            event.getMetadata().getNamespace(),
-            other -> !isFinal(EventStatusTransitions.statusOf(other)))
+    return events.apply(event.getMetadata().getNamespace()).stream()
+        .filter(other -> !isFinal(EventStatusTransitions.statusOf(other)))
         .filter(other -> other.getSpec().clusterRef().from(other).equals(cluster))
         .filter(
             other -> !Objects.equals(other.getMetadata().getUid(), event.getMetadata().getUid()))
-        .filter(other -> other.getMetadata().getDeletionTimestamp() == null)
         .filter(other -> now.isBefore(MessageSender.deadlineOf(other)));
   }
 
@@ -181,8 +182,8 @@ final class EventOrder extends TriggeringEventSource<SerfEvent, SerfEvent>
     return one.getSpec().name().equals(other.getSpec().name());
   }
 
-  @Override
-  public void onResourceDeleted(SerfEvent event) {
+  /** Triggers the events that waited for an event that was deleted or has finished. */
+  void forget(SerfEvent event) {
     failedEvents.remove(event.getMetadata().getUid());
     onSent(event);
   }

@@ -65,7 +65,12 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
   }
 
   @Override
-  SerfEventStatus progress(SentMessages.Progress progress) {
+  SerfEventStatus skipped() {
+    return next(Phase.SKIPPED).conditions(notSentAgain()).build();
+  }
+
+  @Override
+  SerfEventStatus progress(SentMessage.Progress progress) {
     var verdict = Verdict.of(progress.handlers());
     var phase = phaseOf(progress, verdict);
     var status =
@@ -86,7 +91,8 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
           conditions.setNotReady(Problem.temporary("Sending", gossipSummary(status.build())));
       case DELIVERING ->
           conditions.setNotReady(Problem.temporary(verdict.reason(), verdict.message()));
-      case FAILED -> conditions.setNotReady(Problem.permanent(verdict.reason(), verdict.message()));
+      case FAILED, SKIPPED ->
+          conditions.setNotReady(Problem.permanent(verdict.reason(), verdict.message()));
       case DELIVERED ->
           conditions.setReady(
               status.unacknowledged().isEmpty() ? verdict.reason() : gossipReason(status.build()),
@@ -97,7 +103,7 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
     return status.conditions(verdict.addTo(conditions)).build();
   }
 
-  private static Phase phaseOf(SentMessages.Progress progress, Verdict verdict) {
+  private static Phase phaseOf(SentMessage.Progress progress, Verdict verdict) {
     if (progress.areMembersIn(QueryProgress.State.RUNNING)) {
       return Phase.SENDING;
     }

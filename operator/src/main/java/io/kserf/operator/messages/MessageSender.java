@@ -4,8 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.common.HasConditions;
@@ -28,10 +26,8 @@ import io.kserf.operator.handler.ClusterHandlers;
 import io.kserf.operator.handler.Delivery;
 import io.kserf.operator.handler.HandlerRegistry;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.kubernetes.StatusPatcher;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.TargetMatcher;
-import io.kserf.operator.watches.EventSources;
 import io.kserf.operator.watches.SerfClusterLookup;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcQuery;
@@ -43,14 +39,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,10 +71,6 @@ import org.slf4j.LoggerFactory;
 final class MessageSender<
     P extends CustomResource<? extends MessageSpec, S>, S extends HasConditions> {
   private static final Logger LOG = LoggerFactory.getLogger(MessageSender.class);
-  private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(500);
-  private static final Duration FREQUENT_RETRIES_FOR = Duration.ofMinutes(1);
-  private static final Duration FIRST_RETRY_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration LATER_RETRY_INTERVAL = Duration.ofSeconds(4);
 
   /** How long pods have to answer a query without {@code spec.timeout}. */
   private static final Duration POD_QUERY_TIMEOUT = Duration.ofSeconds(10);
@@ -89,11 +80,12 @@ final class MessageSender<
 
   private final AgentEventSource agents;
   private final HandlerRegistry registry;
-  private final StatusPatcher<P, S> statusPatcher;
-  private final SentMessages<P> sentMessages = new SentMessages<>();
-  private final BiFunction<P, Instant, StatusTransitions<S>> transitionsOf;
-  private final Function<P, Optional<Problem>> blockerOf;
+  private final MessageReconciler<P, S> reconciler;
+  private final KubernetesClient client;
   private final Clock clock;
+
+  /** By UID. A message stays until its final status is written, so that it is not sent twice. */
+  private final Map<String, SentMessage> sent = new ConcurrentHashMap<>();
 
   /** A validated message, together with everything that is needed to send it. */
   private record Outgoing(
@@ -111,28 +103,26 @@ final class MessageSender<
     }
   }
 
-  /**
-   * @param newObject creates an empty object of the kind
-   * @param blockerOf returns why a valid message has to wait, if it does
-   */
   MessageSender(
+      MessageReconciler<P, S> reconciler,
       AgentEventSource agents,
       HandlerRegistry registry,
-      Supplier<P> newObject,
-      BiFunction<P, Instant, StatusTransitions<S>> transitionsOf,
-      Function<P, Optional<Problem>> blockerOf,
+      KubernetesClient client,
       Clock clock) {
+    this.reconciler = reconciler;
     this.agents = agents;
     this.registry = registry;
-    this.statusPatcher = new StatusPatcher<>(newObject, clock);
-    this.transitionsOf = transitionsOf;
-    this.blockerOf = blockerOf;
+    this.client = client;
     this.clock = clock;
   }
 
-  /** The event source that the reconciler must register. */
-  SentMessages<P> sentMessages() {
-    return sentMessages;
+  Optional<SentMessage> sent(P resource) {
+    return Optional.ofNullable(sent.get(resource.getMetadata().getUid()));
+  }
+
+  /** Stops following a message: its outcome is in the status, or is no longer needed. */
+  void end(P resource) {
+    Optional.ofNullable(sent.remove(resource.getMetadata().getUid())).ifPresent(SentMessage::close);
   }
 
   /** The time at which an unsent message fails. */
@@ -140,52 +130,28 @@ final class MessageSender<
     return createdAt(resource).plus(Durations.parse(resource.getSpec().deadline()));
   }
 
-  private static Instant createdAt(HasMetadata resource) {
+  static Instant createdAt(HasMetadata resource) {
     return Instant.parse(resource.getMetadata().getCreationTimestamp());
   }
 
-  /** Sends the message if it is unsent and can be sent, and returns its new status. */
-  S advance(P resource, Context<P> context) {
-    if (transitions(resource).isOver()) {
-      return resource.getStatus();
+  /** Sends an unfinished message if it is unsent and can be sent, and writes its new status. */
+  void advance(P resource) {
+    if (sent(resource).orElse(null) instanceof SentMessage message) {
+      writeProgress(resource, message);
+      return;
     }
-    var sent = sentMessages.of(resource);
-    return sent.isPresent() ? progressOf(resource, sent.get()) : trySend(resource, context);
-  }
-
-  /**
-   * Writes the status that {@link #advance} has returned, and schedules the next reconciliation.
-   */
-  UpdateControl<P> write(P resource, S status, Context<P> context) {
-    var transitions = transitions(resource);
-    if (transitions.isOver()) {
-      sentMessages.end(resource);
-      return statusPatcher.deleteIfExpired(
-          resource, transitions.expiry(resource.getSpec().ttlAfterFinished()), context);
-    }
-    // The retry interval grows, because each check costs API server requests.
-    var retry =
-        clock.instant().isBefore(createdAt(resource).plus(FREQUENT_RETRIES_FOR))
-            ? FIRST_RETRY_INTERVAL
-            : LATER_RETRY_INTERVAL;
-    return statusPatcher.write(
-        resource,
-        status,
-        sentMessages.of(resource).isPresent() ? PROGRESS_INTERVAL : retry,
-        context);
-  }
-
-  private S trySend(P resource, Context<P> context) {
     var transitions = transitions(resource);
     try {
       requireBeforeDeadline(resource);
-      return send(resource, prepare(resource, context.getClient()), context);
+      send(resource, prepare(resource));
     } catch (Unsendable e) {
-      return transitions.failed(e.problem());
+      reconciler.writeStatus(resource, transitions.failed(e.problem()));
     } catch (ProblemException e) {
-      return transitions.waiting(e.problem());
+      reconciler.writeStatus(resource, transitions.waiting(e.problem()));
     } catch (RpcException e) {
-      return transitions.waiting(Problem.temporary(NoReachableAgentException.REASON, messageOf(e)));
+      reconciler.writeStatus(
+          resource,
+          transitions.waiting(Problem.temporary(NoReachableAgentException.REASON, messageOf(e))));
     }
   }
 
@@ -200,7 +166,7 @@ final class MessageSender<
   }
 
   /** Reads and checks everything, and sends nothing. */
-  private Outgoing prepare(P resource, KubernetesClient client) {
+  private Outgoing prepare(P resource) {
     var spec = resource.getSpec();
     var ref = spec.clusterRef().from(resource);
     var namespace = resource.getMetadata().getNamespace();
@@ -215,7 +181,7 @@ final class MessageSender<
     byte[] payload;
     SerfCluster cluster;
     try {
-      payload = payloadOf(resource, client);
+      payload = payloadOf(resource);
       cluster =
           SerfClusterLookup.requireWithAgents(
               resource,
@@ -234,12 +200,12 @@ final class MessageSender<
                     new NoReachableAgentException(
                         "no agent of SerfCluster %s answers: the %s is sent as soon as one does"
                             .formatted(ref.name(), noun(resource))));
-    if (blockerOf.apply(resource).orElse(null) instanceof Problem blocker) {
+    if (reconciler.blockerOf(resource).orElse(null) instanceof Problem blocker) {
       throw new ProblemException(blocker);
     }
     var handlers =
         registry
-            .ifLoaded(ref)
+            .ifLoaded(ref, namespace)
             .orElseThrow(
                 () ->
                     ProblemException.temporary(
@@ -282,7 +248,7 @@ final class MessageSender<
   /**
    * Admission checks the size of an inline payload, but not of a payload in a ConfigMap or Secret.
    */
-  private byte[] payloadOf(P resource, KubernetesClient client) {
+  private byte[] payloadOf(P resource) {
     var spec = resource.getSpec();
     var payload = Payload.read(spec, resource.getMetadata().getNamespace(), client);
     int size = spec.name().getBytes(StandardCharsets.UTF_8).length + payload.length;
@@ -342,31 +308,29 @@ final class MessageSender<
         : Optional.empty();
   }
 
-  private S send(P resource, Outgoing outgoing, Context<P> context) {
+  private void send(P resource, Outgoing outgoing) {
     if (sentBefore(resource).orElse(null) instanceof SerfEventStatus before) {
       var sentAt = Objects.requireNonNull(before.sentAt());
       var receipt =
           Optional.ofNullable(before.lamportTime())
               .map(time -> new AgentSession.Receipt(String.valueOf(before.sentBy()), sentAt, time));
-      return deliver(resource, outgoing, sentAt, receipt, Optional.empty(), context);
-    }
-    if (!outgoing.message().namespace().isEmpty()) {
-      var updated =
-          statusPatcher.patchIfUnchanged(resource, transitions(resource).sending(), context);
+      deliver(resource, outgoing, sentAt, receipt, Optional.empty());
+    } else if (!outgoing.message().namespace().isEmpty()) {
+      var updated = reconciler.writeStatus(resource, transitions(resource).sending());
       var sentAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-      return deliver(updated, outgoing, sentAt, Optional.empty(), Optional.empty(), context);
-    }
-    try (var session = outgoing.agents().openSession()) {
-      return gossip(resource, outgoing, session, context);
+      deliver(updated, outgoing, sentAt, Optional.empty(), Optional.empty());
+    } else {
+      try (var session = outgoing.agents().openSession()) {
+        gossip(resource, outgoing, session);
+      }
     }
   }
 
-  private S gossip(P resource, Outgoing outgoing, AgentSession session, Context<P> context) {
+  private void gossip(P resource, Outgoing outgoing, AgentSession session) {
     var message = outgoing.message();
     var request = queryOf(resource.getSpec(), message.payload());
     var expected = request.map(session::matchingMembers).orElse(Set.of());
-    var updated =
-        statusPatcher.patchIfUnchanged(resource, transitions(resource).sending(), context);
+    var updated = reconciler.writeStatus(resource, transitions(resource).sending());
     try {
       var query = request.map(asked -> session.ask(asked, expected));
       var receipt =
@@ -374,16 +338,18 @@ final class MessageSender<
               .map(RunningQuery::receipt)
               .orElseGet(
                   () -> session.broadcast(message.name(), message.payload(), message.coalesce()));
-      return deliver(updated, outgoing, receipt.sentAt(), Optional.of(receipt), query, context);
+      deliver(updated, outgoing, receipt.sentAt(), Optional.of(receipt), query);
     } catch (RpcException e) {
       LOG.warn("{} {}: {}", updated.getKind(), ResourceNames.pathOf(updated), messageOf(e));
-      return e.refused()
-          ? transitions(updated)
-              .failed(
-                  Problem.permanent(
-                      "Refused",
-                      "the agent refused the %s: %s".formatted(noun(updated), messageOf(e))))
-          : transitions(updated).unknownOutcome(messageOf(e));
+      var status =
+          e.refused()
+              ? transitions(updated)
+                  .failed(
+                      Problem.permanent(
+                          "Refused",
+                          "the agent refused the %s: %s".formatted(noun(updated), messageOf(e))))
+              : transitions(updated).unknownOutcome(messageOf(e));
+      reconciler.writeStatus(updated, status);
     }
   }
 
@@ -411,13 +377,12 @@ final class MessageSender<
         .map(Durations::parse);
   }
 
-  private S deliver(
+  private void deliver(
       P resource,
       Outgoing outgoing,
       Instant sentAt,
       Optional<AgentSession.Receipt> receipt,
-      Optional<RunningQuery> query,
-      Context<P> context) {
+      Optional<RunningQuery> query) {
     var message =
         outgoing
             .message()
@@ -428,11 +393,9 @@ final class MessageSender<
             : deadlineOf(resource);
     var id = ResourceID.fromResource(resource);
     var delivery =
-        outgoing
-            .handlers()
-            .start(message, outgoing.plan(), deadline, () -> sentMessages.reconcile(id));
-    var sent = new SentMessages.Sent(sentAt, receipt, query, delivery);
-    sentMessages.add(resource, sent);
+        outgoing.handlers().start(message, outgoing.plan(), deadline, () -> reconciler.trigger(id));
+    var following = new SentMessage(sentAt, receipt, query, delivery);
+    sent.put(message.uid(), following);
     LOG.info(
         "{} {}: {} {} sent {}",
         resource.getKind(),
@@ -442,27 +405,23 @@ final class MessageSender<
         receipt
             .map(gossiped -> "from " + gossiped.sentBy())
             .orElse("to the pods of its namespace"));
-    var status = progressOf(resource, sent);
-    if (EventSources.isDeleted(resource, context)) {
-      sentMessages.end(resource);
-    }
-    return status;
+    writeProgress(resource, following);
   }
 
-  private S progressOf(P resource, SentMessages.Sent sent) {
-    var progress = sent.progress(clock.instant());
+  private void writeProgress(P resource, SentMessage message) {
+    var progress = message.progress(clock.instant());
     if (progress.areMembersIn(QueryProgress.State.LOST)) {
-      sentMessages.end(resource);
-      return transitions(resource)
-          .unknownOutcome(
-              "the connection to agent %s was lost"
-                  .formatted(sent.receipt().orElseThrow().sentBy()));
+      end(resource);
+      var why =
+          "the connection to agent %s was lost".formatted(message.receipt().orElseThrow().sentBy());
+      reconciler.writeStatus(resource, transitions(resource).unknownOutcome(why));
+    } else {
+      reconciler.writeStatus(resource, transitions(resource).progress(progress));
     }
-    return transitions(resource).progress(progress);
   }
 
   private StatusTransitions<S> transitions(P resource) {
-    return transitionsOf.apply(resource, clock.instant().truncatedTo(ChronoUnit.SECONDS));
+    return reconciler.transitions(resource);
   }
 
   private String noun(P resource) {

@@ -1,12 +1,18 @@
 package io.kserf.operator.messages;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.messages.KeyRef;
 import io.kserf.api.v1alpha1.messages.MessageSpec;
 import io.kserf.operator.conditions.ProblemException;
+import io.kserf.operator.watches.Fields;
+import io.kserf.operator.watches.StreamingClient;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the payload of a SerfEvent or SerfQuery from its spec, a ConfigMap or a Secret. */
 final class Payload {
@@ -22,14 +28,14 @@ final class Payload {
   static byte[] read(MessageSpec message, String namespace, KubernetesClient client) {
     var from = message.payloadFrom();
     if (from != null && from.secretKeyRef() instanceof KeyRef ref) {
-      var secret = client.secrets().inNamespace(namespace).withName(ref.name()).get();
+      var secret = read(Secret.class, ref, namespace, client);
       if (secret != null && secret.getData().get(ref.key()) instanceof String base64) {
         return Base64.getDecoder().decode(base64);
       }
       throw missing("Secret", ref, namespace, secret != null);
     }
     if (from != null && from.configMapKeyRef() instanceof KeyRef ref) {
-      var map = client.configMaps().inNamespace(namespace).withName(ref.name()).get();
+      var map = read(ConfigMap.class, ref, namespace, client);
       if (map != null && map.getData().get(ref.key()) instanceof String text) {
         return text.getBytes(StandardCharsets.UTF_8);
       }
@@ -41,6 +47,15 @@ final class Payload {
     return message.payloadBase64() != null
         ? Base64.getDecoder().decode(message.payloadBase64())
         : Objects.requireNonNullElse(message.payload(), "").getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static <R extends HasMetadata> @Nullable R read(
+      Class<R> kind, KeyRef ref, String namespace, KubernetesClient client) {
+    var fields = Fields.of("data." + ref.key(), "binaryData." + ref.key());
+    return StreamingClient.of(client, kind, fields)
+        .inNamespace(namespace)
+        .get(ref.name())
+        .orElse(null);
   }
 
   private static ProblemException missing(

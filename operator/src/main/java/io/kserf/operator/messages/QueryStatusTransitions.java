@@ -86,7 +86,12 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
   }
 
   @Override
-  SerfQueryStatus progress(SentMessages.Progress progress) {
+  SerfQueryStatus skipped() {
+    return next(Phase.SKIPPED).conditions(notSentAgain()).build();
+  }
+
+  @Override
+  SerfQueryStatus progress(SentMessage.Progress progress) {
     boolean isOver =
         progress.handlers().isOver() && !progress.areMembersIn(QueryProgress.State.RUNNING);
     var verdict = Verdict.of(progress.handlers());
@@ -129,7 +134,7 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
   /**
    * If no pod gets the query, it counts as delivered once a member has answered it with a script.
    */
-  private static Verdict verdictOfScripts(SentMessages.Progress progress, Verdict unanswered) {
+  private static Verdict verdictOfScripts(SentMessage.Progress progress, Verdict unanswered) {
     return progress
         .members()
         .filter(members -> !members.answered().isEmpty())
@@ -139,7 +144,7 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
 
   /** Adds as many responses as fit, and returns whether any was cut or left out. */
   private static boolean addResponses(
-      SerfQueryStatusBuilder status, SentMessages.Progress progress) {
+      SerfQueryStatusBuilder status, SentMessage.Progress progress) {
     var answers = new ArrayList<>(progress.handlers().answers());
     boolean isTruncated =
         answers.size() < progress.handlers().results().map(HandlerResults::accepted).orElse(0)
@@ -179,7 +184,7 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
   }
 
   /** A member without a handler for the query never responds. */
-  private static String reason(SentMessages.Progress progress, Verdict verdict) {
+  private static String reason(SentMessage.Progress progress, Verdict verdict) {
     if (progress.members().stream().allMatch(members -> members.unanswered().isEmpty())) {
       return "AllResponded";
     }

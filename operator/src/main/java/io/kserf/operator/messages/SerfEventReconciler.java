@@ -1,66 +1,71 @@
 package io.kserf.operator.messages;
 
-import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
-import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
-import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
-import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
-import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
 import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.handler.HandlerRegistry;
-import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.leadership.LeaderOnlyReconciler;
-import io.kserf.operator.leadership.Leadership;
-import jakarta.inject.Singleton;
-import java.time.Clock;
+import io.kserf.operator.tenants.TenantLimits;
+import io.kserf.operator.watches.Fields;
 import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
 
 /** Sends SerfEvents with a {@link MessageSender}, in the order of {@link EventOrder}. */
-@Singleton
-@GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
-@ControllerConfiguration(name = "serfevent", fieldManager = ResourceNames.MANAGER)
-public final class SerfEventReconciler extends LeaderOnlyReconciler<SerfEvent> {
+public final class SerfEventReconciler extends MessageReconciler<SerfEvent, SerfEventStatus> {
   /**
    * The longest time that the next event waits for this one to reach the agents. Gossip has reached
    * them by then.
    */
   private static final Duration SPREAD_TIME = Duration.ofSeconds(3);
 
-  private final Clock clock;
-  private final MessageSender<SerfEvent, SerfEventStatus> sender;
-  private @Nullable EventOrder eventOrder;
+  private final EventOrder eventOrder =
+      new EventOrder(this::list, this::trigger, this::isOnItsWay, clock);
 
   public SerfEventReconciler(
-      AgentEventSource agents, HandlerRegistry registry, Leadership leadership, Clock clock) {
-    super(leadership);
-    this.clock = clock;
-    sender =
-        new MessageSender<>(
-            agents,
-            registry,
-            SerfEvent::new,
-            EventStatusTransitions::new,
-            event -> eventOrder().blockedBy(event),
-            clock);
+      AgentEventSource agents, HandlerRegistry registry, Environment environment) {
+    super(SerfEvent.class, TenantLimits.EVENTS, agents, registry, environment);
   }
 
   @Override
-  protected UpdateControl<SerfEvent> reconcileAsLeader(
-      SerfEvent event, Context<SerfEvent> context) {
+  EventStatusTransitions transitions(SerfEvent event) {
+    return new EventStatusTransitions(event, clock.instant().truncatedTo(ChronoUnit.SECONDS));
+  }
 
-    var status = sender.advance(event, context);
-    if (isOnItsWay(event)) {
-      eventOrder().onSent(event);
+  @Override
+  protected Comparator<SerfEvent> order() {
+    return EventOrder.CREATION_ORDER;
+  }
+
+  @Override
+  Optional<Problem> blockerOf(SerfEvent event) {
+    return eventOrder.blockedBy(event);
+  }
+
+  @Override
+  protected Duration reconcile(SerfEvent event) {
+    try {
+      return super.reconcile(event);
+    } catch (RuntimeException e) {
+      eventOrder.onError(event);
+      throw e;
     }
-    var control = sender.write(event, status, context);
-    eventOrder().onStatus(event, status);
-    return control;
+  }
+
+  @Override
+  protected SerfEvent writeStatus(SerfEvent event, SerfEventStatus status) {
+    var written = super.writeStatus(event, status);
+    if (Fields.omittedFrom(written).isEmpty()) {
+      eventOrder.onStatus(written);
+    }
+    return written;
+  }
+
+  @Override
+  protected void forget(SerfEvent event) {
+    super.forget(event);
+    eventOrder.forget(event);
   }
 
   /**
@@ -69,31 +74,12 @@ public final class SerfEventReconciler extends LeaderOnlyReconciler<SerfEvent> {
    */
   private boolean isOnItsWay(SerfEvent event) {
     return sender
-        .sentMessages()
-        .of(event)
+        .sent(event)
         .filter(
             sent ->
                 sent.receipt().isEmpty()
                     || sent.delivery().hasReachedAgents()
                     || clock.instant().isAfter(sent.sentAt().plus(SPREAD_TIME)))
         .isPresent();
-  }
-
-  @Override
-  public ErrorStatusUpdateControl<SerfEvent> updateErrorStatus(
-      SerfEvent event, Context<SerfEvent> context, Exception failure) {
-    eventOrder().onError(event);
-    return ErrorStatusUpdateControl.defaultErrorProcessing();
-  }
-
-  @Override
-  public List<EventSource<?, SerfEvent>> prepareEventSources(
-      EventSourceContext<SerfEvent> context) {
-    eventOrder = new EventOrder(context.getPrimaryCache(), this::isOnItsWay, clock);
-    return List.of(sender.sentMessages(), eventOrder);
-  }
-
-  private EventOrder eventOrder() {
-    return Objects.requireNonNull(eventOrder, "event sources are prepared before anything else");
   }
 }

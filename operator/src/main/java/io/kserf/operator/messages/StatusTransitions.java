@@ -56,8 +56,11 @@ abstract sealed class StatusTransitions<S extends HasConditions>
   /** The status of a message that the operator has given up on. */
   abstract S failed(Problem problem);
 
+  /** The status of a copy of another message. */
+  abstract S skipped();
+
   /** The status of a sent message, with the responses so far. */
-  abstract S progress(SentMessages.Progress progress);
+  abstract S progress(SentMessage.Progress progress);
 
   /** The reason for waiting that the status last reported. */
   final Optional<String> lastProblem() {
@@ -81,6 +84,14 @@ abstract sealed class StatusTransitions<S extends HasConditions>
   /** The conditions of a message that has a problem before its handlers could report. */
   final List<Condition> notSent(Problem problem) {
     return conditions().setNotReady(problem).setFalse(DELIVERED, problem.reason(), "").list();
+  }
+
+  /** A restored message is ready, so that it does not block the tool that has restored it. */
+  final List<Condition> notSentAgain() {
+    var message =
+        "this object was restored or copied, and the original may have been sent: to send it again, create it without the annotation "
+            + MessageReconciler.ORIGINAL_UID;
+    return conditions().setReady("Restored", message).setUnknown(DELIVERED, "Restored", "").list();
   }
 
   /** The reason and message of the condition {@value #DELIVERED}. */

@@ -39,11 +39,11 @@ public final class PermissionCheck {
   }
 
   /**
-   * The permissions that a policy needs and the operator lacks, one line each. Mode Observe only
-   * reads.
+   * The permissions that a policy needs and the operator lacks, one line each. Mode Observe writes
+   * only SerfHealings.
    */
   public List<String> missingForHealing(SerfHealingPolicySpec policy) {
-    var rules = new LinkedHashSet<RbacRule>();
+    var rules = new LinkedHashSet<>(RbacRules.healingRecords());
     if (policy.traffic().resetConnections().enabled()) {
       rules.addAll(RbacRules.connectionResets());
     }

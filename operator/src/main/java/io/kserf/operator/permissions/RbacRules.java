@@ -17,9 +17,12 @@ import java.util.stream.Stream;
 final class RbacRules {
   private static final String KSERF = "kserf.io";
 
+  /** The kinds that any namespace may use. */
+  private static final List<String> TENANT_KINDS =
+      List.of("serfevents", "serfqueries", "serfhandlers", "serfservices");
+
   /** The namespaced kinds that users write. */
-  private static final List<String> USER_KINDS =
-      List.of("serfclusters", "serfevents", "serfqueries", "serfhandlers", "serfservices");
+  private static final List<String> USER_KINDS = plus(TENANT_KINDS, "serfclusters");
 
   private static final List<String> READ = List.of("get", "list", "watch");
   private static final List<String> MANAGE = plus(READ, "create", "patch");
@@ -41,9 +44,10 @@ final class RbacRules {
             USER_KINDS.stream().map(kind -> kind + "/status").toList(),
             "patch"),
         RbacRule.to(
-            "Delete events and queries when their ttlAfterFinished has passed.",
+            "Annotate events and queries, so that restored copies are not sent, and delete them after their ttlAfterFinished.",
             KSERF,
             List.of("serfevents", "serfqueries"),
+            "patch",
             "delete"),
         RbacRule.to(
             "Write the lists of members.",
@@ -59,9 +63,7 @@ final class RbacRules {
             List.of("daemonsets"),
             MANAGE),
         new RbacRule(
-            "Manage the objects of SerfClusters and SerfServices. The operator watches"
-                + " those with its label, and reads others by name: ConfigMaps with a payload,"
-                + " and Services that a SerfService names.",
+            "Manage the objects of SerfClusters and SerfServices, and read the ConfigMaps and Services that the custom resources name.",
             "",
             List.of("configmaps", "services", "serviceaccounts"),
             MANAGE),
@@ -131,9 +133,9 @@ final class RbacRules {
   static List<RbacRule> ofEditors() {
     return List.of(
         RbacRule.to(
-            "Users with role edit or admin may write them.",
+            "Users with role edit or admin may write these kinds. A SerfCluster runs pods on the host network, so it is for administrators.",
             KSERF,
-            USER_KINDS,
+            TENANT_KINDS,
             "create",
             "update",
             "patch",
@@ -151,25 +153,46 @@ final class RbacRules {
             List.of("namespaces"),
             "get"),
         new RbacRule(
-            "Read the healing policies and the fences.",
+            "Read the healing policies, the healings and the fences.",
             KSERF,
-            List.of("serfhealingpolicies", "serffences"),
+            List.of("serfhealingpolicies", "serfhealings", "serffences"),
             READ),
-        new RbacRule(
-            "Manage a SerfHealing for each node that is down, also in mode Observe.",
-            KSERF,
-            List.of("serfhealings"),
-            plus(MANAGE, "delete")),
         RbacRule.to(
-            "Write the status of both.",
+            "Write the status of the policies whose SerfCluster this operator manages.",
             KSERF,
-            List.of("serfhealingpolicies/status", "serfhealings/status"),
+            List.of("serfhealingpolicies/status"),
             "patch"),
         RbacRule.to(
             "Record Kubernetes Events of nodes and policies, which are in namespace default.",
             "events.k8s.io",
             List.of("events"),
             "create"));
+  }
+
+  /**
+   * The rules for every SerfHealingPolicy. An operator with watchNamespaces gets them only if
+   * healing is enabled, because a team may control its token.
+   */
+  static List<RbacRule> healingRecords() {
+    return List.of(
+        RbacRule.to(
+            "Manage a SerfHealing for each node that is down, also in mode Observe.",
+            KSERF,
+            List.of("serfhealings"),
+            "create",
+            "patch",
+            "delete"),
+        RbacRule.to("Write its status.", KSERF, List.of("serfhealings/status"), "patch"));
+  }
+
+  /** The optional rules for SerfHandlers with {@code configMaps}. */
+  static List<RbacRule> configMapRefresh() {
+    return List.of(
+        RbacRule.to(
+            "Annotate pods, so that their kubelets refresh changed ConfigMaps. The admission policy kserf-operator-pods allows only one annotation.",
+            "",
+            List.of("pods"),
+            "patch"));
   }
 
   /**

@@ -7,14 +7,23 @@ import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.Event;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.operator.agents.AgentEventSource;
+import io.kserf.operator.config.OperatorSettings;
+import io.kserf.operator.handler.SerfHandlerReconciler;
 import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.messages.SerfEventReconciler;
+import io.kserf.operator.messages.SerfQueryReconciler;
+import io.kserf.operator.service.SerfServiceReconciler;
+import io.kserf.operator.tenants.TenantController;
 import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 
 /**
  * Starts and stops the controllers. The SDK's own {@link Operator#start} cannot do this: with its
@@ -34,19 +43,39 @@ public final class Controllers {
 
   private final Operator operator;
   private final List<Controller<?>> all;
+  private final List<TenantController<?, ?>> ofTenants;
   private final ExecutorServiceManager executors;
 
-  /** The reconcilers must be registered already. */
-  public Controllers(Operator operator) {
+  /** The SDK's reconcilers must be registered already. */
+  public Controllers(
+      Operator operator,
+      OperatorSettings settings,
+      AgentEventSource agents,
+      Leadership leadership,
+      Clock clock) {
     this.operator = operator;
     all =
         operator.getRegisteredControllers().stream()
             .<Controller<?>>map(Controller.class::cast)
             .toList();
     executors = operator.getConfigurationService().getExecutorServiceManager();
+    var metrics = operator.getConfigurationService().getMetrics();
+    var environment =
+        new TenantController.Environment(
+            operator.getKubernetesClient(), settings, leadership, metrics, clock);
+    var handlers = new SerfHandlerReconciler(agents, environment);
+    ofTenants =
+        List.of(
+            handlers,
+            new SerfEventReconciler(agents, handlers.registry(), environment),
+            new SerfQueryReconciler(agents, handlers.registry(), environment),
+            new SerfServiceReconciler(environment));
   }
 
-  /** Starts as a standby, and blocks until the watches have read all objects. */
+  /**
+   * Starts as a standby, and blocks until the watches have read all objects, except those of
+   * tenants.
+   */
   public void start() {
     // Without a core thread, the SDK's scheduler wakes up every 10 ms.
     if (executors.scheduledExecutorService() instanceof ScheduledThreadPoolExecutor scheduler) {
@@ -54,6 +83,7 @@ public final class Controllers {
     }
     forEachInParallel(controller -> controller.start(false));
     all.stream().filter(Controllers::isWarm).forEach(Controller::startEventProcessing);
+    ofTenants.forEach(TenantController::start);
   }
 
   /** Reconciles everything that changed while this operator was not the leader. */
@@ -69,6 +99,7 @@ public final class Controllers {
         controller.startEventProcessing();
       }
     }
+    ofTenants.forEach(controller -> controller.triggerAll(_ -> true));
   }
 
   /**
@@ -77,16 +108,20 @@ public final class Controllers {
    * @return whether all reconciliations have finished
    */
   public boolean stop() {
+    var finished =
+        ofTenants.stream()
+            .gather(Gatherers.mapConcurrent(ofTenants.size(), TenantController::stop))
+            .toList();
     try {
       forEachInParallel(Controller::stop);
     } finally {
       operator.stop();
       executors.scheduledExecutorService().shutdownNow();
     }
-    return executors.reconcileExecutorService().isTerminated();
+    return !finished.contains(false) && executors.reconcileExecutorService().isTerminated();
   }
 
-  /** The watches that are not connected, or have not read all objects, as CONTROLLER/WATCH. */
+  /** The watches that are not connected, or have not read all objects. */
   SortedSet<String> brokenWatches() {
     var broken = new TreeSet<String>();
     for (var controller : all) {
@@ -102,6 +137,7 @@ public final class Controllers {
                 }
               });
     }
+    ofTenants.stream().flatMap(TenantController::brokenWatches).forEach(broken::add);
     return broken;
   }
 

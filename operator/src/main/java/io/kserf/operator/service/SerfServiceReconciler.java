@@ -2,43 +2,29 @@ package io.kserf.operator.service;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
-import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
-import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
-import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import io.kserf.api.v1alpha1.service.SerfService;
+import io.kserf.api.v1alpha1.service.SerfServiceSpec;
 import io.kserf.api.v1alpha1.service.SerfServiceStatus;
 import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.kubernetes.StatusPatcher;
-import io.kserf.operator.leadership.LeaderOnlyReconciler;
-import io.kserf.operator.leadership.Leadership;
-import io.kserf.operator.watches.EventSources;
-import io.kserf.operator.watches.OwnedObjectWatches;
+import io.kserf.operator.tenants.TenantController;
+import io.kserf.operator.tenants.TenantLimits;
+import io.kserf.operator.watches.Fields;
 import io.kserf.operator.watches.SerfClusterLookup;
-import io.kserf.operator.watches.TrimmedItemStore;
-import jakarta.inject.Singleton;
-import java.time.Clock;
+import io.kserf.operator.watches.StreamingClient;
+import io.kserf.operator.watches.WatchCache;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,100 +33,145 @@ import org.jspecify.annotations.Nullable;
  * the endpoints are left as they are. If the SerfCluster does not allow the namespace, they are
  * removed.
  */
-@Singleton
-@GradualRetry(maxAttempts = -1, initialInterval = 2_000, maxInterval = 15_000)
-@ControllerConfiguration(name = "serfservice", fieldManager = ResourceNames.MANAGER)
-public final class SerfServiceReconciler extends LeaderOnlyReconciler<SerfService> {
+public final class SerfServiceReconciler extends TenantController<SerfService, SerfServiceStatus> {
   private static final Duration RESYNC = Duration.ofSeconds(30);
 
   /** A problem may be fixed in an object that is not watched. */
   private static final Duration RETRY_WHEN_NOT_READY = Duration.ofSeconds(3);
 
-  private final Clock clock;
-  private final StatusPatcher<SerfService, SerfServiceStatus> statusPatcher;
+  private final WatchCache<SerfMemberSlice, SerfMemberSlice> memberSlices;
+  private final WatchCache<EndpointSlice, EndpointSlice> endpointSlices;
+  private final WatchCache<SerfHealingPolicy, DrainedNodes> policies;
 
-  public SerfServiceReconciler(Leadership leadership, Clock clock) {
-    super(leadership);
-    this.clock = clock;
-    statusPatcher = new StatusPatcher<>(SerfService::new, clock);
+  /** The nodes that a SerfHealingPolicy lists as drained. */
+  private record DrainedNodes(NamespacedClusterRef cluster, List<String> names) {
+    static Optional<DrainedNodes> of(SerfHealingPolicy policy) {
+      return Optional.ofNullable(policy.getStatus())
+          .filter(_ -> policy.getSpec() != null)
+          .map(status -> new DrainedNodes(policy.getSpec().clusterRef(), status.drainedNodes()));
+    }
+  }
+
+  public SerfServiceReconciler(Environment environment) {
+    super(SerfService.class, TenantLimits.SERVICES, Fields.of("spec", "status"), environment);
+    var namespaces = environment.settings().namespaces();
+    memberSlices =
+        new WatchCache<>(
+            StreamingClient.of(
+                    client, SerfMemberSlice.class, Fields.of("metadata.labels", "members"))
+                .withLabels(ResourceNames.OWNED_SELECTOR)
+                .inNamespaces(namespaces),
+            Optional::of,
+            slice -> triggerServicesOf(SerfClusterLookup.clusterOf(slice)));
+    // Kubernetes copies the other labels of a tenant's Service to its EndpointSlices.
+    endpointSlices =
+        new WatchCache<>(
+            StreamingClient.of(
+                    client,
+                    EndpointSlice.class,
+                    Fields.of("metadata.labels", "metadata.ownerReferences", "endpoints", "ports"))
+                .withLabels(EndpointSlices.MANAGED_BY_LABEL + "=" + EndpointSlices.MANAGED_BY)
+                .inNamespaces(namespaces),
+            Optional::of,
+            slice -> triggerAll(slice::hasOwnerReferenceFor));
+    policies =
+        new WatchCache<>(
+            List.of(
+                StreamingClient.of(
+                    client,
+                    SerfHealingPolicy.class,
+                    Fields.of("spec.clusterRef", "status.drainedNodes"))),
+            DrainedNodes::of,
+            drained -> triggerServicesOf(drained.cluster()));
+  }
+
+  private void triggerServicesOf(NamespacedClusterRef cluster) {
+    triggerAll(service -> service.getSpec().clusterRef().from(service).equals(cluster));
   }
 
   @Override
-  protected UpdateControl<SerfService> reconcileAsLeader(
-      SerfService service, Context<SerfService> context) {
-
-    var serviceName =
-        Optional.ofNullable(service.getSpec().serviceName()).orElse(ResourceNames.nameOf(service));
-    var statusFactory =
-        new ServiceStatusFactory(
-            service, serviceName, Instant.now(clock).truncatedTo(ChronoUnit.SECONDS));
-    var status = publish(service, serviceName, statusFactory, context);
-    return statusPatcher.write(
-        service,
-        status,
-        ServiceStatusFactory.hasProblem(status) ? RETRY_WHEN_NOT_READY : RESYNC,
-        context);
+  protected Duration reconcile(SerfService service) {
+    var status = publish(service);
+    writeStatus(service, status);
+    return ServiceStatusFactory.hasProblem(status) ? RETRY_WHEN_NOT_READY : RESYNC;
   }
 
-  private static SerfServiceStatus publish(
-      SerfService service,
-      String serviceName,
-      ServiceStatusFactory statusFactory,
-      Context<SerfService> context) {
+  @Override
+  protected SerfServiceStatus statusOverLimit(SerfService service, Problem problem) {
+    return statusFactory(service).failed(problem);
+  }
+
+  private ServiceStatusFactory statusFactory(SerfService service) {
+    return new ServiceStatusFactory(
+        service, serviceNameOf(service), clock.instant().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  private static String serviceNameOf(SerfService service) {
+    return Optional.ofNullable(service.getSpec())
+        .map(SerfServiceSpec::serviceName)
+        .orElse(ResourceNames.nameOf(service));
+  }
+
+  private SerfServiceStatus publish(SerfService service) {
+    var statusFactory = statusFactory(service);
     try {
-      SerfClusterLookup.require(service, service.getSpec().clusterRef(), context.getClient());
-      var selection = select(service, context);
-      ServiceObject.createOrUpdate(service, serviceName, context.getClient());
-      writeSlices(service, serviceName, selection, context);
+      SerfClusterLookup.require(service, service.getSpec().clusterRef(), client);
+      var selection = select(service);
+      ServiceObject.createOrUpdate(service, serviceNameOf(service), client);
+      writeSlices(service, selection);
       return statusFactory.published(selection);
     } catch (ProblemException e) {
       if (!e.problem().reason().equals(SerfClusterLookup.NOT_ALLOWED)) {
         return statusFactory.failed(e.problem());
       }
-      context
-          .getSecondaryResourcesAsStream(EndpointSlice.class)
-          .forEach(slice -> context.getClient().resource(slice).delete());
+      slicesOf(service).forEach(slice -> client.resource(slice).delete());
       return statusFactory.withdrawn(e.problem());
     } catch (KubernetesClientException e) {
       return statusFactory.failed(ApiServerErrors.problemOrRethrow(e, "SerfService"));
     }
   }
 
-  private static EndpointSelection select(SerfService service, Context<SerfService> context) {
+  private EndpointSelection select(SerfService service) {
     var cluster = service.getSpec().clusterRef().from(service);
-    var members = SerfClusterLookup.members(cluster.namespace(), cluster.name(), context);
+    var members =
+        memberSlices.snapshot().values().stream()
+            .filter(slice -> SerfClusterLookup.clusterOf(slice).equals(cluster))
+            .flatMap(slice -> slice.getMembers().stream())
+            .toList();
+    var drained =
+        policies.snapshot().values().stream()
+            .filter(nodes -> nodes.cluster().equals(cluster))
+            .flatMap(nodes -> nodes.names().stream())
+            .collect(Collectors.toSet());
     try {
-      return EndpointSelection.of(service.getSpec(), members, drainedNodes(cluster, context));
+      return EndpointSelection.of(service.getSpec(), members, drained);
     } catch (IllegalArgumentException e) {
       throw ProblemException.permanent("SelectorMalformed", "spec.selector: " + e.getMessage());
     }
   }
 
-  /** Nodes that a SerfHealingPolicy lists as drained. */
-  private static Set<String> drainedNodes(
-      NamespacedClusterRef clusterRef, Context<SerfService> context) {
-    return EventSources.of(SerfHealingPolicy.class, context)
-        .list(policy -> policy.getSpec().clusterRef().equals(clusterRef))
-        .flatMap(policy -> drainedNodes(policy).stream())
-        .collect(Collectors.toSet());
+  private Stream<EndpointSlice> slicesOf(SerfService service) {
+    return endpointSlices.snapshot().values().stream()
+        .filter(slice -> slice.hasOwnerReferenceFor(service));
   }
 
   /** Writes only the slices that differ. */
-  private static void writeSlices(
-      SerfService service,
-      String serviceName,
-      EndpointSelection selection,
-      Context<SerfService> context) {
+  private void writeSlices(SerfService service, EndpointSelection selection) {
     var existing = new TreeMap<String, EndpointSlice>();
-    context
-        .getSecondaryResourcesAsStream(EndpointSlice.class)
-        .forEach(slice -> existing.put(slice.getMetadata().getName(), slice));
-    var desired = new EndpointSlices(service, serviceName, selection).desired(existing.values());
+    slicesOf(service).forEach(slice -> existing.put(ResourceNames.nameOf(slice), slice));
+    var desired =
+        new EndpointSlices(service, serviceNameOf(service), selection).desired(existing.values());
     desired.values().stream()
         .filter(slice -> !isUpToDate(existing.get(ResourceNames.nameOf(slice)), slice))
-        .forEach(slice -> OwnedObjectWatches.apply(EndpointSlice.class, slice, context));
+        .forEach(
+            slice ->
+                client
+                    .resource(slice)
+                    .fieldManager(ResourceNames.MANAGER)
+                    .forceConflicts()
+                    .serverSideApply());
     existing.keySet().removeAll(desired.keySet());
-    existing.values().forEach(slice -> context.getClient().resource(slice).delete());
+    existing.values().forEach(slice -> client.resource(slice).delete());
   }
 
   private static boolean isUpToDate(@Nullable EndpointSlice existing, EndpointSlice desired) {
@@ -154,54 +185,24 @@ public final class SerfServiceReconciler extends LeaderOnlyReconciler<SerfServic
             .containsAll(desired.getMetadata().getLabels().entrySet());
   }
 
+  private Stream<WatchCache<?, ?>> caches() {
+    return Stream.of(memberSlices, endpointSlices, policies);
+  }
+
   @Override
-  public List<EventSource<?, SerfService>> prepareEventSources(
-      EventSourceContext<SerfService> context) {
-    var sources = new ArrayList<EventSource<?, SerfService>>();
-    // A change of a cluster's members triggers every SerfService that refers to the cluster.
-    sources.addAll(
-        OwnedObjectWatches.sources(
-            SerfMemberSlice.class,
-            TrimmedItemStore::withoutManagedFields,
-            slice -> servicesOf(SerfClusterLookup.clusterOf(slice), context),
-            context));
-    sources.addAll(
-        OwnedObjectWatches.sources(
-            EndpointSlice.class,
-            TrimmedItemStore::withoutManagedFields,
-            Mappers.fromOwnerReferences(SerfService.class, false),
-            context));
-    sources.add(policies(context));
-    return sources;
+  public void start() {
+    caches().forEach(WatchCache::start);
+    super.start();
   }
 
-  /** Watches the policies, because their status lists the drained nodes. */
-  private static InformerEventSource<SerfHealingPolicy, SerfService> policies(
-      EventSourceContext<SerfService> context) {
-    return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(SerfHealingPolicy.class, SerfService.class)
-            .withName("policies")
-            .withWatchAllNamespaces()
-            .withSecondaryToPrimaryMapper(
-                policy -> servicesOf(policy.getSpec().clusterRef(), context))
-            .withOnUpdateFilter(
-                (policy, previous) -> !drainedNodes(policy).equals(drainedNodes(previous)))
-            .build(),
-        context);
+  @Override
+  public boolean stop() {
+    caches().forEach(WatchCache::close);
+    return super.stop();
   }
 
-  private static List<String> drainedNodes(SerfHealingPolicy policy) {
-    return Optional.ofNullable(policy.getStatus())
-        .map(SerfHealingPolicyStatus::drainedNodes)
-        .orElse(List.of());
-  }
-
-  private static Set<ResourceID> servicesOf(
-      NamespacedClusterRef cluster, EventSourceContext<SerfService> context) {
-    return context
-        .getPrimaryCache()
-        .list(service -> service.getSpec().clusterRef().from(service).equals(cluster))
-        .map(ResourceID::fromResource)
-        .collect(Collectors.toSet());
+  @Override
+  public Stream<String> brokenWatches() {
+    return Stream.concat(super.brokenWatches(), caches().flatMap(WatchCache::brokenWatches));
   }
 }

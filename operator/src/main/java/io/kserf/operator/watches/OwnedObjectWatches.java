@@ -7,17 +7,15 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.source.SecondaryToPrimaryMapper;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * Watches the objects of one type that have the operator's label, and stores them trimmed.
+ * Watches the objects of one type that have the operator's label, and stores them trimmed. Tenants
+ * must not be able to create objects of the type.
  *
  * <p>An operator that watches several namespaces has one event source for each. A single source
  * would share its store among the informers of all namespaces, and each informer would delete the
@@ -34,19 +32,6 @@ public final class OwnedObjectWatches {
           SecondaryToPrimaryMapper<R> primaries,
           EventSourceContext<P> context) {
     var namespaces = context.getControllerConfiguration().getEffectiveNamespaces();
-    return sources(type, namespaces, stores, primaries, context);
-  }
-
-  /**
-   * @param namespaces the names of the namespaces, or {@link Constants#WATCH_ALL_NAMESPACE_SET}
-   */
-  public static <R extends HasMetadata, P extends HasMetadata>
-      List<InformerEventSource<R, P>> sources(
-          Class<R> type,
-          Set<String> namespaces,
-          Supplier<TrimmedItemStore<R>> stores,
-          SecondaryToPrimaryMapper<R> primaries,
-          EventSourceContext<P> context) {
     return namespaces.stream()
         .map(
             namespace ->
@@ -60,27 +45,6 @@ public final class OwnedObjectWatches {
                     .build())
         .map(configuration -> new InformerEventSource<>(configuration, context))
         .toList();
-  }
-
-  /** The matching objects of a namespace; none if it is not watched. */
-  static <R extends HasMetadata> Stream<R> list(
-      Class<R> type,
-      String namespace,
-      Predicate<R> matches,
-      Context<? extends HasMetadata> context) {
-    return sourceOf(type, namespace, context).stream()
-        .flatMap(source -> source.list(namespace, matches));
-  }
-
-  /** The objects of the watch that covers a namespace; none if it is not watched. */
-  public static <R extends HasMetadata> DiffableMap<R> snapshot(
-      Class<R> type, String namespace, Context<? extends HasMetadata> context) {
-    return sourceOf(type, namespace, context)
-        .map(
-            source ->
-                (TrimmedItemStore<R>) source.configuration().getInformerConfig().getItemStore())
-        .map(TrimmedItemStore::snapshot)
-        .orElseGet(DiffableMap::empty);
   }
 
   /**

@@ -3,20 +3,17 @@ package io.kserf.operator.watches;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.kserf.api.v1alpha1.cluster.AllowedNamespaces;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
-import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.kubernetes.ResourceNames;
-import java.util.List;
 import java.util.Optional;
 
-/** Finds the SerfCluster that another resource refers to, and its members. */
+/** Finds the SerfCluster that another resource refers to. */
 public final class SerfClusterLookup {
   /** The condition reason if the SerfCluster does not exist. */
   public static final String NOT_FOUND = "ClusterNotFound";
@@ -100,22 +97,13 @@ public final class SerfClusterLookup {
                     .formatted(cluster.getMetadata().getName(), task)));
   }
 
-  /** All members of a cluster, from its slices. */
-  public static List<ObservedMember> members(
-      String namespace, String name, Context<? extends HasMetadata> context) {
-    return OwnedObjectWatches.list(
-            SerfMemberSlice.class, namespace, slice -> name.equals(nameIn(slice)), context)
-        .flatMap(slice -> slice.getMembers().stream())
-        .toList();
-  }
-
   /** The SerfCluster that a slice belongs to. */
   public static NamespacedClusterRef clusterOf(SerfMemberSlice slice) {
     return new NamespacedClusterRef(slice.getMetadata().getNamespace(), nameIn(slice));
   }
 
   /** The name of the SerfCluster that a slice belongs to. */
-  public static String nameIn(SerfMemberSlice slice) {
+  private static String nameIn(SerfMemberSlice slice) {
     return slice.getMetadata().getLabels().getOrDefault(SerfMemberSlice.CLUSTER_LABEL, "");
   }
 }

@@ -5,21 +5,16 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.NodeSystemInfo;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
-import io.kserf.operator.cluster.workload.AgentPod;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.collections.DiffableMap;
-import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores only the fields of watched objects that the operator uses, because thousands of complete
- * nodes and pods would exhaust its memory. An object from this store must not be written back.
+ * Nodes would exhaust its memory. An object from this store must not be written back.
  *
  * <p>Objects are trimmed in place, because the informer passes the same object to its event
  * handlers.
@@ -108,39 +103,6 @@ public final class TrimmedItemStore<R extends HasMetadata> implements ItemStore<
   /** Keeps name and spec. */
   public static TrimmedItemStore<Lease> ofLeases() {
     return new TrimmedItemStore<>(lease -> keepMetadata(lease, _ -> false, _ -> false));
-  }
-
-  /** Keeps the cluster's label and {@link #agentPod}. Spec and status become null. */
-  public static TrimmedItemStore<Pod> ofAgentPods() {
-    return new TrimmedItemStore<>(
-        pod -> {
-          pod.setAdditionalProperties(
-              AgentPod.of(pod).map(TrimmedItemStore::summary).orElse(Map.of()));
-          keepMetadata(pod, ResourceNames.INSTANCE_LABEL::equals, _ -> false);
-          pod.setSpec(null);
-          pod.setStatus(null);
-        });
-  }
-
-  /** What {@link AgentPod#of} returned for a pod of {@link #ofAgentPods} before it was trimmed. */
-  public static Optional<AgentPod> agentPod(Pod trimmed) {
-    return Optional.ofNullable((AgentPod) trimmed.getAdditionalProperties().get(SUMMARY));
-  }
-
-  /** Keeps only a summary of each pod, see {@link #summaryOf}. Spec and status become null. */
-  public static TrimmedItemStore<Pod> ofPods(Function<Pod, ? extends Record> summarize) {
-    return new TrimmedItemStore<>(
-        pod -> {
-          pod.setAdditionalProperties(summary(summarize.apply(pod)));
-          keepMetadata(pod, _ -> false, _ -> false);
-          pod.setSpec(null);
-          pod.setStatus(null);
-        });
-  }
-
-  /** The summary of a pod of {@link #ofPods}. */
-  public static <T extends Record> T summaryOf(Pod trimmed, Class<T> type) {
-    return type.cast(Objects.requireNonNull(trimmed.getAdditionalProperties().get(SUMMARY)));
   }
 
   /** What {@link ClusterNode#of} returned for a node of {@link #ofNodes}. */

@@ -46,7 +46,7 @@ abstract class AgentConnectionsFixture {
           QUICK.backoffMax());
 
   final AtomicInteger changes = new AtomicInteger();
-  AgentConnections cluster = new AgentConnections(QUICK, changes::incrementAndGet, (_, _, _) -> {});
+  AgentConnections cluster = new AgentConnections(QUICK, changes::incrementAndGet, (_, _) -> {});
   private final List<FakeAgent> agents = new ArrayList<>();
 
   @AfterEach
@@ -81,7 +81,7 @@ abstract class AgentConnectionsFixture {
   /** Replaces the connections by new ones, without any agent yet. */
   void useTimeouts(AgentTimeouts timeouts) {
     cluster.close();
-    cluster = new AgentConnections(timeouts, changes::incrementAndGet, (_, _, _) -> {});
+    cluster = new AgentConnections(timeouts, changes::incrementAndGet, (_, _) -> {});
   }
 
   /** As {@link #QUICK}, with these pauses. */

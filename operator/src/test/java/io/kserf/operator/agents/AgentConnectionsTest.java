@@ -327,7 +327,7 @@ class AgentConnectionsTest extends AgentConnectionsFixture {
                 PATIENT,
                 polling,
                 () -> {},
-                (_, _) -> {})) {
+                _ -> {})) {
       connection.start();
       awaitThat(() -> connection.report().answers() && a.connected() == 0);
       var received = a.received();

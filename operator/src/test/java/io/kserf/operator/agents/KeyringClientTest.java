@@ -27,8 +27,7 @@ class KeyringClientTest {
 
   private final AtomicInteger changes = new AtomicInteger();
   private final AgentConnections cluster =
-      new AgentConnections(
-          AgentConnectionsFixture.PATIENT, changes::incrementAndGet, (_, _, _) -> {});
+      new AgentConnections(AgentConnectionsFixture.PATIENT, changes::incrementAndGet, (_, _) -> {});
   private final List<FakeAgent> agents = new ArrayList<>();
 
   @AfterEach

@@ -25,7 +25,7 @@ class NodePortProberTest {
   private final FakeAgent a = FakeAgent.start("a", "t");
   private final FakeAgent b = FakeAgent.start("b", "t");
   private final AgentConnections cluster =
-      new AgentConnections(AgentTimeouts.DEFAULT, () -> {}, (_, _, _) -> {});
+      new AgentConnections(AgentTimeouts.DEFAULT, () -> {}, (_, _) -> {});
   private final NodePortProber nodePortProber = cluster.portProber();
 
   @BeforeEach
@@ -123,7 +123,7 @@ class NodePortProberTest {
     a.reaches("b", "c");
     b.reaches("a", "c");
 
-    try (var next = new AgentConnections(AgentTimeouts.DEFAULT, () -> {}, (_, _, _) -> {})) {
+    try (var next = new AgentConnections(AgentTimeouts.DEFAULT, () -> {}, (_, _) -> {})) {
       next.update(List.of(a.agent(), b.agent()), Map.of(), FakeAgent.credentials("t"));
       await()
           .atMost(SOON)

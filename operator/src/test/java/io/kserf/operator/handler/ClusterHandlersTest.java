@@ -2,6 +2,7 @@ package io.kserf.operator.handler;
 
 import static io.kserf.operator.cluster.members.SampleMembers.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -9,7 +10,9 @@ import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.LabelSelector;
 import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
 import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.tenants.TenantLimits;
 import io.kserf.rpc.protocol.HandlerSync;
+import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The test acts as the agent of one node, whose pods never respond. */
@@ -25,8 +30,9 @@ class ClusterHandlersTest {
   private static final String NODE = "node-1";
   private static final Instant EARLIER = NOON.minusSeconds(60);
 
+  private final List<RpcRequest.SyncHandlers> requests = new ArrayList<>();
   private final ClusterHandlers handlers =
-      new ClusterHandlers(new NoAgents(), _ -> true, _ -> {}, Clock.fixed(NOON, ZoneOffset.UTC));
+      new ClusterHandlers(new ManualAgent(), _ -> true, _ -> {}, Clock.fixed(NOON, ZoneOffset.UTC));
 
   @Test
   void manyStuckPodsLeaveRoomForTheEventOfAnotherPod() {
@@ -69,19 +75,58 @@ class ClusterHandlersTest {
     assertThat(ClusterHandlers.longestPauseMillis(Duration.ofSeconds(1))).isEqualTo(500);
   }
 
-  /** Adds a SerfHandler with one ready pod. */
+  @Test
+  void theOlderHandlersOfOneNamespaceCannotDisplaceAnotherNamespace() {
+    handler("greedy", EARLIER, 2 * HandlerSync.MAX_ENTRIES);
+    handler("shop", NOON);
+    send("shop", "wanted");
+
+    assertThat(synchronize()).containsExactly("wanted");
+  }
+
+  @Test
+  void aNamespaceWithTooManyDeliveriesInProgressHasToWait() {
+    handler("greedy", EARLIER, TenantLimits.SELECTED_PODS);
+    handler("shop", EARLIER);
+    send("greedy", "v1");
+    send("greedy", "v2");
+
+    assertThatThrownBy(() -> send("greedy", "v3")).hasMessageContaining("20000 receivers");
+    send("shop", "v1");
+  }
+
   private void handler(String namespace, Instant createdAt) {
+    handler(namespace, createdAt, 1);
+  }
+
+  /** Adds a SerfHandler with ready pods. */
+  private void handler(String namespace, Instant createdAt, int count) {
     var spec =
         new SerfHandlerSpec(
             ClusterRef.named("fleet"),
             List.of("user"),
+            List.of(),
             new LabelSelector(Map.of(), List.of()),
             new SerfHandlerSpec.Http(new IntOrString(80), "/", "10s", null));
-    var pod =
-        new SelectedPod(
-            namespace, "web", namespace, NODE, "10.0.0.1", Map.of(), EARLIER, true, EARLIER, false);
+    var pods =
+        IntStream.range(0, count)
+            .mapToObj(
+                i ->
+                    new SelectedPod(
+                        namespace,
+                        "web-" + i,
+                        namespace + i,
+                        NODE,
+                        "10.0.0.1",
+                        Optional.of(80),
+                        Optional.empty(),
+                        EARLIER,
+                        true,
+                        EARLIER,
+                        false))
+            .toList();
     var id = new ResourceID("reload", namespace);
-    handlers.put(new Receiver.Handler(id, namespace, createdAt.toString(), spec, ""), List.of(pod));
+    handlers.put(new Receiver.Handler(id, namespace, createdAt.toString(), spec, ""), pods);
   }
 
   private void send(String namespace, String uid) {
@@ -96,24 +141,26 @@ class ClusterHandlersTest {
 
   /** Returns the UIDs of the messages that the agent gets. */
   private List<String> synchronize() {
-    var uids = new ArrayList<String>();
-    handlers.synchronize(
-        NODE,
-        true,
-        request -> {
-          request.deliveries().forEach(delivery -> uids.add(delivery.message().uid()));
-          return new HandlerSync.Report(List.of(), List.of());
-        });
-    return uids;
+    handlers.synchronize(NODE);
+    return requests.getLast().deliveries().stream().map(it -> it.message().uid()).toList();
   }
 
-  private static final class NoAgents implements ClusterHandlers.Agents {
+  /** Gets a request only when the test calls {@link #synchronize}. */
+  private final class ManualAgent implements ClusterHandlers.Agents {
     @Override
     public Optional<AgentReport> report(String node) {
       return Optional.empty();
     }
 
     @Override
-    public void poll(String node) {}
+    public boolean isActive() {
+      return false;
+    }
+
+    @Override
+    public HandlerSync.Report sync(String node, Supplier<RpcRequest.SyncHandlers> request) {
+      requests.add(request.get());
+      return new HandlerSync.Report(List.of(), List.of());
+    }
   }
 }

@@ -3,8 +3,6 @@ package io.kserf.operator.messages;
 import static io.kserf.operator.cluster.members.SampleMembers.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.javaoperatorsdk.operator.api.reconciler.IndexedResourceCache;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.MemberSelector;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
@@ -17,10 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class EventOrderTest {
@@ -30,13 +25,11 @@ class EventOrderTest {
   private final Set<SerfEvent> sent = new HashSet<>();
   private final List<String> reconciled = new ArrayList<>();
   private final EventOrder eventOrder =
-      new EventOrder(new Cache(), sent::contains, Clock.fixed(NOON.plusSeconds(2), ZoneOffset.UTC));
-
-  EventOrderTest() {
-    eventOrder.setEventHandler(
-        raised -> reconciled.add(raised.getRelatedCustomResourceID().getName()));
-    eventOrder.start();
-  }
+      new EventOrder(
+          this::eventsIn,
+          id -> reconciled.add(id.getName()),
+          sent::contains,
+          Clock.fixed(NOON.plusSeconds(2), ZoneOffset.UTC));
 
   @Test
   void theFirstCreatedEventIsNotBlocked() {
@@ -192,30 +185,9 @@ class EventOrderTest {
     return event;
   }
 
-  private final class Cache implements IndexedResourceCache<SerfEvent> {
-    @Override
-    public List<SerfEvent> byIndex(String index, String key) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Optional<SerfEvent> get(ResourceID id) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Stream<ResourceID> keys() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Stream<SerfEvent> list(Predicate<SerfEvent> wanted) {
-      return events.stream().filter(wanted);
-    }
-
-    @Override
-    public Stream<SerfEvent> list(String namespace, Predicate<SerfEvent> wanted) {
-      return list(wanted).filter(event -> event.getMetadata().getNamespace().equals(namespace));
-    }
+  private List<SerfEvent> eventsIn(String namespace) {
+    return events.stream()
+        .filter(event -> event.getMetadata().getNamespace().equals(namespace))
+        .toList();
   }
 }

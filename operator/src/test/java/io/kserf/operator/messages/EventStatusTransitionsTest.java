@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class EventStatusTransitionsTest {
-  private static final SentMessages.Progress SENT = progress(true, null);
+  private static final SentMessage.Progress SENT = progress(true, null);
 
   @Test
   void anEventThatWaitsNamesTheReasonAndHasNoAttempts() {
@@ -122,8 +122,8 @@ class EventStatusTransitionsTest {
     assertThat(status.lamportTime()).isEqualTo(7);
   }
 
-  private static SentMessages.Progress progress(boolean isOver, @Nullable HandlerResults results) {
-    return new SentMessages.Progress(
+  private static SentMessage.Progress progress(boolean isOver, @Nullable HandlerResults results) {
+    return new SentMessage.Progress(
         NOON,
         Optional.of(new AgentSession.Receipt("node-1", NOON, 7)),
         Optional.empty(),

@@ -42,7 +42,7 @@ class QueryStatusTransitionsTest {
             false);
     var noPods = new Delivery.Progress(true, Optional.empty(), List.of());
     return new QueryStatusTransitions(new SerfQuery(), NOON)
-        .progress(new SentMessages.Progress(NOON, Optional.empty(), Optional.of(members), noPods))
+        .progress(new SentMessage.Progress(NOON, Optional.empty(), Optional.of(members), noPods))
         .condition("Delivered")
         .orElseThrow();
   }

@@ -18,66 +18,81 @@ final class RbacManifests {
    * that an expression reads is missing, the write is refused, too.
    */
   private static final String WRITE_POLICY =
-      """
-      # Limits these permissions, so that an attacker with the operator's token cannot gain more.
-      apiVersion: admissionregistration.k8s.io/v1
-      kind: ValidatingAdmissionPolicy
-      metadata:
-        name: kserf-operator-writes
-        labels: {app.kubernetes.io/part-of: kserf}
-      spec:
-        matchConstraints: # With the defaults, so that kubectl apply finds no difference.
-          matchPolicy: Equivalent
-          namespaceSelector: {}
-          objectSelector: {}
-          resourceRules:
-            - apiGroups: ["", apps, cert-manager.io, discovery.k8s.io, monitoring.coreos.com]
-              apiVersions: ["*"]
-              operations: [CREATE, UPDATE, DELETE]
-              scope: "*"
-              resources: [certificates, configmaps, daemonsets, endpointslices, podmonitors, secrets, serviceaccounts, services]
-        matchConditions:
-          - name: by-the-operator
-            expression: request.userInfo.username == "system:serviceaccount:kserf-system:kserf-operator"
-        variables:
-          - name: pod
-            expression: dyn(object).spec.template.spec
-        validations:
-          - message: the operator may change only its own objects
-            expression: >-
-              oldObject == null
-              || oldObject.metadata.?labels["app.kubernetes.io/managed-by"].orValue("") == "kserf-operator"
-              || oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.apiVersion.startsWith("kserf.io/"))
-              || request.kind.kind == "EndpointSlice" && request.operation == "UPDATE"
-              && authorizer.requestResource.check("set-readiness").allowed()
-              && object.metadata.?labels == oldObject.metadata.?labels
-              && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
-              && dyn(object).?ports == dyn(oldObject).?ports
-              && dyn(object).endpoints.map(endpoint, endpoint.addresses)
-              == dyn(oldObject).endpoints.map(endpoint, endpoint.addresses)
-          - message: the operator may not create tokens of ServiceAccounts
-            expression: request.kind.kind != "Secret" || dyn(object).type == "Opaque"
-          - message: the operator may run only pods without privileges, tokens and files of the host
-            expression: >-
-              request.kind.kind != "DaemonSet" || request.operation == "DELETE"
-              || !variables.pod.automountServiceAccountToken
-              && variables.pod.volumes.all(volume, has(volume.configMap) || has(volume.secret) || has(volume.emptyDir))
-              && !has(variables.pod.initContainers) && !has(variables.pod.hostPID) && !has(variables.pod.hostIPC)
-              && !has(variables.pod.securityContext.windowsOptions)
-              && variables.pod.containers.map(container, container.securityContext).all(context,
-              !context.allowPrivilegeEscalation && !has(context.windowsOptions)
-              && context.capabilities.drop == ["ALL"] && (!has(context.capabilities.add)
-              || context.capabilities.add == ["NET_ADMIN", "NET_RAW"] && authorizer.requestResource.check("add-capabilities").allowed()))
-      ---
-      apiVersion: admissionregistration.k8s.io/v1
-      kind: ValidatingAdmissionPolicyBinding
-      metadata:
-        name: kserf-operator-writes
-        labels: {app.kubernetes.io/part-of: kserf}
-      spec:
-        policyName: kserf-operator-writes
-        validationActions: [Deny]
-      """;
+      admissionPolicy(
+          "kserf-operator-writes",
+          "\"\", apps, cert-manager.io, discovery.k8s.io, monitoring.coreos.com",
+          "CREATE, UPDATE, DELETE",
+          "certificates, configmaps, daemonsets, endpointslices, podmonitors, secrets, serviceaccounts, services",
+          """
+      variables:
+        - name: pod
+          expression: dyn(object).spec.template.spec
+      validations:
+        - message: the operator may change only its own objects
+          expression: >-
+            oldObject == null
+            || oldObject.metadata.?labels["app.kubernetes.io/managed-by"].orValue("") == "kserf-operator"
+            || oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.apiVersion.startsWith("kserf.io/"))
+            || request.kind.kind == "EndpointSlice" && request.operation == "UPDATE"
+            && authorizer.requestResource.check("set-readiness").allowed()
+            && object.metadata.?labels == oldObject.metadata.?labels
+            && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+            && dyn(object).?ports == dyn(oldObject).?ports
+            && dyn(object).endpoints.map(endpoint, endpoint.addresses)
+            == dyn(oldObject).endpoints.map(endpoint, endpoint.addresses)
+        - message: the operator may not create tokens of ServiceAccounts
+          expression: request.kind.kind != "Secret" || dyn(object).type == "Opaque"
+        - message: the operator may run only pods without privileges, tokens and files of the host
+          expression: >-
+            request.kind.kind != "DaemonSet" || request.operation == "DELETE"
+            || !variables.pod.automountServiceAccountToken
+            && variables.pod.volumes.all(volume, has(volume.configMap) || has(volume.secret) || has(volume.emptyDir))
+            && !has(variables.pod.initContainers) && !has(variables.pod.hostPID) && !has(variables.pod.hostIPC)
+            && !has(variables.pod.securityContext.windowsOptions)
+            && variables.pod.containers.map(container, container.securityContext).all(context,
+            !context.allowPrivilegeEscalation && !has(context.windowsOptions)
+            && context.capabilities.drop == ["ALL"] && (!has(context.capabilities.add)
+            || context.capabilities.add == ["NET_ADMIN", "NET_RAW"] && authorizer.requestResource.check("add-capabilities").allowed()))
+      """);
+
+  /** These kinds are cluster-scoped, so a role cannot tie an operator to its own namespaces. */
+  private static final String HEALING_POLICY =
+      admissionPolicy(
+          "kserf-operator-healings",
+          "kserf.io",
+          "CREATE, UPDATE, DELETE",
+          "serfhealings, serfhealings/status, serffences, serffences/status, serfhealingpolicies/status",
+          """
+      validations:
+        - message: the operator may write only for the SerfClusters that it manages
+          expression: >-
+            authorizer.group("kserf.io").resource("serfclusters").subresource("status")
+            .namespace(dyn(oldObject == null ? object : oldObject).spec.clusterRef.namespace).check("patch").allowed()
+      """);
+
+  private static final String POD_POLICY =
+      admissionPolicy(
+          "kserf-operator-pods",
+          "\"\"",
+          "UPDATE",
+          "pods",
+          """
+      variables:
+        - name: after
+          expression: object.metadata.?annotations.orValue({})
+        - name: before
+          expression: oldObject.metadata.?annotations.orValue({})
+      validations:
+        - message: the operator may change only the annotation kserf.io/refresh-time of a pod
+          expression: >-
+            object.spec == oldObject.spec
+            && object.metadata.?labels == oldObject.metadata.?labels
+            && object.metadata.?finalizers == oldObject.metadata.?finalizers
+            && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+            && object.metadata.?generateName == oldObject.metadata.?generateName
+            && variables.before.all(key, key in variables.after)
+            && variables.after.all(key, key == "kserf.io/refresh-time" || variables.after[?key] == variables.before[?key])
+      """);
 
   private RbacManifests() {}
 
@@ -91,7 +106,54 @@ final class RbacManifests {
         "charts/kserf/files/roles/namespaced.yaml",
         namespaced(),
         "charts/kserf/files/roles/healing.yaml",
-        healing());
+        healing(),
+        "charts/kserf/files/roles/configmap-refresh.yaml",
+        configMapRefresh());
+  }
+
+  private static String admissionPolicy(
+      String name, String groups, String operations, String resources, String rules) {
+    return """
+    # Limits the operator's permissions, so that an attacker with its token cannot gain more.
+    apiVersion: admissionregistration.k8s.io/v1
+    kind: ValidatingAdmissionPolicy
+    metadata:
+      name: %1$s
+      labels: {app.kubernetes.io/part-of: kserf}
+    spec:
+      matchConstraints: # With the defaults, so that kubectl apply finds no difference.
+        matchPolicy: Equivalent
+        namespaceSelector: {}
+        objectSelector: {}
+        resourceRules:
+          - apiGroups: [%2$s]
+            apiVersions: ["*"]
+            operations: [%3$s]
+            scope: "*"
+            resources: [%4$s]
+      matchConditions:
+        - name: by-the-operator
+          expression: request.userInfo.username == "system:serviceaccount:kserf-system:kserf-operator"
+    %5$s---
+    apiVersion: admissionregistration.k8s.io/v1
+    kind: ValidatingAdmissionPolicyBinding
+    metadata:
+      name: %1$s
+      labels: {app.kubernetes.io/part-of: kserf}
+    spec:
+      policyName: %1$s
+      validationActions: [Deny]
+    """
+        .formatted(name, groups, operations, resources, rules.indent(2));
+  }
+
+  /** The chart binds this role in each of its watchNamespaces instead, if it has any. */
+  private static String configMapRefresh() {
+    var name = "kserf-configmap-refresh";
+    return String.join(
+        "---\n",
+        GENERATED + role("ClusterRole", name, null, RbacRules.configMapRefresh()),
+        binding("ClusterRole", name, null));
   }
 
   private static String base() {
@@ -102,7 +164,8 @@ final class RbacManifests {
             "kserf-operator",
             null,
             RbacRules.inEachNamespace(),
-            RbacRules.inEachNamespaceIfUsed()),
+            RbacRules.inEachNamespaceIfUsed(),
+            RbacRules.healingRecords()),
         binding("ClusterRole", "kserf-operator", null),
         role("ClusterRole", "kserf-operator-nodes", null, RbacRules.clusterWide()),
         binding("ClusterRole", "kserf-operator-nodes", null),
@@ -112,7 +175,9 @@ final class RbacManifests {
         binding("Role", "kserf-node-leases", ResourceNames.NODE_LEASES),
         aggregated(role("ClusterRole", "kserf-view", null, RbacRules.ofViewers()), "view"),
         aggregated(role("ClusterRole", "kserf-edit", null, RbacRules.ofEditors()), "edit"),
-        WRITE_POLICY);
+        WRITE_POLICY,
+        HEALING_POLICY,
+        POD_POLICY);
   }
 
   /** Aggregates a role to a built-in role. The admin role includes edit, and edit includes view. */
@@ -146,6 +211,7 @@ final class RbacManifests {
                 "ClusterRole",
                 "kserf-healing",
                 null,
+                RbacRules.healingRecords(),
                 RbacRules.healing(),
                 RbacRules.podReadiness(),
                 RbacRules.endpointReadiness(),

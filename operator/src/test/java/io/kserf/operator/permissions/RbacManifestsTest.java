@@ -42,6 +42,14 @@ class RbacManifestsTest {
   }
 
   @Test
+  void theRoleEditCannotWriteSerfClusters() {
+    assertThat(RbacRules.ofEditors())
+        .flatMap(RbacRule::resources)
+        .contains("serfevents")
+        .doesNotContain("serfclusters");
+  }
+
+  @Test
   void secretsCanNeitherBeListedNorWatched() {
     assertThat(RbacRules.inEachNamespace())
         .filteredOn(rule -> rule.resources().contains("secrets"))
@@ -60,7 +68,15 @@ class RbacManifestsTest {
                       Set.of("get", "list", "watch")
                           .contains(review.getSpec().getResourceAttributes().getVerb());
                   review.setStatus(
-                      new SubjectAccessReviewStatusBuilder().withAllowed(isRead).build());
+                      new SubjectAccessReviewStatusBuilder()
+                          .withAllowed(
+                              isRead
+                                  || review
+                                      .getSpec()
+                                      .getResourceAttributes()
+                                      .getResource()
+                                      .equals("serfhealings"))
+                          .build());
                   return review;
                 }));
 

@@ -26,7 +26,7 @@ class RetryTest {
             .toList();
 
     assertThat(reconcilers)
-        .hasSize(8)
+        .hasSize(4)
         .allSatisfy(
             type -> {
               var retry = type.getAnnotationOfType(GradualRetry.class);

@@ -19,15 +19,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The events to deliver, and the pods that receive them. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
+@ValidationRule(
+    value = "has(self.events) || has(self.configMaps)",
+    message = "a SerfHandler needs events, configMaps or both")
 @RecordBuilder
 public record SerfHandlerSpec(
     @JsonPropertyDescription("The cluster whose events are delivered.") @Required
         ClusterRef clusterRef,
     @JsonPropertyDescription(
             "The events to deliver, in Serf's filter syntax: user, user:NAME, query, query:NAME, member-join, member-leave, member-failed, member-update, member-reap, or * for all.")
-        @Required
         @Size(min = 1, max = 16)
         @ValidationRule(
             value =
@@ -36,6 +38,13 @@ public record SerfHandlerSpec(
                 "each element of events is one of user, user:NAME, query, query:NAME, member-join, member-leave, member-failed, member-update, member-reap and *")
         List<@Size(max = 128) String> events,
     @JsonPropertyDescription(
+            "The names of ConfigMaps in this namespace that the pods mount as volumes. When one changes, the operator makes the kubelets refresh the volumes, and then calls the pods. Kubernetes does not report when a file has arrived, so the call is repeated at growing intervals.")
+        @Size(min = 1, max = 4)
+        @ValidationRule(
+            value = "self.all(name, name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'))",
+            message = "each element of configMaps is the name of a ConfigMap, without a namespace")
+        List<@Size(max = 253) String> configMaps,
+    @JsonPropertyDescription(
             "Selects the pods in this namespace that receive the events while they are ready. An empty selector selects all pods.")
         @Required
         LabelSelector podSelector,
@@ -43,6 +52,7 @@ public record SerfHandlerSpec(
 
   public SerfHandlerSpec {
     events = ImmutableCopies.of(events);
+    configMaps = ImmutableCopies.of(configMaps);
   }
 
   /** An HTTP POST to a pod. */

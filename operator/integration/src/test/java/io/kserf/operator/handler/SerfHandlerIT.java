@@ -47,6 +47,9 @@ class SerfHandlerIT {
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final String ALLOW_ALL = "allowedNamespaces: {from: All}";
 
+  private static final String FOR_CONFIG_MAP =
+      "configMaps: [web], podSelector: {matchExpressions: [{key: app, operator: In, values: [web, api]}]}, http: {port: http, timeout: 2m}";
+
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
   private final List<AutoCloseable> started = new ArrayList<>();
   private ClusterFixture cluster;
@@ -336,6 +339,71 @@ class SerfHandlerIT {
                 .message()
                 .contains("script 'exit 127' failed on " + node));
     await().atMost(SOON).until(() -> cluster.eventNotes("HandlerFailed").size() == 1);
+  }
+
+  @Test
+  void aChangedConfigMapIsAnnouncedToAnnotatedPodsAndARefusalIsNamed() {
+    cluster.cluster(ALLOW_ALL);
+    var good = shop.pod("good", node);
+    var strict = shop.pod("strict", node);
+    shop.create("SerfHandler", "reload", FOR_CONFIG_MAP);
+    awaitCondition("ConfigRefreshable", "ConfigMapNotFound");
+    awaitAnnounced(applyConfigMap("valid"), 2, 0);
+    awaitCondition("ConfigRefreshable", "Mounted");
+
+    strict.responds(400, "");
+    var version = applyConfigMap("invalid");
+
+    assertThat(awaitAnnounced(version, 1, 1).condition("ConfigAnnounced").orElseThrow().message())
+        .contains("1 of 2", version, "/strict: status 400");
+    assertThat(good.payloads()).endsWith(version);
+    assertThat(shop.namespace.find("pod/good", "{.metadata.annotations}"))
+        .contains("kserf.io/refresh-time");
+  }
+
+  @Test
+  void aConfigMapThatNoKubeletRefreshesGetsAWarning() {
+    cluster.cluster(ALLOW_ALL);
+    applyConfigMap("valid");
+    shop.create("SerfHandler", "reload", FOR_CONFIG_MAP);
+    var mistakes =
+        List.of(
+            Map.entry(
+                "SubPathMount", "volumeMounts: [{name: config, mountPath: /file, subPath: file}]"),
+            Map.entry("EnvironmentVariable", "envFrom: [{configMapRef: {name: web}}]"),
+            Map.entry("NotMounted", "envFrom: [{configMapRef: {name: other}}]"),
+            Map.entry(
+                "EnvironmentVariable",
+                "env: [{name: A, valueFrom: {configMapKeyRef: {name: web, key: file}}}]"));
+
+    for (var mistake : mistakes) {
+      shop.pod("web-1", node, new FakePod(), mistake.getValue());
+      awaitCondition("ConfigRefreshable", mistake.getKey());
+      shop.deletePod("web-1");
+    }
+    await().atMost(SOON).until(() -> !shop.namespace.eventNotes("SubPathMount").isEmpty());
+  }
+
+  /** Returns the new version. */
+  private String applyConfigMap(String content) {
+    shop.namespace.apply(
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web, namespace: %s}\ndata: {file: %s}"
+            .formatted(shop.namespace.namespace, content));
+    return "web@" + shop.namespace.find("configmap/web", "{.metadata.resourceVersion}");
+  }
+
+  private SerfHandlerStatus awaitAnnounced(String version, int accepted, int refused) {
+    return shop.namespace.awaitHandler(
+        "reload",
+        now ->
+            now.config().version().equals(version)
+                && now.config().results().accepted() == accepted
+                && now.config().results().failures().size() == refused);
+  }
+
+  private void awaitCondition(String type, String reason) {
+    shop.namespace.awaitHandler(
+        "reload", now -> now.condition(type).filter(it -> it.reason().equals(reason)).isPresent());
   }
 
   /** The agent forgets its pods and events, as a new process would. */

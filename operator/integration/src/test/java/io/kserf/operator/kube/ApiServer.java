@@ -350,6 +350,7 @@ public final class ApiServer implements AutoCloseable {
         .atMost(Duration.ofSeconds(30))
         .until(() -> client().namespaces().withName("kube-node-lease").get() != null);
     applyUnvalidated("deploy/healing");
+    applyUnvalidated("deploy/configmap-refresh");
     awaitServed(
         "serfclusters.kserf.io",
         "serfevents.kserf.io",

@@ -3,6 +3,7 @@ package io.kserf.operator.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
@@ -12,9 +13,11 @@ import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
+import io.kserf.operator.tenants.TenantLimits;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,10 +119,72 @@ class SerfEventOrderIT {
     assertThat(failed.attempts()).isZero();
   }
 
-  /** Creates events one after another, with names in the opposite order; returns their payloads. */
+  @Test
+  void eventsOverTheLimitSayWhyTheyWaitAndKeepTheirOrder() {
+    var payloads = createMany(TenantLimits.EVENTS + 5);
+    var last = fixture.awaitEvent(name(payloads.size() - 1), now -> now.phase() != null);
+    assertThat(ClusterFixture.reason(last)).isEqualTo("LimitExceeded");
+
+    var agent = fixture.clusterOfOne();
+
+    awaitSent(agent, payloads);
+    assertThat(payloads(agent)).isEqualTo(payloads);
+  }
+
+  @Test
+  void restoredEventsAndQueriesAreNotSentAgainEvenIfTheBackupWasTakenBeforeTheyWereSent() {
+    fixture.event("pending", "");
+    fixture.query("pending", "");
+    var backup =
+        new ArrayList<>(List.of(backUp("SerfEvent", "pending"), backUp("SerfQuery", "pending")));
+    var agent = fixture.clusterOfOne();
+    fixture.event("finished", "");
+    fixture.awaitEvent("finished", now -> now.phase() == Phase.BROADCAST);
+    fixture.awaitQuery("pending", now -> now.sentAt() != null);
+    backup.add(backUp("SerfEvent", "finished"));
+
+    for (var object : backup) {
+      fixture.client.resource(object).delete();
+      fixture.client.resource(object).create();
+    }
+
+    fixture.awaitEvent("pending", now -> now.phase() == Phase.SKIPPED);
+    fixture.awaitEvent("finished", now -> now.phase() == Phase.SKIPPED);
+    fixture.awaitQuery("pending", now -> ClusterFixture.reason(now).equals("Restored"));
+    assertThat(payloads(agent)).hasSize(2);
+    assertThat(agent.requests(RpcRequest.Query.class)).hasSize(1);
+  }
+
+  /** Returns what Velero keeps of an object that the operator has seen. */
+  private GenericKubernetesResource backUp(String kind, String name) {
+    var resource =
+        fixture
+            .client
+            .genericKubernetesResources("kserf.io/v1alpha1", kind)
+            .inNamespace(fixture.namespace)
+            .withName(name);
+    var object =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(resource::get, it -> !it.getMetadata().getAnnotations().isEmpty());
+    object.getAdditionalProperties().remove("status");
+    object.setMetadata(
+        new ObjectMetaBuilder()
+            .withName(name)
+            .withNamespace(fixture.namespace)
+            .withAnnotations(object.getMetadata().getAnnotations())
+            .build());
+    return object;
+  }
+
   private List<String> createMany() {
+    return createMany(MANY);
+  }
+
+  /** Creates events one after another, with names in the opposite order; returns their payloads. */
+  private List<String> createMany(int count) {
     var client = fixture.client.resources(SerfEvent.class).inNamespace(fixture.namespace);
-    return IntStream.range(0, MANY)
+    return IntStream.range(0, count)
         .mapToObj(
             i -> {
               var event = new SerfEvent();
@@ -137,7 +202,7 @@ class SerfEventOrderIT {
   }
 
   private static String name(int i) {
-    return "e%02d".formatted(MANY - i);
+    return "e%03d".formatted(999 - i);
   }
 
   private static void awaitSent(FakeAgent agent, List<String> payloads) {

@@ -11,7 +11,9 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kube.SharedApiServer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -108,6 +110,39 @@ class OperatorWritesIT {
             (path, value) ->
                 assertThatThrownBy(() -> replaceInSlice(path, value))
                     .hasMessageContaining("may change only its own objects"));
+  }
+
+  @Test
+  void onlyTheRefreshAnnotationOfAPodCanBeChanged(ApiServer api) {
+    api.apply(
+        """
+    apiVersion: v1
+    kind: ServiceAccount
+    metadata: {name: annotated, namespace: default}
+    ---
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: annotated, namespace: default, annotations: {team: a}}
+    spec: {serviceAccountName: annotated, containers: [{name: web, image: web}]}
+    """);
+    var pod = operator.pods().inNamespace("default").withName("annotated");
+    Consumer<String> patch =
+        json -> pod.patch(PatchContext.of(PatchType.STRATEGIC_MERGE), json.replace('\'', '"'));
+
+    patch.accept("{'metadata': {'annotations': {'kserf.io/refresh-time': 'now'}}}");
+
+    assertThat(
+            List.of(
+                "{'metadata': {'annotations': {'team': 'b'}}}",
+                "{'metadata': {'annotations': {'team': null}}}",
+                "{'metadata': {'annotations': {'new': ''}}}",
+                "{'metadata': {'labels': {'app': 'b'}}}",
+                "{'metadata': {'finalizers': ['example.com/a']}}",
+                "{'spec': {'containers': [{'name': 'web', 'image': 'other'}]}}"))
+        .allSatisfy(
+            json ->
+                assertThatThrownBy(() -> patch.accept(json))
+                    .hasMessageContaining("may change only the annotation"));
   }
 
   private static void replaceInSlice(String path, String value) {

@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * agents are only polled for whether they answer.
  *
  * <p>Each poll runs on a new virtual thread. No thread waits between two polls, because thousands
- * of stacks would take megabytes. Only the {@code newClient} methods block.
+ * of stacks would take megabytes. Only {@link #call} and the {@code newClient} methods block.
  */
 public final class AgentConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentConnection.class);
@@ -40,7 +40,7 @@ public final class AgentConnection implements AutoCloseable {
   private final AgentTimeouts timeouts;
   private final ConnectionPolicy connectionPolicy;
   private final Runnable changed;
-  private final BiConsumer<RpcClient, HandlerStats> pollListener;
+  private final Consumer<HandlerStats> pollListener;
   private final WakeSignal wakeSignal = new WakeSignal();
   private final MemberListFetcher memberListFetcher;
 
@@ -65,7 +65,7 @@ public final class AgentConnection implements AutoCloseable {
 
   /**
    * @param changed called on any thread when the report has changed; must not block
-   * @param pollListener may send further requests after each poll that the agent has answered
+   * @param pollListener called after each poll that the agent has answered; must not block
    */
   public AgentConnection(
       AgentEndpoint agent,
@@ -74,7 +74,7 @@ public final class AgentConnection implements AutoCloseable {
       AgentTimeouts timeouts,
       ConnectionPolicy connectionPolicy,
       Runnable changed,
-      BiConsumer<RpcClient, HandlerStats> pollListener) {
+      Consumer<HandlerStats> pollListener) {
     this.agent = agent;
     var plain =
         RpcOptions.of(agent.rpcAddress())
@@ -182,6 +182,32 @@ public final class AgentConnection implements AutoCloseable {
   private void giveUp(RpcClient silent, RpcException why) {
     silent.close(why);
     markUnreachable(why);
+  }
+
+  /**
+   * Sends a request that the agent answers immediately, on the open connection if there is one.
+   *
+   * @throws RpcException if the agent refuses the request or does not answer
+   */
+  public <T> T call(Function<RpcClient, T> request) {
+    try {
+      return client instanceof RpcClient open
+          ? request.apply(open)
+          : connectionPolicy.answering.run(
+              () -> {
+                try (var once = RpcClient.connect(options)) {
+                  return request.apply(once);
+                }
+              });
+    } catch (RpcException e) {
+      if (!e.refused()) {
+        check();
+      }
+      throw e;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RpcException("interrupted while waiting for a connection", e);
+    }
   }
 
   /**
@@ -354,7 +380,7 @@ public final class AgentConnection implements AutoCloseable {
         updateReport(last -> last.answering(observer ? last.view() : null, Instant.now()));
       }
       updateHandlerStats(HandlerStats.of(stats));
-      pollListener.accept(calls, handlerStats);
+      pollListener.accept(handlerStats);
       return true;
     } catch (RpcException e) {
       // Only a timeout closes the connection. After other errors it may already have been replaced.

@@ -2,7 +2,7 @@ package io.kserf.operator.agents.connection;
 
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Decides how the operator checks agents that are not observers. It stays connected to up to
@@ -79,11 +79,11 @@ public final class ConnectionPolicy {
     /**
      * Runs a poll once it is its turn and the concurrency limit allows it, and returns its result.
      */
-    boolean run(BooleanSupplier poll) throws InterruptedException {
+    <T> T run(Supplier<T> poll) throws InterruptedException {
       polls.acquire();
       try {
         awaitTurn();
-        return poll.getAsBoolean();
+        return poll.get();
       } finally {
         polls.release();
       }

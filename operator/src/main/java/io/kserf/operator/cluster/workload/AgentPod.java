@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.kserf.api.v1alpha1.cluster.Ports;
 import io.kserf.operator.agents.connection.AgentEndpoint;
+import io.kserf.operator.watches.Fields;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -43,6 +44,17 @@ public record AgentPod(
     String templateId,
     boolean ready,
     Optional<String> failure) {
+  /** The fields of a pod that {@link #of(Pod)} reads. */
+  static final Fields FIELDS =
+      Fields.of(
+          "metadata.annotations",
+          "spec.nodeName",
+          "spec.affinity",
+          "spec.containers.name",
+          "spec.containers.args",
+          "status.hostIP",
+          "status.conditions",
+          "status.containerStatuses");
 
   /**
    * Returns one pod per node, sorted by node name. A pod that is not being deleted is preferred.

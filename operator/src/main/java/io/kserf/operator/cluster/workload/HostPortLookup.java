@@ -1,7 +1,6 @@
 package io.kserf.operator.cluster.workload;
 
 import io.fabric8.kubernetes.api.model.ContainerPort;
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -9,6 +8,9 @@ import io.kserf.api.v1alpha1.cluster.Ports;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.tenants.NodePods;
+import io.kserf.operator.watches.Fields;
+import io.kserf.operator.watches.StreamingClient;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,12 +42,13 @@ public final class HostPortLookup {
 
   /** Lists the pods of a node from the API server's cache, which has an index by node. */
   public static List<Pod> podsOn(String node, KubernetesClient client) {
-    return client
-        .pods()
-        .inAnyNamespace()
-        .withField("spec.nodeName", node)
-        .list(new ListOptionsBuilder().withResourceVersion("0").build())
-        .getItems();
+    var fields =
+        Fields.of(
+            "spec.containers.ports",
+            "spec.initContainers.ports",
+            "spec.initContainers.restartPolicy",
+            "status.phase");
+    return NodePods.list(node, StreamingClient.of(client, Pod.class, fields).fromCache());
   }
 
   /** Returns the conflicts of the first few pods whose agents do not work, by node. */

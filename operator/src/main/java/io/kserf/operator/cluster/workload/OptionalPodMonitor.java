@@ -25,19 +25,19 @@ final class OptionalPodMonitor {
 
   private final Clock clock;
   private final OwnedResource<PodMonitor> monitor =
-      new OwnedResource<>(PodMonitor.class, "monitor", ResourceNames::agents, PodMonitor::of);
+      new OwnedResource<>(PodMonitor.class, ResourceNames::agents, PodMonitor::of);
   private final AtomicBoolean checking = new AtomicBoolean();
   private volatile Instant nextCheck = Instant.MIN;
-  private volatile boolean watched;
+  private volatile boolean isInstalled;
 
   OptionalPodMonitor(Clock clock) {
     this.clock = clock;
   }
 
   /** Writes the PodMonitor if it differs. Failures are only logged: the agents run without it. */
-  void apply(DesiredState desired, Context<SerfCluster> context) {
+  void apply(DesiredState desired, ClusterWatches.OfCluster watches, Context<SerfCluster> context) {
     try {
-      monitor(context).ifPresent(kind -> kind.apply(desired, context));
+      monitor(watches, context).ifPresent(kind -> kind.apply(desired, watches, context));
     } catch (KubernetesClientException e) {
       LOG.warn(
           "SerfCluster {}: no PodMonitor: {}",
@@ -48,35 +48,36 @@ final class OptionalPodMonitor {
   }
 
   /**
-   * The PodMonitor to write, which is watched from now on; empty if its CRD is not installed. One
-   * thread checks this, while others use the last result.
+   * The PodMonitor to write; empty if its CRD is not installed. One thread checks this, while
+   * others use the last result.
    *
    * @throws RuntimeException if the API server does not respond
    */
-  Optional<OwnedResource<PodMonitor>> monitor(Context<SerfCluster> context) {
+  Optional<OwnedResource<PodMonitor>> monitor(
+      ClusterWatches.OfCluster watches, Context<SerfCluster> context) {
     if (!clock.instant().isBefore(nextCheck) && checking.compareAndSet(false, true)) {
       try {
-        setWatched(isCrdInstalled(context.getClient()), context);
+        setInstalled(isCrdInstalled(context.getClient()));
         nextCheck = clock.instant().plus(CRD_CHECK_INTERVAL);
       } finally {
         checking.set(false);
       }
     }
-    return watched ? Optional.of(monitor) : Optional.empty();
+    if (!isInstalled) {
+      watches.unwatch(PodMonitor.class);
+      return Optional.empty();
+    }
+    return Optional.of(monitor);
   }
 
-  private void setWatched(boolean isInstalled, Context<SerfCluster> context) {
-    var sources = context.eventSourceRetriever();
-    if (isInstalled && !watched) {
-      LOG.info("the PodMonitor CRD is installed: Prometheus can scrape the agents' metrics");
-      monitor
-          .eventSource(sources.eventSourceContextForDynamicRegistration())
-          .ifPresent(sources::dynamicallyRegisterEventSource);
-    } else if (!isInstalled && watched) {
-      LOG.info("the PodMonitor CRD is no longer installed");
-      sources.dynamicallyDeRegisterEventSource(monitor.name());
+  private void setInstalled(boolean isFound) {
+    if (isFound != isInstalled) {
+      LOG.info(
+          isFound
+              ? "the PodMonitor CRD is installed: Prometheus can scrape the agents' metrics"
+              : "the PodMonitor CRD is no longer installed");
     }
-    watched = isInstalled;
+    isInstalled = isFound;
   }
 
   private static boolean isCrdInstalled(KubernetesClient client) {

@@ -6,9 +6,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
-import io.javaoperatorsdk.operator.api.reconciler.EventSourceUtils;
-import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.certificates.CertificateRotation;
 import io.kserf.operator.encryption.KeyringSecret;
@@ -30,18 +27,14 @@ import java.util.stream.Stream;
 public final class OwnedResources {
   private final OwnedResource<ServiceAccount> account =
       new OwnedResource<>(
-          ServiceAccount.class,
-          "account",
-          ResourceNames::agents,
-          AgentServiceAndAccount::serviceAccount);
+          ServiceAccount.class, ResourceNames::agents, AgentServiceAndAccount::serviceAccount);
+
   private final OwnedResource<Service> service =
-      new OwnedResource<>(
-          Service.class, "service", ResourceNames::service, AgentServiceAndAccount::service);
+      new OwnedResource<>(Service.class, ResourceNames::service, AgentServiceAndAccount::service);
   private final OwnedResource<ConfigMap> config =
-      new OwnedResource<>(
-          ConfigMap.class, "config", ResourceNames::config, AgentConfiguration::configMap);
+      new OwnedResource<>(ConfigMap.class, ResourceNames::config, AgentConfiguration::configMap);
   private final OwnedResource<DaemonSet> agents =
-      new OwnedResource<>(DaemonSet.class, "agents", ResourceNames::agents, AgentDaemonSet::of);
+      new OwnedResource<>(DaemonSet.class, ResourceNames::agents, AgentDaemonSet::of);
   private final OptionalPodMonitor optionalPodMonitor;
   private final SecretCache secrets;
 
@@ -50,15 +43,13 @@ public final class OwnedResources {
     this.optionalPodMonitor = new OptionalPodMonitor(clock);
   }
 
-  /** Watches the created objects, so that changes by other clients are reverted. */
-  public List<EventSource<?, SerfCluster>> eventSources(EventSourceContext<SerfCluster> context) {
-    return EventSourceUtils.dependentEventSources(context, account, service, config, agents);
-  }
-
   /** Objects of other owners with names that the cluster needs. */
-  public List<HasMetadata> conflictingObjects(SerfCluster cluster, Context<SerfCluster> context) {
+  public List<HasMetadata> conflictingObjects(
+      SerfCluster cluster, ClusterWatches.OfCluster watches, Context<SerfCluster> context) {
     return Stream.concat(
-            all(context).flatMap(resource -> resource.conflictingObject(cluster, context).stream()),
+            all(watches, context)
+                .flatMap(
+                    resource -> resource.conflictingObject(cluster, watches, context).stream()),
             Stream.of(
                     ResourceNames.rpc(cluster),
                     ResourceNames.client(cluster),
@@ -75,7 +66,10 @@ public final class OwnedResources {
    * @param conflictingObjects objects that must not be changed
    */
   public void apply(
-      DesiredState desired, List<HasMetadata> conflictingObjects, Context<SerfCluster> context) {
+      DesiredState desired,
+      List<HasMetadata> conflictingObjects,
+      ClusterWatches.OfCluster watches,
+      Context<SerfCluster> context) {
     var cluster = desired.cluster();
     secrets.write(cluster, AgentConfiguration.rpcSecret(desired), context.getClient());
     secrets.write(cluster, AgentConfiguration.clientSecret(desired), context.getClient());
@@ -91,14 +85,15 @@ public final class OwnedResources {
                 resource != agents
                     || conflictingObjects.stream()
                         .noneMatch(object -> isNeededByAgents(object, cluster)))
-        .forEach(resource -> resource.apply(desired, context));
+        .forEach(resource -> resource.apply(desired, watches, context));
     if (conflictingObjects.stream().noneMatch(PodMonitor.class::isInstance)) {
-      optionalPodMonitor.apply(desired, context);
+      optionalPodMonitor.apply(desired, watches, context);
     }
   }
 
-  private Stream<OwnedResource<?>> all(Context<SerfCluster> context) {
-    return Stream.concat(required(), optionalPodMonitor.monitor(context).stream());
+  private Stream<OwnedResource<?>> all(
+      ClusterWatches.OfCluster watches, Context<SerfCluster> context) {
+    return Stream.concat(required(), optionalPodMonitor.monitor(watches, context).stream());
   }
 
   private Stream<OwnedResource<?>> required() {

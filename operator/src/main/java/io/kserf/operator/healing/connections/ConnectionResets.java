@@ -2,7 +2,6 @@ package io.kserf.operator.healing.connections;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -299,20 +298,16 @@ public final class ConnectionResets implements AutoCloseable {
     var sample =
         UrgentRequests.send(
             () ->
-                client
-                    .pods()
-                    .inAnyNamespace()
-                    .withField("spec.hostNetwork", "false")
-                    .withField("status.phase", "Running")
-                    .list(new ListOptionsBuilder().withLimit(SAMPLED_PODS).build()));
+                PodRequests.pods(client)
+                    .withFields("spec.hostNetwork=false,status.phase=Running")
+                    .first(SAMPLED_PODS));
     return new Setup(
         Secrets.text(secret, ResetDaemonSet.KEY)
             .orElseGet(ConnectionResets::newKey)
             .getBytes(UTF_8),
         cluster.getSpec().ports().gossip(),
         WatchedNodes.followsPodCidrs(
-            sample.getItems(),
-            nodes.stream().collect(Collectors.toMap(ResourceNames::nameOf, node -> node))));
+            sample, nodes.stream().collect(Collectors.toMap(ResourceNames::nameOf, node -> node))));
   }
 
   private static String newKey() {

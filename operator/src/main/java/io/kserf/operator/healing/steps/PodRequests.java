@@ -3,11 +3,13 @@ package io.kserf.operator.healing.steps;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.tenants.NodePods;
+import io.kserf.operator.watches.Fields;
+import io.kserf.operator.watches.StreamingClient;
 import java.net.HttpURLConnection;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +23,25 @@ import java.util.function.Consumer;
  * does not delay the others. Thread-safe.
  */
 public final class PodRequests {
+  /** The fields of a pod that healing reads. */
+  private static final Fields FIELDS =
+      Fields.of(
+          "metadata.annotations.kubernetes.io/config.mirror",
+          "metadata.labels.kserf.io/interchangeable",
+          "metadata.ownerReferences.kind",
+          "metadata.deletionGracePeriodSeconds",
+          "spec.nodeName",
+          "spec.hostname",
+          "spec.hostNetwork",
+          "spec.readinessGates",
+          "spec.tolerations",
+          "status.phase",
+          "status.podIP",
+          "status.podIPs",
+          "status.conditions.type",
+          "status.conditions.status",
+          "status.conditions.reason");
+
   /**
    * Limits the concurrent requests for all nodes together, because many nodes may be lost at once.
    */
@@ -42,19 +63,21 @@ public final class PodRequests {
 
   /** Lists the pods of a node as they are now, not from a cache. */
   public static List<Pod> podsOn(String node, KubernetesClient client) {
-    return UrgentRequests.send(
-        () -> client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems());
+    return UrgentRequests.send(() -> NodePods.list(node, pods(client)));
   }
 
   /** Applies a strategic merge patch to the status of a pod. The patch must be safe to repeat. */
   public static void patchStatus(Pod pod, String patch, KubernetesClient client) {
     UrgentRequests.send(
         () ->
-            client
-                .pods()
-                .resource(pod)
-                .subresource("status")
-                .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch));
+            pods(client)
+                .inNamespace(pod.getMetadata().getNamespace())
+                .patch(ResourceNames.nameOf(pod) + "/status", PatchType.STRATEGIC_MERGE, patch));
+  }
+
+  /** The pods of all namespaces, with only the fields that healing reads. */
+  public static StreamingClient<Pod> pods(KubernetesClient client) {
+    return StreamingClient.of(client, Pod.class, FIELDS);
   }
 
   private void send(Pod pod, Consumer<Pod> request, Collection<String> refusals) {

@@ -45,7 +45,7 @@ final class UserEventExecutor implements StepExecutor {
             .send(RESOURCE_PREFIX + request.key(), name, payload);
     var status = Objects.requireNonNullElse(sent.getStatus(), SerfEventStatus.empty());
     // Healing does not wait for pods and scripts: some of them are on the lost node.
-    if (status.sentAt() != null) {
+    if (status.sentAt() != null || status.phase() == Phase.SKIPPED) {
       return StepOutcome.completed(newState);
     }
     var message =

@@ -2,18 +2,20 @@ package io.kserf.operator.healing.traffic;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.tenants.TenantLimits;
+import io.kserf.operator.watches.Fields;
+import io.kserf.operator.watches.StreamingClient;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -36,8 +38,8 @@ final class EndpointReadiness {
   private static final Logger LOG = LoggerFactory.getLogger(EndpointReadiness.class);
   private static final int CONCURRENT_REQUESTS = 16;
   private static final String SERVICE_LABEL = "kubernetes.io/service-name";
-  private static final Map<String, String> OF_KUBERNETES =
-      Map.of("endpointslice.kubernetes.io/managed-by", "endpointslice-controller.k8s.io");
+  private static final String OF_KUBERNETES =
+      "endpointslice.kubernetes.io/managed-by=endpointslice-controller.k8s.io";
 
   private final KubernetesClient client;
 
@@ -60,7 +62,9 @@ final class EndpointReadiness {
         .distinct()
         .gather(
             Gatherers.mapConcurrent(
-                CONCURRENT_REQUESTS, namespace -> orLog(() -> slicesIn(namespace))))
+                CONCURRENT_REQUESTS,
+                namespace ->
+                    orLog(() -> list(slices(namespace, client).withLabels(OF_KUBERNETES)))))
         .flatMap(Optional::stream)
         .flatMap(List::stream)
         .filter(slice -> !patch(slice, uids, ready).isEmpty())
@@ -70,33 +74,49 @@ final class EndpointReadiness {
         .forEach(_ -> {});
   }
 
-  private List<EndpointSlice> slicesIn(String namespace) {
-    return UrgentRequests.send(
-            () ->
-                client
-                    .resources(EndpointSlice.class)
-                    .inNamespace(namespace)
-                    .withLabels(OF_KUBERNETES)
-                    .list(PodReadinessMarker.fromCache()))
-        .getItems();
+  static StreamingClient<EndpointSlice> slices(String namespace, KubernetesClient client) {
+    var fields =
+        Fields.of(
+            "metadata.labels." + SERVICE_LABEL,
+            "addressType",
+            "ports.name",
+            "ports.protocol",
+            "endpoints.addresses",
+            "endpoints.conditions",
+            "endpoints.hints",
+            "endpoints.nodeName",
+            "endpoints.zone",
+            "endpoints.targetRef.uid");
+    return StreamingClient.of(client, EndpointSlice.class, fields).inNamespace(namespace);
+  }
+
+  static StreamingClient<Service> services(String namespace, KubernetesClient client) {
+    var fields =
+        Fields.of(
+            "spec.publishNotReadyAddresses",
+            "spec.internalTrafficPolicy",
+            "spec.externalTrafficPolicy");
+    return StreamingClient.of(client, Service.class, fields).inNamespace(namespace);
+  }
+
+  /** Lists up to {@link TenantLimits#SERVICES_READ} objects. */
+  static <R extends HasMetadata> List<R> list(StreamingClient<R> objects) {
+    return UrgentRequests.send(() -> objects.fromCache().first(TenantLimits.SERVICES_READ));
   }
 
   /** Returns whether the slice was written. */
   private boolean write(EndpointSlice slice, Set<String> pods, boolean ready) {
     var metadata = slice.getMetadata();
-    Service service =
-        UrgentRequests.send(
-            () ->
-                client
-                    .services()
-                    .inNamespace(metadata.getNamespace())
-                    .withName(serviceOf(slice))
-                    .get());
-    if (service == null || ignoresReadiness(service)) {
+    var service =
+        UrgentRequests.send(() -> services(metadata.getNamespace(), client).get(serviceOf(slice)));
+    if (service.isEmpty() || ignoresReadiness(service.get())) {
       return false;
     }
     var patch = patch(slice, pods, ready).toString();
-    UrgentRequests.send(() -> client.resource(slice).patch(PatchContext.of(PatchType.JSON), patch));
+    UrgentRequests.send(
+        () ->
+            slices(metadata.getNamespace(), client)
+                .patch(metadata.getName(), PatchType.JSON, patch));
     return true;
   }
 

@@ -1,8 +1,7 @@
 package io.kserf.operator.healing.traffic;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.fabric8.kubernetes.api.model.ListOptions;
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -11,6 +10,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.steps.PodRequests;
+import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.tenants.NodePods;
+import io.kserf.operator.tenants.TenantLimits;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,6 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes the {@code Ready} condition of a node's pods for {@link PodReadiness}, as Kubernetes
@@ -36,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * within ten seconds. Thread-safe.
  */
 public final class PodReadinessMarker {
+  private static final Logger LOG = LoggerFactory.getLogger(PodReadinessMarker.class);
   private static final Duration SLOW_POD = Duration.ofMillis(500);
   private static final int CONCURRENT_NAMESPACES = 16;
   private static final Duration READ_LIFETIME = Duration.ofMillis(500);
@@ -57,20 +62,29 @@ public final class PodReadinessMarker {
     this.clock = clock;
   }
 
-  private record NamespaceServices(List<Service> services, List<EndpointSlice> slices) {}
+  private record NamespaceServices(
+      String namespace, List<Service> services, List<EndpointSlice> slices) {
+    /** If the namespace has too many Services to read, any of its pods may be a last endpoint. */
+    Stream<String> lastEndpoints(List<Pod> pods, Set<String> lostNodes) {
+      if (Math.max(services.size(), slices.size()) < TenantLimits.SERVICES_READ) {
+        return LastEndpoints.of(services, slices, lostNodes).stream();
+      }
+      LOG.warn(
+          "namespace {} has {} or more Services or EndpointSlices, so its pods are not marked early",
+          namespace,
+          TenantLimits.SERVICES_READ);
+      return pods.stream()
+          .map(Pod::getMetadata)
+          .filter(pod -> pod.getNamespace().equals(namespace))
+          .map(ObjectMeta::getUid);
+    }
+  }
 
   /** Does what {@link PodReadiness.Writer} describes, and blocks meanwhile. */
   public List<String> write(String node, PodReadiness.Scope scope, Set<String> lostNodes) {
     try {
       var pods =
-          UrgentRequests.send(
-                  () ->
-                      client
-                          .pods()
-                          .inAnyNamespace()
-                          .withField("spec.nodeName", node)
-                          .list(fromCache()))
-              .getItems();
+          UrgentRequests.send(() -> NodePods.list(node, PodRequests.pods(client).fromCache()));
       boolean keepsLast =
           scope == PodReadiness.Scope.SPARE || scope == PodReadiness.Scope.STILL_SPARE;
       var changes =
@@ -144,8 +158,10 @@ public final class PodReadinessMarker {
       if (reason == null || e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
         throw e;
       }
-      if (UrgentRequests.send(client.pods().resource(pod)::get) instanceof Pod current
-          && PodChanges.isReady(current)) {
+      var pods = PodRequests.pods(client).inNamespace(pod.getMetadata().getNamespace());
+      if (UrgentRequests.send(() -> pods.get(ResourceNames.nameOf(pod)))
+          .filter(PodChanges::isReady)
+          .isPresent()) {
         throw new KubernetesClientException("the pod has changed since it was read");
       }
     }
@@ -157,7 +173,7 @@ public final class PodReadinessMarker {
         .map(pod -> pod.getMetadata().getNamespace())
         .distinct()
         .gather(Gatherers.mapConcurrent(CONCURRENT_NAMESPACES, this::servicesIn))
-        .flatMap(found -> LastEndpoints.of(found.services(), found.slices(), lostNodes).stream())
+        .flatMap(found -> found.lastEndpoints(pods, lostNodes))
         .collect(Collectors.toSet());
   }
 
@@ -174,25 +190,16 @@ public final class PodReadinessMarker {
   }
 
   private NamespaceServices read(String namespace) {
-    var services = client.services().inNamespace(namespace);
-    var slices = client.resources(EndpointSlice.class).inNamespace(namespace);
     return new NamespaceServices(
-        UrgentRequests.send(() -> services.list(fromCache())).getItems(),
-        UrgentRequests.send(() -> slices.list(fromCache())).getItems());
+        namespace,
+        EndpointReadiness.list(EndpointReadiness.services(namespace, client)),
+        EndpointReadiness.list(EndpointReadiness.slices(namespace, client)));
   }
 
   /** Removes the pods from the queue. */
   private void writeEndpoints(Queue<Pod> written, boolean ready) {
     new EndpointReadiness(client)
         .set(Stream.generate(written::poll).takeWhile(Objects::nonNull).toList(), ready);
-  }
-
-  /**
-   * Lists from the API server's cache, as kubelets and controllers do. The options cannot be
-   * shared, because the client writes the selectors of a request into them.
-   */
-  static ListOptions fromCache() {
-    return new ListOptionsBuilder().withResourceVersion("0").build();
   }
 
   private String patch(Pod pod, @Nullable String reason) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kserf.operator.agents.connection.AgentEndpoint;
-import io.kserf.operator.watches.TrimmedItemStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class AgentPodTest {
   @Test
   void anAgentsEndpointIsItsNodesAddressAndTheRpcPortOfItsPod() {
-    var pod = watched(pod("uid", p -> p)).orElseThrow();
+    var pod = AgentPod.of(pod("uid", p -> p)).orElseThrow();
 
     assertThat(pod.endpoint()).contains(new AgentEndpoint("node-1", "10.0.0.1:8373", "uid", true));
     assertThat(pod.ready()).isTrue();
@@ -26,19 +25,19 @@ class AgentPodTest {
     var pod =
         pod("uid", p -> p.editSpec().editContainer(0).withArgs("agent").endContainer().endSpec());
 
-    assertThat(watched(pod).orElseThrow().tls()).isFalse();
+    assertThat(AgentPod.of(pod).orElseThrow().tls()).isFalse();
   }
 
   @Test
   void aPodWithoutAnAddressHasNoAgentYet() {
     var pod = pod("uid", p -> p.editStatus().withHostIP(null).endStatus());
 
-    assertThat(watched(pod).orElseThrow().endpoint()).isEmpty();
+    assertThat(AgentPod.of(pod).orElseThrow().endpoint()).isEmpty();
   }
 
   @Test
   void aPodWithoutANodeIsIgnored() {
-    assertThat(watched(pod("uid", p -> p.editSpec().withNodeName(null).endSpec()))).isEmpty();
+    assertThat(AgentPod.of(pod("uid", p -> p.editSpec().withNodeName(null).endSpec()))).isEmpty();
   }
 
   @Test
@@ -49,7 +48,7 @@ class AgentPodTest {
 
     assertThat(
             AgentPod.onePerNode(
-                List.of(watched(going).orElseThrow(), watched(staying).orElseThrow())))
+                List.of(AgentPod.of(going).orElseThrow(), AgentPod.of(staying).orElseThrow())))
         .singleElement()
         .extracting(AgentPod::uid)
         .isEqualTo("b");
@@ -75,7 +74,8 @@ class AgentPodTest {
                     .endContainerStatus()
                     .endStatus());
 
-    assertThat(watched(pod).orElseThrow().failure()).contains("==> bind: address already in use");
+    assertThat(AgentPod.of(pod).orElseThrow().failure())
+        .contains("==> bind: address already in use");
   }
 
   @Test
@@ -97,14 +97,7 @@ class AgentPodTest {
                     .endState()
                     .endContainerStatus()
                     .endStatus());
-    return watched(pod).orElseThrow().failure();
-  }
-
-  /** As the reconciler reads it. */
-  private static Optional<AgentPod> watched(Pod pod) {
-    TrimmedItemStore.ofAgentPods().put("here/pod", pod);
-    assertThat(pod.getSpec()).isNull();
-    return TrimmedItemStore.agentPod(pod);
+    return AgentPod.of(pod).orElseThrow().failure();
   }
 
   private static Pod pod(String uid, UnaryOperator<PodBuilder> change) {
