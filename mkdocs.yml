@@ -43,6 +43,7 @@ nav:
       - guides/fail-over-a-database.md
       - guides/reset-connections.md
       - guides/other-healers.md
+      - guides/reload-configuration.md
       - guides/send-an-event.md
       - guides/run-scripts.md
       - guides/rotate-keys.md
