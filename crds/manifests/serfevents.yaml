@@ -387,8 +387,8 @@ spec:
                   \ sent, and some pods or scripts have not handled it yet. Delivered:\
                   \ all pods and scripts have accepted it. Broadcast: gossiped, and\
                   \ no SerfHandler or script is registered for it. Failed: not sent,\
-                  \ or not accepted by all pods and scripts. Skipped: restored or\
-                  \ copied from another SerfEvent, and not sent again."
+                  \ or not accepted by all pods and scripts. Skipped: restored from\
+                  \ a backup, and not sent again."
                 enum:
                 - "Broadcast"
                 - "Delivered"

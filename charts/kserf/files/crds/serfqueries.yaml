@@ -389,8 +389,7 @@ spec:
                   \ Asking: sent, and responses may still arrive. Done: all members\
                   \ and pods have responded, or the timeout has passed. Failed: the\
                   \ query was refused or is malformed, or its responses were lost\
-                  \ too often. Skipped: restored or copied from another SerfQuery,\
-                  \ and not sent again."
+                  \ too often. Skipped: restored from a backup, and not sent again."
                 enum:
                 - "Asking"
                 - "Done"

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.kserf.api.v1alpha1.messages.HandlerResults;
+import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.binaries.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,6 +69,52 @@ final class TenantsBenchmark {
           "loaded with Kserf / mounted without (the goal is at most 0.05)",
           withKserf,
           median(alone));
+    }
+  }
+
+  @Test
+  void eventsWhileANodeHangs() {
+    var cluster = Map.of("name", "fleet");
+    create(
+        Fleet.NAMESPACE,
+        1,
+        "kserf.io/v1alpha1",
+        "SerfHandler",
+        "spec",
+        _ ->
+            Map.of(
+                "clusterRef",
+                cluster,
+                "events",
+                List.of("*"),
+                "podSelector",
+                Map.of("matchLabels", Map.of("app", "hello")),
+                "http",
+                Map.of("port", 8080)));
+    fleet.kubectl("wait", "--for=jsonpath={.status.pods.reachable}=4", "serfhandler/n0");
+    fleet.cluster.command("node", "pause", WORKER);
+    try {
+      var race = fleet.times.after("50 events while a node hangs");
+      create(
+          Fleet.NAMESPACE,
+          50,
+          "kserf.io/v1alpha1",
+          "SerfEvent",
+          "spec",
+          _ -> Map.of("clusterRef", cluster, "name", "deploy"));
+      var events = fleet.api.resources(SerfEvent.class).inNamespace(Fleet.NAMESPACE);
+      race.expect(
+              "accepted by the other pods",
+              () ->
+                  events.list().getItems().stream()
+                      .allMatch(
+                          event ->
+                              event.getStatus().handlers() instanceof HandlerResults results
+                                  && results.accepted() == 3))
+          .await();
+    } finally {
+      fleet.cluster.command("node", "resume", WORKER);
+      fleet.kubectl("delete", "serfevents,serfhandlers", "--all");
     }
   }
 
@@ -146,8 +194,9 @@ final class TenantsBenchmark {
     fleet.kubectl("create", "namespace", FLOOD);
     var megabyte = "x".repeat(1_000_000);
     var cluster = Map.of("namespace", Fleet.NAMESPACE, "name", "fleet");
-    create(200, "v1", "ConfigMap", "data", _ -> Map.of("file", megabyte));
+    create(FLOOD, 200, "v1", "ConfigMap", "data", _ -> Map.of("file", megabyte));
     create(
+        FLOOD,
         1_000,
         "kserf.io/v1alpha1",
         "SerfHandler",
@@ -165,6 +214,7 @@ final class TenantsBenchmark {
                 "configMaps",
                 IntStream.range(i, i + 4).mapToObj(n -> "n" + n % 200).toList()));
     create(
+        FLOOD,
         20_000,
         "kserf.io/v1alpha1",
         "SerfEvent",
@@ -173,8 +223,13 @@ final class TenantsBenchmark {
   }
 
   private static void create(
-      int count, String apiVersion, String kind, String field, IntFunction<Object> content) {
-    var objects = fleet.api.genericKubernetesResources(apiVersion, kind).inNamespace(FLOOD);
+      String namespace,
+      int count,
+      String apiVersion,
+      String kind,
+      String field,
+      IntFunction<Object> content) {
+    var objects = fleet.api.genericKubernetesResources(apiVersion, kind).inNamespace(namespace);
     IntStream.range(0, count)
         .mapToObj(
             i ->

@@ -58,6 +58,9 @@ public final class ClusterHandlers {
     /** Empty if the node has no agent. */
     Optional<AgentReport> report(String node);
 
+    /** The number of agents that answer. */
+    int answering();
+
     /** Whether this operator may send requests. */
     boolean isActive();
 
@@ -111,11 +114,13 @@ public final class ClusterHandlers {
   }
 
   /** Adds or replaces a SerfHandler with its pods, and returns their states. */
-  synchronized List<PodState> put(Receiver.Handler handler, List<SelectedPod> pods) {
+  List<PodState> put(Receiver.Handler handler, List<SelectedPod> pods) {
     var receivers = pods.stream().map(pod -> Receiver.of(handler, pod)).toList();
     var registration = new Registration(handler, Set.copyOf(receivers));
-    replace(handlers.put(handler.id(), registration), registration.receivers());
-    return receivers.stream().map(this::stateOf).toList();
+    synchronized (this) {
+      replace(handlers.put(handler.id(), registration), registration.receivers());
+      return receivers.stream().map(this::stateOf).toList();
+    }
   }
 
   synchronized void remove(ResourceID handler) {
@@ -376,7 +381,8 @@ public final class ClusterHandlers {
     long longest =
         timeLeft
             .map(ClusterHandlers::longestPauseMillis)
-            .orElse(Math.max(IDLE_PAUSE.toMillis(), nodes.size() * 100L));
+            .orElse(
+                Math.max(IDLE_PAUSE.toMillis(), Math.min(nodes.size(), agents.answering()) * 100L));
     long pause =
         node.busySince
             .map(since -> Duration.between(since, now).toMillis() / 4)

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *       s.
  *   <li>After {@link #REFRESH_TIME}, the pod is called.
  *   <li>Nothing reports that the files have arrived, and a kubelet can be late by any time. So both
- *       steps are repeated 4 s after the change, and then whenever four times as much time has
- *       passed: ten times in the first two weeks. No pod keeps an old configuration for good.
+ *       steps are repeated after 4 s, and then at intervals that grow by a factor of four: ten
+ *       times in the first 17 days. So no ready pod keeps an old configuration for good.
  * </ol>
  *
  * <p>Each pod has at most one announcement in progress, and its next one is for the newest version.
@@ -84,7 +84,8 @@ final class ConfigAnnouncer implements AutoCloseable {
   private record Announcement(String version, Instant refreshedAt, @Nullable Call call) {}
 
   /** The result of a pod's latest announcement of the current version. */
-  private record Outcome(Instant refreshedAt, Optional<HandlerResults.Failure> failure) {}
+  private record Outcome(
+      Instant refreshedAt, Duration repeatAfter, Optional<HandlerResults.Failure> failure) {}
 
   ConfigAnnouncer(
       Optional<SerfHandlerStatus.Config> inherited, Effects effects, InstantSource clock) {
@@ -113,7 +114,7 @@ final class ConfigAnnouncer implements AutoCloseable {
 
     var next =
         pods.stream().flatMap(pod -> nextStepAt(pod).stream()).min(Comparator.naturalOrder());
-    return Duration.between(now(), next.orElseGet(() -> repeatAfter(now())));
+    return next.map(time -> Duration.between(now(), time)).orElse(FIRST_REPEAT);
   }
 
   /** A new operator does not call the pods that have accepted this version. */
@@ -123,7 +124,16 @@ final class ConfigAnnouncer implements AutoCloseable {
       pods.stream()
           .map(PodState::receiver)
           .filter(receiver -> receiver.pod().createdAt().isBefore(time))
-          .forEach(receiver -> outcomes.put(receiver.id(), new Outcome(time, Optional.empty())));
+          .forEach(
+              receiver ->
+                  outcomes.put(
+                      receiver.id(),
+                      new Outcome(
+                          time,
+                          Duration.between(changeTime, time)
+                              .multipliedBy(REPEAT_FACTOR - 1)
+                              .plus(FIRST_REPEAT),
+                          Optional.empty())));
     }
     inherited = Optional.empty();
   }
@@ -139,8 +149,13 @@ final class ConfigAnnouncer implements AutoCloseable {
         }
         running.remove(receiver.id());
         if (it.version().equals(version)) {
+          var interval =
+              outcomes.get(receiver.id()) instanceof Outcome last
+                  ? last.repeatAfter().multipliedBy(REPEAT_FACTOR)
+                  : FIRST_REPEAT;
           outcomes.put(
-              receiver.id(), new Outcome(it.refreshedAt(), call.failureOf(receiver.target())));
+              receiver.id(),
+              new Outcome(it.refreshedAt(), interval, call.failureOf(receiver.target())));
         }
       }
     }
@@ -195,16 +210,10 @@ final class ConfigAnnouncer implements AutoCloseable {
       return Optional.of((it.call() == null ? it.refreshedAt() : now()).plus(REFRESH_TIME));
     }
     var time =
-        outcomes.get(id) instanceof Outcome last ? repeatAfter(last.refreshedAt()) : changeTime;
+        outcomes.get(id) instanceof Outcome last
+            ? last.refreshedAt().plus(last.repeatAfter())
+            : changeTime;
     return Optional.of(time).filter(_ -> pod.isReachable());
-  }
-
-  private Instant repeatAfter(Instant time) {
-    var delay = FIRST_REPEAT;
-    while (!changeTime.plus(delay).isAfter(time)) {
-      delay = delay.multipliedBy(REPEAT_FACTOR);
-    }
-    return changeTime.plus(delay);
   }
 
   /** The status after {@link #advance} for the same pods. */

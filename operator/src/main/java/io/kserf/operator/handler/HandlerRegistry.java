@@ -145,6 +145,11 @@ public final class HandlerRegistry {
       }
 
       @Override
+      public int answering() {
+        return connections.get().map(found -> found.reports().answering()).orElse(0);
+      }
+
+      @Override
       public boolean isActive() {
         return leadership.leads() && synchronizing.contains(cluster);
       }

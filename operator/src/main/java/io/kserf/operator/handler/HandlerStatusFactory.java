@@ -54,7 +54,10 @@ final class HandlerStatusFactory {
     var results = announced.results();
     var message =
         "%d of %d ready pods have accepted a call for %s"
-            .formatted(results.accepted(), results.expected(), announced.version());
+                .formatted(results.accepted(), results.expected(), announced.version())
+            + (results.notReady() == 0
+                ? ""
+                : ", and %d more are called when they are ready".formatted(results.notReady()));
     if (!results.failures().isEmpty()) {
       var first = results.failures().getFirst();
       conditions.setFalse(

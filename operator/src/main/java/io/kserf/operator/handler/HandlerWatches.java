@@ -12,6 +12,7 @@ import io.kserf.operator.tenants.TenantLimits;
 import io.kserf.operator.watches.Fields;
 import io.kserf.operator.watches.StreamingClient;
 import io.kserf.operator.watches.WatchCache;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,9 @@ import java.util.concurrent.Semaphore;
  * it fails. Thread-safe.
  */
 final class HandlerWatches implements AutoCloseable {
+  /** After the loss of an API server, hundreds of handshakes at once would delay healing. */
+  private static final Duration JITTER = Duration.ofSeconds(10);
+
   private final WatchCache<Pod, SelectedPod> pods;
   private final SortedMap<String, WatchCache<ConfigMap, Long>> configMaps = new TreeMap<>();
 
@@ -48,7 +52,8 @@ final class HandlerWatches implements AutoCloseable {
                 List.of(selected),
                 pod -> Optional.of(SelectedPod.of(pod, spec)).filter(it -> !it.isEnding()),
                 _ -> changed.run(),
-                podQuota)
+                podQuota,
+                JITTER)
             .start();
     for (var name : Set.copyOf(spec.configMaps())) {
       var named =
@@ -60,7 +65,9 @@ final class HandlerWatches implements AutoCloseable {
           new WatchCache<>(
                   List.of(named),
                   map -> Optional.of(ResourceNames.versionOf(map)),
-                  _ -> changed.run())
+                  _ -> changed.run(),
+                  new Semaphore(1),
+                  JITTER)
               .start());
     }
   }

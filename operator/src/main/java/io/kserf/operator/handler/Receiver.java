@@ -89,4 +89,10 @@ record Receiver(String id, Handler handler, SelectedPod pod) {
         Base64.getDecoder().decode(handler.signingKey()),
         confirmedEpoch);
   }
+
+  /** Hashing the whole spec for each of thousands of pods would be slow. */
+  @Override
+  public int hashCode() {
+    return id.hashCode();
+  }
 }

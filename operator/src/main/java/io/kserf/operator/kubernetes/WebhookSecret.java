@@ -1,7 +1,10 @@
 package io.kserf.operator.kubernetes;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.common.SecretRef;
+import io.kserf.operator.watches.Fields;
+import io.kserf.operator.watches.StreamingClient;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +21,9 @@ public record WebhookSecret(byte[] key, Optional<byte[]> authorities) {
   private static final String AUTHORITIES = "ca.crt";
   private static final int MIN_KEY_BYTES = 32;
 
+  /** The key is copied for each pod of a SerfHandler. */
+  private static final int MAX_KEY_BYTES = 512;
+
   /**
    * Reads the Secret from the API server.
    *
@@ -30,13 +36,16 @@ public record WebhookSecret(byte[] key, Optional<byte[]> authorities) {
       Function<String, RuntimeException> failure) {
     var name = ref.name();
     var data =
-        Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get())
+        StreamingClient.of(client, Secret.class, Fields.of("data." + KEY, "data." + AUTHORITIES))
+            .inNamespace(namespace)
+            .get(name)
             .flatMap(secret -> Optional.ofNullable(secret.getData()))
             .orElse(Map.of());
     var key = value(data, KEY).orElse(new byte[0]);
-    if (key.length < MIN_KEY_BYTES) {
+    if (key.length < MIN_KEY_BYTES || key.length > MAX_KEY_BYTES) {
       throw failure.apply(
-          "Secret %s needs a key %s of at least %d bytes".formatted(name, KEY, MIN_KEY_BYTES));
+          "Secret %s needs a key %s of at least %d bytes, and at most %d"
+              .formatted(name, KEY, MIN_KEY_BYTES, MAX_KEY_BYTES));
     }
     return new WebhookSecret(key, value(data, AUTHORITIES));
   }

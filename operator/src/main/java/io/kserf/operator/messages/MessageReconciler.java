@@ -19,7 +19,7 @@ import java.util.Optional;
  * memory. It returns only to be deleted after its time to live.
  *
  * <p>A backup tool drops the status and assigns a new UID. So the first status is followed by the
- * annotation {@value #ORIGINAL_UID}, and an object whose UID differs from it is never sent. That
+ * annotation {@value #ORIGINAL}, and an object with its name and another UID is never sent. That
  * also holds if the message was unfinished in the backup, because it may have been sent afterwards.
  *
  * @param <P> the kind
@@ -28,7 +28,7 @@ import java.util.Optional;
 abstract class MessageReconciler<
         P extends CustomResource<? extends MessageSpec, S>, S extends HasConditions>
     extends TenantController<P, S> {
-  static final String ORIGINAL_UID = "kserf.io/original-uid";
+  static final String ORIGINAL = "kserf.io/original";
 
   private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(500);
   private static final Duration FREQUENT_RETRIES_FOR = Duration.ofMinutes(1);
@@ -50,10 +50,7 @@ abstract class MessageReconciler<
       HandlerRegistry registry,
       Environment environment) {
     super(
-        type,
-        limit,
-        Fields.of("metadata.annotations." + ORIGINAL_UID, "spec", "status"),
-        environment);
+        type, limit, Fields.of("metadata.annotations." + ORIGINAL, "spec", "status"), environment);
     sender = new MessageSender<>(this, agents, registry, client, clock);
   }
 
@@ -73,7 +70,7 @@ abstract class MessageReconciler<
   protected Duration reconcile(P message) {
     if (transitions(message).isOver()) {
       if (!expiry(message).isAfter(clock.instant())) {
-        client.resource(message).delete();
+        client.resource(message).lockResourceVersion().delete();
       } else {
         writeStatus(message, message.getStatus());
       }
@@ -86,7 +83,7 @@ abstract class MessageReconciler<
           .filter(sent -> clock.instant().isAfter(sent.sentAt().plus(PATIENCE_AT_LIMIT)))
           .ifPresent(sent -> sent.delivery().abandon());
     }
-    if (isCopy(message)) {
+    if (isRestored(message)) {
       writeStatus(message, transitions(message).skipped());
     } else {
       advance(message);
@@ -103,25 +100,27 @@ abstract class MessageReconciler<
   @Override
   protected P writeStatus(P message, S status) {
     var written = super.writeStatus(message, status);
-    return originalUid(written).isEmpty()
-        ? annotate(written, ORIGINAL_UID, written.getMetadata().getUid())
-        : written;
+    return !isAnnotated(written) ? annotate(written, ORIGINAL, nameAndUid(written)) : written;
   }
 
-  private static String originalUid(HasMetadata message) {
-    return ResourceNames.annotation(message, ORIGINAL_UID);
+  private static String nameAndUid(HasMetadata message) {
+    return ResourceNames.nameOf(message) + "/" + message.getMetadata().getUid();
   }
 
-  private static boolean isCopy(HasMetadata message) {
-    return !originalUid(message).isEmpty()
-        && !originalUid(message).equals(message.getMetadata().getUid());
+  /** A copy with another name is a new message, and gets a new annotation. */
+  private static boolean isAnnotated(HasMetadata message) {
+    return ResourceNames.annotation(message, ORIGINAL)
+        .startsWith(ResourceNames.nameOf(message) + "/");
+  }
+
+  private static boolean isRestored(HasMetadata message) {
+    return isAnnotated(message)
+        && !ResourceNames.annotation(message, ORIGINAL).equals(nameAndUid(message));
   }
 
   @Override
   protected Instant dueAt(P message) {
-    return transitions(message).isOver() && !originalUid(message).isEmpty()
-        ? expiry(message)
-        : Instant.EPOCH;
+    return transitions(message).isOver() && isAnnotated(message) ? expiry(message) : Instant.EPOCH;
   }
 
   private Instant expiry(P message) {
@@ -131,10 +130,12 @@ abstract class MessageReconciler<
   @Override
   protected S statusOverLimit(P message, Problem problem) {
     var transitions = transitions(message);
-    if (transitions.isOver()) {
-      return message.getStatus();
-    }
-    return isCopy(message) ? transitions.skipped() : transitions.waiting(problem);
+    return transitions.isOver() ? message.getStatus() : transitions.waiting(problem);
+  }
+
+  @Override
+  protected boolean needsOnlyHousekeeping(P message) {
+    return transitions(message).isOver() || isRestored(message);
   }
 
   @Override

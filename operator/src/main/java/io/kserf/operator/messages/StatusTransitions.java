@@ -56,7 +56,7 @@ abstract sealed class StatusTransitions<S extends HasConditions>
   /** The status of a message that the operator has given up on. */
   abstract S failed(Problem problem);
 
-  /** The status of a copy of another message. */
+  /** The status of a restored message. */
   abstract S skipped();
 
   /** The status of a sent message, with the responses so far. */
@@ -89,8 +89,8 @@ abstract sealed class StatusTransitions<S extends HasConditions>
   /** A restored message is ready, so that it does not block the tool that has restored it. */
   final List<Condition> notSentAgain() {
     var message =
-        "this object was restored or copied, and the original may have been sent: to send it again, create it without the annotation "
-            + MessageReconciler.ORIGINAL_UID;
+        "this object was restored, and the original may have been sent: to send it again, create it with another name or without the annotation "
+            + MessageReconciler.ORIGINAL;
     return conditions().setReady("Restored", message).setUnknown(DELIVERED, "Restored", "").list();
   }
 

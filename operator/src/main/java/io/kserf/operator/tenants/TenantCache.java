@@ -50,7 +50,7 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
   private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
   /** The most reports after one list, as a multiple of the limit. */
-  private static final int REPORTS_FACTOR = 5;
+  private static final int REPORTS_FACTOR = 2;
 
   private final StreamingClient<P> objects;
   private final int limit;
@@ -60,7 +60,7 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
   private final Map<String, Tenant> tenants = new HashMap<>(); // guarded by this
   private boolean isClosed; // guarded by this
 
-  /** The controller. Only {@link #reportLimit} may block. */
+  /** The controller. Only {@link #settle} may block. */
   interface Owner<P> {
     /** From when on an object needs work; {@link Instant#MAX} if it never will. */
     Instant dueAt(P object);
@@ -70,9 +70,13 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
     /** Called when an object is admitted, when its spec changes, and when it leaves the cache. */
     void onChange(ResourceID id, boolean isAdmitted);
 
-    boolean isLimitReported(P object);
+    /** False for an object that is invalid, or that needs only one last request. */
+    boolean needsPlace(P object);
 
-    void reportLimit(P object);
+    boolean isSettled(P object);
+
+    /** Reports the limit in the status of an object that is not admitted, or sends that request. */
+    void settle(P object);
   }
 
   /** One namespace. The lock of the cache guards its fields. */
@@ -102,9 +106,14 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
   /** What a list has found among the objects of one namespace that are not admitted. */
   private final class Backlog {
     final TreeSet<P> oldest = new TreeSet<>(owner.order());
-    final List<P> unreported = new ArrayList<>();
+    final List<P> unsettled = new ArrayList<>();
     int size;
     Instant nextDue = Instant.MAX;
+    private final int maxUnsettled;
+
+    Backlog(int maxUnsettled) {
+      this.maxUnsettled = maxUnsettled;
+    }
 
     void add(P object) {
       var due = owner.dueAt(object);
@@ -112,10 +121,10 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
         nextDue = due.isBefore(nextDue) ? due : nextDue;
         return;
       }
-      if (unreported.size() < REPORTS_FACTOR * limit && !owner.isLimitReported(object)) {
-        unreported.add(object);
+      if (unsettled.size() < maxUnsettled && !owner.isSettled(object)) {
+        unsettled.add(object);
       }
-      if (Fields.omittedFrom(object).isEmpty()) {
+      if (owner.needsPlace(object)) {
         oldest.add(object);
         if (++size > limit) {
           oldest.removeLast();
@@ -125,7 +134,7 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
 
     P takeOldest() {
       var object = oldest.removeFirst();
-      unreported.removeIf(other -> nameOf(other).equals(nameOf(object)));
+      unsettled.removeIf(other -> nameOf(other).equals(nameOf(object)));
       size--;
       return object;
     }
@@ -186,15 +195,15 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
     if (due.isAfter(clock.instant())) {
       remove(tenant, object);
       scheduleScan(tenant, due);
-    } else if (Fields.omittedFrom(object).isPresent()) {
+    } else if (held == null ? !owner.needsPlace(object) : Fields.omittedFrom(object).isPresent()) {
       remove(tenant, object);
-      scheduleScan(tenant, owner.isLimitReported(object) ? Instant.MAX : due);
+      scheduleScan(tenant, owner.isSettled(object) ? Instant.MAX : due);
     } else if (held != null || (tenant.hasRoom() && (isReserved || !tenant.hasBacklog))) {
       admit(tenant, object);
     } else {
       tenant.hasBacklog = true;
       tenant.hasBacklogGrown = true;
-      scheduleScan(tenant, tenant.hasRoom() || !owner.isLimitReported(object) ? due : Instant.MAX);
+      scheduleScan(tenant, tenant.hasRoom() || !owner.isSettled(object) ? due : Instant.MAX);
     }
   }
 
@@ -231,7 +240,7 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
                 onChange(object, false);
               } else {
                 backlogs
-                    .computeIfAbsent(object.getMetadata().getNamespace(), _ -> new Backlog())
+                    .computeIfAbsent(object.getMetadata().getNamespace(), _ -> new Backlog(1))
                     .add(object);
               }
             });
@@ -239,13 +248,14 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
       gone.forEach(id -> get(id).ifPresent(held -> onChange(held, true)));
       backlogs.forEach(
           (namespace, backlog) -> {
+            var nextScan = backlog.unsettled.isEmpty() ? backlog.nextDue : Instant.EPOCH;
             while (!backlog.oldest.isEmpty() && tenant(namespace).hasRoom()) {
               onChange(backlog.takeOldest(), false);
             }
             var tenant = tenant(namespace);
             tenant.hasBacklog |= backlog.size > 0;
-            tenant.hasBacklogGrown = true;
-            scheduleScan(tenant, backlog.unreported.isEmpty() ? backlog.nextDue : Instant.EPOCH);
+            tenant.hasBacklogGrown |= backlog.size > 0;
+            scheduleScan(tenant, nextScan);
           });
     }
     return version;
@@ -307,7 +317,7 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
 
   private void scan(Tenant tenant) throws InterruptedException {
     long start = System.nanoTime();
-    var backlog = new Backlog();
+    var backlog = new Backlog(REPORTS_FACTOR * limit);
     objects
         .inNamespace(tenant.namespace)
         .list(
@@ -322,13 +332,13 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
             + Math.clamp(PAUSE_FACTOR * (listed - start), MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos());
     do {
       admitOldest(tenant, backlog);
-      if (!backlog.unreported.isEmpty() && leadership.leads()) {
+      if (!backlog.unsettled.isEmpty() && leadership.leads()) {
         scheduleScan(tenant, Instant.EPOCH);
-        owner.reportLimit(backlog.unreported.removeLast());
+        owner.settle(backlog.unsettled.removeLast());
       }
       Thread.sleep(TenantLimits.PACE);
     } while (System.nanoTime() - end < 0);
-    scheduleScan(tenant, backlog.unreported.isEmpty() ? backlog.nextDue : Instant.EPOCH);
+    scheduleScan(tenant, backlog.unsettled.isEmpty() ? backlog.nextDue : Instant.EPOCH);
   }
 
   /**

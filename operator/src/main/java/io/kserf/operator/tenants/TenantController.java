@@ -88,7 +88,7 @@ public abstract class TenantController<P extends CustomResource<?, S>, S extends
     cache = new TenantCache<>(objects, limit, new CacheOwner(), environment.leadership(), clock);
     watches =
         objects.inNamespaces(environment.settings().namespaces()).stream()
-            .map(source -> new ListWatch<>(source, cache))
+            .map(source -> new ListWatch<>(source, cache, Duration.ZERO))
             .toList();
   }
 
@@ -106,10 +106,18 @@ public abstract class TenantController<P extends CustomResource<?, S>, S extends
     return Instant.EPOCH;
   }
 
+  /**
+   * Whether one reconciliation finishes the work on an object, and leaves no state. Such an object
+   * does not count towards the limit, and may be outdated when it is reconciled. Pure.
+   */
+  protected boolean needsOnlyHousekeeping(P object) {
+    return false;
+  }
+
   /** The order of admission. Among objects of the same second, those that were admitted stay. */
   protected Comparator<P> order() {
     return Comparator.comparing((P object) -> object.getMetadata().getCreationTimestamp())
-        .thenComparing(this::isLimitReported)
+        .thenComparing(object -> !wasAdmitted(object))
         .thenComparing(ResourceNames::nameOf);
   }
 
@@ -251,6 +259,12 @@ public abstract class TenantController<P extends CustomResource<?, S>, S extends
     return one.getMetadata().getUid().equals(other.getMetadata().getUid());
   }
 
+  private boolean wasAdmitted(P object) {
+    return object.getStatus() != null
+        && !object.getStatus().conditions().isEmpty()
+        && !isLimitReported(object);
+  }
+
   private boolean isLimitReported(P object) {
     return object.getStatus() != null
         && object.getStatus().equals(statusOverLimit(object, limitOf(object)));
@@ -294,14 +308,27 @@ public abstract class TenantController<P extends CustomResource<?, S>, S extends
     }
 
     @Override
-    public boolean isLimitReported(P object) {
-      return TenantController.this.isLimitReported(object);
+    public boolean needsPlace(P object) {
+      return Fields.omittedFrom(object).isEmpty() && !isHousekeeping(object);
+    }
+
+    private boolean isHousekeeping(P object) {
+      return Fields.omittedFrom(object).isEmpty() && needsOnlyHousekeeping(object);
     }
 
     @Override
-    public void reportLimit(P object) {
+    public boolean isSettled(P object) {
+      return !isHousekeeping(object) && isLimitReported(object);
+    }
+
+    @Override
+    public void settle(P object) {
       try {
-        writeStatus(object, statusOverLimit(object, limitOf(object)));
+        if (isHousekeeping(object)) {
+          reconcile(object);
+        } else {
+          writeStatus(object, statusOverLimit(object, limitOf(object)));
+        }
       } catch (KubernetesClientException e) {
         if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND
             && e.getCode() != HttpURLConnection.HTTP_CONFLICT) {

@@ -28,8 +28,8 @@ public final class TenantLimits {
   /** The pods on one node that healing reads. A kubelet runs 110 pods by default. */
   public static final int PODS_PER_NODE = 500;
 
-  /** The Services, and the EndpointSlices, that healing reads to find the last endpoints. */
-  public static final int SERVICES_READ = 2_000;
+  /** The Services, and the endpoints and ports of their slices, that healing reads. */
+  public static final int ENDPOINTS = 20_000;
 
   /** The threads for each kind. */
   static final int THREADS = 2;

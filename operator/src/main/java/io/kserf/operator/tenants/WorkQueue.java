@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The objects that wait for a reconciliation. Each namespace has its own queue and threads, which
  * exist only while it has work. An object is queued at most once, and is never processed by two
- * threads at once. Changes come before timers, and timers are paced. Thread-safe.
+ * threads at once. Timers are paced, and take turns with changes. Thread-safe.
  */
 final class WorkQueue {
   private final Function<ResourceID, Optional<Duration>> work;
@@ -35,6 +35,7 @@ final class WorkQueue {
     final Set<ResourceID> running = new HashSet<>();
     final Map<ResourceID, Long> timers = new HashMap<>();
     long pausedUntil = System.nanoTime();
+    boolean isTimersTurn;
     int workers;
   }
 
@@ -106,24 +107,25 @@ final class WorkQueue {
   /** Waits for the next object. Returns null if the namespace has no more work. */
   private @Nullable ResourceID take(Lane lane) throws InterruptedException {
     while (!threads.isShutdown()) {
-      for (var id : lane.triggered) {
-        if (!lane.running.contains(id)) {
-          return id;
-        }
-      }
       long now = System.nanoTime();
       var first =
           lane.timers.entrySet().stream().min(Comparator.comparingLong(it -> it.getValue() - now));
-      if (first.isEmpty() && lane.running.isEmpty()) {
+      if (first.isEmpty() && lane.triggered.isEmpty() && lane.running.isEmpty()) {
         return null;
       }
       long delay =
           first
               .map(it -> Math.max(it.getValue() - now, lane.pausedUntil - now))
               .orElse(Long.MAX_VALUE);
-      if (delay <= 0) {
+      lane.isTimersTurn = !lane.isTimersTurn;
+      if (delay <= 0 && (lane.isTimersTurn || lane.running.containsAll(lane.triggered))) {
         lane.pausedUntil = now + TenantLimits.PACE.toNanos();
         return first.orElseThrow().getKey();
+      }
+      for (var id : lane.triggered) {
+        if (!lane.running.contains(id)) {
+          return id;
+        }
       }
       var _ = lane.changed.awaitNanos(delay);
     }

@@ -4,9 +4,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ public final class ListWatch<R extends HasMetadata> implements AutoCloseable {
 
   private final StreamingClient<R> objects;
   private final Listener<R> listener;
+  private final Duration jitter;
   private final Thread thread;
   private final CountDownLatch firstAttempt = new CountDownLatch(1);
 
@@ -43,7 +46,11 @@ public final class ListWatch<R extends HasMetadata> implements AutoCloseable {
     void onChange(R object, boolean isDeleted);
   }
 
-  public ListWatch(StreamingClient<R> objects, Listener<R> listener) {
+  /**
+   * @param jitter the longest random time that is added to the pause after a failure
+   */
+  public ListWatch(StreamingClient<R> objects, Listener<R> listener, Duration jitter) {
+    this.jitter = jitter;
     this.objects = objects;
     this.listener = listener;
     thread = Thread.ofVirtual().name("watch-" + objects).unstarted(this::run);
@@ -74,6 +81,7 @@ public final class ListWatch<R extends HasMetadata> implements AutoCloseable {
         lastFailure = e;
         firstAttempt.countDown();
         LOG.debug("the watch of {} has failed, and is started again", objects, e);
+        LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(jitter.toNanos() + 1));
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pause));
     }

@@ -35,8 +35,10 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * Reads objects whose size and number a tenant controls. The fabric8 client holds a whole page of
@@ -149,20 +151,32 @@ public final class StreamingClient<R extends HasMetadata> {
     }
   }
 
+  /**
+   * Returns the selected objects. Stops reading, and returns none, if their sizes exceed a limit.
+   */
+  public Optional<List<R>> listUpTo(int limit, ToIntFunction<? super R> sizeOf) {
+    var objects = new ArrayList<R>();
+    var size = new AtomicInteger();
+    try {
+      list(
+          object -> {
+            if (size.addAndGet(sizeOf.applyAsInt(object)) > limit) {
+              throw new TooLargeException();
+            }
+            objects.add(object);
+          });
+      return Optional.of(objects);
+    } catch (TooLargeException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static final class TooLargeException extends RuntimeException {}
+
   /** Returns the first selected objects, at most {@code limit}. */
   public List<R> first(long limit) {
     var objects = new ArrayList<R>();
-    send(
-        with("limit", Long.toString(limit)).request(""),
-        parser ->
-            readList(
-                parser,
-                object -> {
-                  // The API server's cache may ignore the limit.
-                  if (objects.size() < limit) {
-                    objects.add(object);
-                  }
-                }));
+    send(with("limit", Long.toString(limit)).request(""), parser -> readList(parser, objects::add));
     return objects;
   }
 

@@ -3,6 +3,7 @@ package io.kserf.operator.watches;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.kubernetes.ResourceNames;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -34,22 +35,25 @@ public final class WatchCache<R extends HasMetadata, S> implements AutoCloseable
    * @param summarize returns nothing for an object that is ignored
    * @param changed gets the old and the new summary of each change; must not block
    * @param quota a permit for each summary; caches may share it
+   * @param jitter see {@link ListWatch}
    */
   public WatchCache(
       List<StreamingClient<R>> sources,
       Function<R, Optional<S>> summarize,
       Consumer<S> changed,
-      Semaphore quota) {
+      Semaphore quota,
+      Duration jitter) {
     this.summarize = summarize;
     this.changed = changed;
     this.quota = quota;
-    watches = sources.stream().map(source -> new ListWatch<>(source, new Updater())).toList();
+    watches =
+        sources.stream().map(source -> new ListWatch<>(source, new Updater(), jitter)).toList();
   }
 
   /** A cache without a quota, for objects whose number no tenant controls. */
   public WatchCache(
       List<StreamingClient<R>> sources, Function<R, Optional<S>> summarize, Consumer<S> changed) {
-    this(sources, summarize, changed, new Semaphore(Integer.MAX_VALUE));
+    this(sources, summarize, changed, new Semaphore(Integer.MAX_VALUE), Duration.ZERO);
   }
 
   public WatchCache<R, S> start() {

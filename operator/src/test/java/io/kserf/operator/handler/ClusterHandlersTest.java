@@ -153,6 +153,11 @@ class ClusterHandlersTest {
     }
 
     @Override
+    public int answering() {
+      return 0;
+    }
+
+    @Override
     public boolean isActive() {
       return false;
     }

@@ -25,7 +25,7 @@ class ConfigAnnouncerTest implements ConfigAnnouncer.Effects, ConfigAnnouncer.Ca
 
   @Test
   void aPodIsCalledAfterItsRefreshAndThenAtGrowingIntervals() {
-    runUntil(70, "v1");
+    runUntil(90, "v1");
 
     assertThat(log)
         .containsExactly(
@@ -33,17 +33,17 @@ class ConfigAnnouncerTest implements ConfigAnnouncer.Effects, ConfigAnnouncer.Ca
             "1 call a v1",
             "4 refresh a",
             "5 call a v1",
-            "16 refresh a",
-            "17 call a v1",
-            "64 refresh a",
-            "65 call a v1");
+            "20 refresh a",
+            "21 call a v1",
+            "84 refresh a",
+            "85 call a v1");
   }
 
   @Test
   void theRepeatsNeverEndAndStayFew() {
     runUntil(Duration.ofDays(365).toSeconds(), "v1");
 
-    assertThat(calls()).hasSize(13).endsWith("16777217 call a v1");
+    assertThat(calls()).hasSize(13).endsWith("22369621 call a v1");
   }
 
   @Test
@@ -63,9 +63,10 @@ class ConfigAnnouncerTest implements ConfigAnnouncer.Effects, ConfigAnnouncer.Ca
     pods.set(0, pod("a", false));
     runUntil(600, "v1");
     pods.set(0, pod("a", true));
-    runUntil(700, "v1");
+    runUntil(610, "v1");
 
-    assertThat(log).containsExactly("600 refresh a", "601 call a v1");
+    assertThat(log)
+        .containsExactly("600 refresh a", "601 call a v1", "604 refresh a", "605 call a v1");
   }
 
   @Test
@@ -84,14 +85,14 @@ class ConfigAnnouncerTest implements ConfigAnnouncer.Effects, ConfigAnnouncer.Ca
   }
 
   @ParameterizedTest
-  @CsvSource({"v1, 65 call a v1", "v2, 31 call a v2"})
+  @CsvSource({"v1, 85 call a v1", "v2, 31 call a v2"})
   void theNextOperatorContinuesTheRepeatsOrAnnouncesAMissedChange(
       String version, String firstCall) {
     runUntil(30, "v1");
     announcer = new ConfigAnnouncer(Optional.of(announcer.status(pods)), this, () -> now);
     log.clear();
 
-    runUntil(70, version);
+    runUntil(90, version);
 
     assertThat(calls()).startsWith(firstCall);
   }

@@ -25,7 +25,7 @@ public record SerfEventStatus(
                 + " events that were created in the same second.")
         @Nullable String createdVersion,
     @JsonPropertyDescription(
-            "Pending: waiting to be sent, see the Ready condition. Sending: handed to an agent, which has not confirmed it yet. Delivering: sent, and some pods or scripts have not handled it yet. Delivered: all pods and scripts have accepted it. Broadcast: gossiped, and no SerfHandler or script is registered for it. Failed: not sent, or not accepted by all pods and scripts. Skipped: restored or copied from another SerfEvent, and not sent again.")
+            "Pending: waiting to be sent, see the Ready condition. Sending: handed to an agent, which has not confirmed it yet. Delivering: sent, and some pods or scripts have not handled it yet. Delivered: all pods and scripts have accepted it. Broadcast: gossiped, and no SerfHandler or script is registered for it. Failed: not sent, or not accepted by all pods and scripts. Skipped: restored from a backup, and not sent again.")
         @Nullable Phase phase,
     @JsonPropertyDescription(
             "How many times the operator has sent the event to an agent. It sends the"

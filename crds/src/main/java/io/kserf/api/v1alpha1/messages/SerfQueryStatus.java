@@ -24,7 +24,7 @@ public record SerfQueryStatus(
             "Pending: waiting to be sent, see the Ready condition. Asking: sent, and responses"
                 + " may still arrive. Done: all members and pods have responded, or the timeout has"
                 + " passed. Failed: the query was refused or is malformed, or its responses were lost"
-                + " too often. Skipped: restored or copied from another SerfQuery, and not sent again.")
+                + " too often. Skipped: restored from a backup, and not sent again.")
         @Nullable Phase phase,
     @JsonPropertyDescription(
             "How many times the operator has sent the query to an agent. It sends the"

@@ -161,6 +161,8 @@ final class Manifests {
       SerfEvent {clusterRef: {name: f}, name: x, deadline: 720h} | deadline takes a duration
       SerfQuery {clusterRef: {name: f}, name: x, deadline: 0s}   | deadline takes a duration
       SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}} | spec.podSelector
+      SerfHandler {clusterRef: {name: f}, podSelector: {}, http: {port: 80}} | needs events, configMaps or both
+      SerfHandler {clusterRef: {name: f}, configMaps: [shop/web], podSelector: {}, http: {port: 80}} | is the name of a ConfigMap
       SerfHandler {clusterRef: {name: f}, events: [], podSelector: {}, http: {port: 80}} | at least 1
       SerfHandler {clusterRef: {name: f}, events: [config-update], podSelector: {}, http: {port: 80}} | each element of events is one of
       SerfHandler {clusterRef: {name: f}, events: ['user:a,query'], podSelector: {}, http: {port: 80}} | each element of events is one of
@@ -206,7 +208,7 @@ final class Manifests {
       SerfEvent {clusterRef: {name: f, namespace: ns}, name: x, deadline: 30s}
       SerfQuery {clusterRef: {name: f, namespace: ns}, name: x, deadline: 24h}
       SerfService {clusterRef: {name: f, namespace: ns}, ports: [{name: a, port: 80}]}
-      SerfHandler {clusterRef: {name: f, namespace: ns}, events: ['*', 'query:a b', member-failed], podSelector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: Exists}]}, http: {port: http, path: '/-/reload?a=%20b'}}
+      SerfHandler {clusterRef: {name: f, namespace: ns}, events: ['*', 'query:a b', member-failed], configMaps: [web], podSelector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: Exists}]}, http: {port: http, path: '/-/reload?a=%20b'}}
       SerfCluster {tags: {role: db}, nodeLabelsAsTags: [topology.kubernetes.io/zone]}
       SerfEvent {clusterRef: {name: f}, name: x, payload: a, ttlAfterFinished: 1h30m}
       SerfEvent {clusterRef: {name: f}, name: x, payloadBase64: YWE=, target: {tags: {env: 'prod|test'}, nodes: [a, b]}}

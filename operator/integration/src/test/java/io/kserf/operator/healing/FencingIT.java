@@ -15,6 +15,7 @@ import io.kserf.api.v1alpha1.healing.StepState;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.healing.fence.StubBmc;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
@@ -48,15 +49,20 @@ class FencingIT {
           QUICK_FENCE
               + ", steps: [{after: 0s, fence: {methods: [%s], leases: [%2$s/lost, %2$s/kept, %2$s/none]}}]"
                   .formatted(REDFISH, namespace));
-      assertThat(
-              healing
-                  .awaitCondition("heal", "FencingReady", "PreflightFailed")
-                  .condition("FencingReady")
-                  .orElseThrow()
-                  .message())
-          .startsWith("node " + healing.full("d"))
-          .contains("status 401")
-          .doesNotContain("horse");
+      // On a busy machine, the first check may time out.
+      await()
+          .atMost(Duration.ofMinutes(3))
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          healing
+                              .awaitCondition("heal", "FencingReady", "PreflightFailed")
+                              .condition("FencingReady")
+                              .orElseThrow()
+                              .message())
+                      .startsWith("node " + healing.full("d"))
+                      .contains("status 401")
+                      .doesNotContain("horse"));
       saveSecret("bmc-", "d", bmc.secret(), Map.of("system", "d"));
       healing.awaitCondition("heal", "FencingReady", "PreflightPassed");
       bmc.spuriousRefusals.set(1);

@@ -175,10 +175,15 @@ class LeaderElectionIT {
   @Test
   @Execution(ExecutionMode.SAME_THREAD)
   void theStandbyReplacesALeaderWhoseMachineIsGone() {
+    // Only the agents of a cluster that a policy names are believed.
+    fixture.policy("trust", "mode: Observe");
     var killed = awaitLeaderAndStandby();
     awaitThat(
         "the standby is connected to the agent",
         () -> operators.get(other(killed)).get("/metrics").body().contains(CONNECTED));
+    awaitThat(
+        "the policy is known",
+        () -> !fixture.healingPolicy("trust").get().getStatus().conditions().isEmpty());
     forGood(operators.get(killed)).kill();
     long since = System.nanoTime();
     agent.sees(alive(node), alive("vm"), failed("machine-" + killed));
@@ -189,6 +194,7 @@ class LeaderElectionIT {
     printHandOver("killed", since);
     agent.sees(alive(node), alive("vm"), FakeAgent.member("machine-" + killed, "left", Map.of()));
     awaitCluster(2, 0);
+    fixture.healingPolicy("trust").delete();
   }
 
   @Test

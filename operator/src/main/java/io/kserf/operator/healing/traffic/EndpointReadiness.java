@@ -64,7 +64,10 @@ final class EndpointReadiness {
             Gatherers.mapConcurrent(
                 CONCURRENT_REQUESTS,
                 namespace ->
-                    orLog(() -> list(slices(namespace, client).withLabels(OF_KUBERNETES)))))
+                    orLog(
+                        () ->
+                            list(slices(namespace, client).withLabels(OF_KUBERNETES))
+                                .orElse(List.of()))))
         .flatMap(Optional::stream)
         .flatMap(List::stream)
         .filter(slice -> !patch(slice, uids, ready).isEmpty())
@@ -99,9 +102,16 @@ final class EndpointReadiness {
     return StreamingClient.of(client, Service.class, fields).inNamespace(namespace);
   }
 
-  /** Lists up to {@link TenantLimits#SERVICES_READ} objects. */
-  static <R extends HasMetadata> List<R> list(StreamingClient<R> objects) {
-    return UrgentRequests.send(() -> objects.fromCache().first(TenantLimits.SERVICES_READ));
+  /** Lists Services or EndpointSlices; empty if they exceed {@link TenantLimits#ENDPOINTS}. */
+  static <R extends HasMetadata> Optional<List<R>> list(StreamingClient<R> objects) {
+    return UrgentRequests.send(
+        () -> objects.fromCache().listUpTo(TenantLimits.ENDPOINTS, EndpointReadiness::sizeOf));
+  }
+
+  private static int sizeOf(HasMetadata object) {
+    return object instanceof EndpointSlice slice
+        ? 1 + endpointsOf(slice).size() + (slice.getPorts() == null ? 0 : slice.getPorts().size())
+        : 1;
   }
 
   /** Returns whether the slice was written. */

@@ -20,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -63,16 +64,16 @@ public final class PodReadinessMarker {
   }
 
   private record NamespaceServices(
-      String namespace, List<Service> services, List<EndpointSlice> slices) {
+      String namespace, Optional<List<Service>> services, Optional<List<EndpointSlice>> slices) {
     /** If the namespace has too many Services to read, any of its pods may be a last endpoint. */
     Stream<String> lastEndpoints(List<Pod> pods, Set<String> lostNodes) {
-      if (Math.max(services.size(), slices.size()) < TenantLimits.SERVICES_READ) {
-        return LastEndpoints.of(services, slices, lostNodes).stream();
+      if (services.isPresent() && slices.isPresent()) {
+        return LastEndpoints.of(services.get(), slices.get(), lostNodes).stream();
       }
       LOG.warn(
-          "namespace {} has {} or more Services or EndpointSlices, so its pods are not marked early",
+          "namespace {} has more than {} Services or endpoints, so its pods are not marked early",
           namespace,
-          TenantLimits.SERVICES_READ);
+          TenantLimits.ENDPOINTS);
       return pods.stream()
           .map(Pod::getMetadata)
           .filter(pod -> pod.getNamespace().equals(namespace))
