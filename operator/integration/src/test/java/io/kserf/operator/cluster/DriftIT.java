@@ -55,11 +55,11 @@ class DriftIT {
   @Test
   void samplesChangeNothingTheSecondTimeAlsoAfterTheOperatorHasSeenThem(@TempDir Path folder)
       throws IOException {
-    // The application's sample has no resource of Kserf, and this API server cannot delete its
-    // namespace.
+    // This API server cannot delete the namespaces that some samples create.
     try (var samples =
         Files.newDirectoryStream(
-            Repository.path("deploy/samples"), file -> !file.endsWith("application.yaml"))) {
+            Repository.path("deploy/samples"),
+            file -> !Files.readString(file).contains("kind: Namespace"))) {
       for (var sample : samples) {
         Files.writeString(
             folder.resolve(sample.getFileName()),
