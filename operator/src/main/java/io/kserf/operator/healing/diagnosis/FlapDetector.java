@@ -28,8 +28,7 @@ final class FlapDetector {
    */
   void onMemberFailed(
       NodeSnapshot node, Finding finding, NodeHealthEvaluator evaluator, Instant now) {
-    if (finding.diagnosis() == Diagnosis.AGENT_DOWN
-        && node.port().filter(port -> port.result().answered() > 0).isPresent()) {
+    if (finding.diagnosis() == Diagnosis.AGENT_DOWN && node.portAnswers()) {
       lastProbeAnswer = now;
     }
     // A brief outage of a machine whose agent has crashed is not a failure of the node.

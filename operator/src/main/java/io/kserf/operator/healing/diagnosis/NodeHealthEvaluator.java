@@ -43,6 +43,9 @@ public final class NodeHealthEvaluator {
    */
   private static final int RENEWALS_WITHOUT_AGENT = 4;
 
+  private static final String ADDRESSES_NOT_SILENT =
+      "no probe has shown that the node is silent at all addresses of evidence.addressTags";
+
   private final HealingEvidence required;
   private final Instant now;
   private final Optional<Instant> leasesReadAt;
@@ -87,8 +90,7 @@ public final class NodeHealthEvaluator {
               ? Finding.of(Diagnosis.UNREACHABLE, "its agent has stopped answering the operator")
               : Finding.MEMBER_ALIVE;
       case UNREACHABLE ->
-          new Finding(
-              Diagnosis.UNREACHABLE, observers(node), isSilent(node, MemberState::isLost), false);
+          new Finding(Diagnosis.UNREACHABLE, observers(node), isSilent(node), false);
       case FAILED -> diagnoseFailed(node);
       case ABSENT -> diagnoseWithoutMember(node);
     };
@@ -131,8 +133,7 @@ public final class NodeHealthEvaluator {
                 .or(() -> isGivenUp ? Optional.empty() : missingSilence(node, isOverdue));
     missing = missing.or(() -> missingFromKubernetes(node));
     if (missing.isPresent()) {
-      return new Finding(
-          Diagnosis.UNCONFIRMED, missing.get(), isSilent(node, MemberState::isLost), isOverdue);
+      return new Finding(Diagnosis.UNCONFIRMED, missing.get(), isSilent(node), isOverdue);
     }
     var evidence =
         Stream.of(
@@ -147,9 +148,7 @@ public final class NodeHealthEvaluator {
 
   /** An agent leaves when its machine shuts down, and most such machines boot again. */
   private Finding diagnoseWithoutMember(NodeSnapshot node) {
-    if (node.isReady()
-        && isSilent(node, MemberState.ABSENT::equals)
-        && isSilentSinceRenewal(node)) {
+    if (node.isReady() && isSilent(node) && isSilentSinceRenewal(node)) {
       var evidence = "its member has left, and " + silence(node).orElseThrow();
       return new Finding(Diagnosis.REBOOTING, evidence, true, false);
     }
@@ -162,13 +161,10 @@ public final class NodeHealthEvaluator {
           "it has no member and its Lease is overdue, but it is still Ready");
     }
     if (!required.addressTags().isEmpty() && !isPortSilentFor(node, CERTAIN_SILENCE)) {
-      return Finding.of(
-          Diagnosis.UNCONFIRMED,
-          "no probe has shown that the node is silent at all addresses of evidence.addressTags");
+      return Finding.of(Diagnosis.UNCONFIRMED, ADDRESSES_NOT_SILENT);
     }
     var evidence = "it has no member, its Lease is overdue, and it is not Ready";
-    if (node.wasSilentRecently()
-        && node.port().filter(port -> port.result().answered() > 0).isPresent()) {
+    if (node.wasSilentRecently() && node.portAnswers()) {
       return Finding.of(
           Diagnosis.REBOOTING, evidence + ", but its port has just started to answer");
     }
@@ -181,11 +177,11 @@ public final class NodeHealthEvaluator {
 
   /**
    * Whether no other agent and no probe gets an answer, for however short a time. This is the first
-   * rung of the ladder.
+   * rung of the ladder. The agents need not agree on whether the member has left or failed.
    */
-  private boolean isSilent(NodeSnapshot node, Predicate<MemberState> agrees) {
+  private boolean isSilent(NodeSnapshot node) {
     return !node.agentAnswers()
-        && missingObservers(node, agrees).isEmpty()
+        && missingObservers(node, state -> state != MemberState.ALIVE).isEmpty()
         && isPortSilentFor(node, Duration.ZERO);
   }
 
@@ -228,8 +224,7 @@ public final class NodeHealthEvaluator {
       return Optional.empty();
     }
     if (!required.addressTags().isEmpty()) {
-      return Optional.of(
-          "no probe has shown that the node is silent at all addresses of evidence.addressTags");
+      return Optional.of(ADDRESSES_NOT_SILENT);
     }
     if (!isLeaseOverdue) {
       return Optional.of(

@@ -67,6 +67,8 @@ public final class NodeMonitor {
   /** The Leases of this many live nodes show whether kubelets reach the API server. */
   private static final int SAMPLED_LEASES = 200;
 
+  private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(1);
+
   private final Effects effects;
   private final LeaseReads leases;
   private final PortProbes portProbes;
@@ -79,6 +81,7 @@ public final class NodeMonitor {
   private DiffableMap<NodeHealth> diagnoses = DiffableMap.empty();
   private Inputs last = new Inputs(Instant.MIN, "", DiffableMap.empty(), AgentReports.NONE, false);
   private boolean hasProbed;
+  private Instant nextReconnect = Instant.MIN;
 
   /**
    * The agents of the policy's cluster, and the kubelets' Leases. No method blocks. Each callback
@@ -189,6 +192,7 @@ public final class NodeMonitor {
     }
     portProbes.request(nodesToProbe(observed, all.values(), policy.evidence(), mayGetStep));
     requestEvidence(observed, inputs);
+    reconnectWithoutMember(observed, mayGetStep, now);
     var insufficientData =
         Optional.of(reports)
             .filter(_ -> !inputs.reachesMajority())
@@ -288,6 +292,22 @@ public final class NodeMonitor {
         namesOf(observed, isSuspect),
         aliveNodes(inputs).limit(SAMPLED_LEASES).toList(),
         histories.size());
+  }
+
+  /**
+   * Agents cannot probe a node whose member they do not list, so its own agent is the first sign of
+   * its return.
+   */
+  private void reconnectWithoutMember(
+      List<Observed> observed, Predicate<String> mayGetStep, Instant now) {
+    if (!now.isBefore(nextReconnect)) {
+      nextReconnect = now.plus(RECONNECT_INTERVAL);
+      observed.stream()
+          .filter(node -> node.address.isEmpty() && node.history.awaySince.isPresent())
+          .filter(node -> mayGetStep.test(node.history.uid))
+          .limit(MAX_AGENTS_TO_VERIFY)
+          .forEach(node -> effects.reconnect(node.name()));
+    }
   }
 
   /** This is the only sign of a new loss if the node's agent has failed before. */

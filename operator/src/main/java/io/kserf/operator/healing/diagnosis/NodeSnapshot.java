@@ -41,6 +41,10 @@ public record NodeSnapshot(
     boolean hadFalseAlarm,
     boolean fellSilentWithOthers) {
 
+  boolean portAnswers() {
+    return port.filter(it -> it.result().answered() > 0).isPresent();
+  }
+
   /** The state of a node's member. */
   public enum MemberState {
     ALIVE,

@@ -185,4 +185,37 @@ class NodeHealthEvaluatorTest {
     assertThat(diagnosis(off.awayFor(Duration.ofSeconds(299)))).isEqualTo(Diagnosis.REBOOTING);
     assertThat(diagnosis(off.awayFor(Duration.ofSeconds(300)))).isEqualTo(Diagnosis.NODE_DOWN);
   }
+
+  @Test
+  void aReportThatAMemberHasLeftAllowsMarksButNoSteps() {
+    var left = new PeerReport("b", MemberState.ABSENT);
+    var node = dead().peerReports(List.of(FAILED, FAILED, left));
+
+    assertThat(finding("{}", node))
+        .matches(Finding::isSilent)
+        .returns(Diagnosis.UNCONFIRMED, Finding::diagnosis);
+  }
+
+  @Test
+  void anUnreachableNodeKeepsItsTrafficWhileOneAgentReachesItsMember() {
+    var alive = new PeerReport("b", MemberState.ALIVE);
+    var node = dead().member(MemberState.UNREACHABLE).peerReports(List.of(FAILED, FAILED, alive));
+
+    assertThat(finding("{}", node).isSilent()).isFalse();
+  }
+
+  @Test
+  void aNodeThatReturnsLateFromItsRebootIsNotDownOnceItsPortAnswers() {
+    var node =
+        dead()
+            .member(MemberState.ABSENT)
+            .lease(renewed(400))
+            .isReady(false)
+            .awayFor(Duration.ofSeconds(400))
+            .port(probed(2, 0));
+
+    assertThat(finding("{addressTags: [storage]}", node).diagnosis())
+        .isEqualTo(Diagnosis.UNCONFIRMED);
+    assertThat(diagnosis(node.wasSilentRecently(true))).isEqualTo(Diagnosis.REBOOTING);
+  }
 }
