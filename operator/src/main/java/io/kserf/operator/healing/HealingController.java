@@ -9,7 +9,6 @@ import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
 import io.kserf.api.v1alpha1.healing.StepState;
-import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.healing.HealingEffect.Archive;
 import io.kserf.operator.healing.HealingEffect.Attempt;
 import io.kserf.operator.healing.HealingEffect.FollowNodeChanges;
@@ -29,7 +28,6 @@ import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.leadership.Leadership;
-import io.kserf.operator.watches.SerfClusterLookup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -150,14 +148,11 @@ final class HealingController {
     return write(healing, status, written -> advance(written, released));
   }
 
-  private static boolean covers(SerfHealingPolicy policy, SerfHealing healing, Node node) {
+  private boolean covers(SerfHealingPolicy policy, SerfHealing healing, Node node) {
     return HealingPlanner.belongsTo(healing, policy)
         && !policy.isMarkedForDeletion()
         && policy.getSpec().nodeSelector().matches(node.getMetadata().getLabels())
-        && PolicyStatusFactory.statusOf(policy)
-            .condition(Conditions.READY)
-            .filter(ready -> ready.reason().equals(SerfClusterLookup.NOT_FOUND))
-            .isEmpty();
+        && !verdicts.get().lacksCluster(healing);
   }
 
   private HealingEffect advance(SerfHealing healing, Verdict verdict) {

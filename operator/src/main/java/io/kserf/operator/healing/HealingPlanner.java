@@ -55,7 +55,6 @@ final class HealingPlanner {
 
   private static final Duration RESYNC = Duration.ofSeconds(30);
   private static final Duration AT_ONCE = Duration.ofMillis(1);
-  private static final String RUNNING = "Running";
 
   private final SerfHealing healing;
   private final List<HealingStep> steps;
@@ -243,7 +242,7 @@ final class HealingPlanner {
           "the evidence is outdated, and is being collected again",
           POLL_INTERVAL);
     }
-    if (progress.get(index).state() != StepState.RUNNING || hasTimedOutWhileHeld(index)) {
+    if (progress.get(index).state() != StepState.RUNNING || hasTimedOutWhileHeld(index, verdict)) {
       progress.set(index, new StepStatus(step.title(), StepState.RUNNING, null, now, null));
     }
     return act(Operation.EXECUTE, index);
@@ -270,20 +269,16 @@ final class HealingPlanner {
   }
 
   /**
-   * The irreversible steps can safely be repeated. Such a step starts again if its timeout passed
-   * while a limit or missing evidence was holding it.
+   * The irreversible steps can safely be repeated. Such a step starts again at its timeout if a
+   * limit or missing evidence has held it since its start.
    */
-  private boolean hasTimedOutWhileHeld(int index) {
+  private boolean hasTimedOutWhileHeld(int index, Diagnosed verdict) {
     var step = steps.get(index);
-    var deadline =
-        Objects.requireNonNull(progress.get(index).startTime())
-            .plus(Durations.parse(step.timeout()));
+    var start = Objects.requireNonNull(progress.get(index).startTime());
+    var deadline = start.plus(Durations.parse(step.timeout()));
     boolean wasHeld =
-        statusOf(healing)
-            .condition(Conditions.READY)
-            .filter(ready -> ready.reason().equals(RUNNING))
-            .filter(_ -> step.title().equals(statusOf(healing).currentStep()))
-            .isEmpty();
+        verdict.waitingSince().filter(start::isBefore).isPresent()
+            || statusOf(healing).diagnosis() != Diagnosis.NODE_DOWN;
     return wasHeld && !now.isBefore(deadline) && step.isIrreversible() && step.fence() == null;
   }
 
@@ -368,7 +363,7 @@ final class HealingPlanner {
     var step = progress.get(index);
     var problem =
         Problem.temporary(
-            operation == Operation.EXECUTE ? RUNNING : "Undoing",
+            operation == Operation.EXECUTE ? "Running" : "Undoing",
             "step " + step.name() + (step.detail() == null ? "" : ": " + step.detail()));
     return new Decision(
         build(step.name(), conditions().setNotReady(problem)),

@@ -32,6 +32,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,16 +53,10 @@ import org.jspecify.annotations.Nullable;
  * which the leader cannot write itself. Marking is idempotent, and is undone if the node returns.
  */
 final class PolicyController {
-  /**
-   * The SDK's name for the finalizer of SerfHealings. Setting the finalizer at creation saves a
-   * write.
-   */
+  /** The SDK's name for the finalizer of SerfHealings. Setting it at creation saves a write. */
   static final String FINALIZER = "serfhealings.kserf.io/finalizer";
 
-  /**
-   * The number of finished healings to keep, in addition to those that still count towards the
-   * limits.
-   */
+  /** The number of finished healings to keep, besides those that count towards the limits. */
   private static final int HISTORY_SIZE = 20;
 
   /** How long the watch may take to show a healing that was created. */
@@ -231,42 +226,22 @@ final class PolicyController {
     var all = Stream.concat(watched.stream(), created.values().stream()).toList();
     var own = all.stream().filter(it -> HealingPlanner.belongsTo(it, policy)).toList();
     var active = activeByNode(policy, own);
-    var withHealings = own.stream().map(it -> it.getSpec().node().name());
-    var tracked =
-        Stream.of(withHealings, podReadiness.trackedNodes().stream(), drained.stream())
-            .flatMap(names -> names)
-            .collect(Collectors.toSet());
-    var findings =
-        monitor.observe(
-            spec, nodes, tracked, active.keySet(), uid -> mayGetStep(spec, active.get(uid)));
-    var examined = findings.examined();
-    drained =
-        examined.stream()
-            .filter(it -> DrainNotifier.isDrained(it.node()))
-            .map(NodeHealth::name)
-            .toList();
+    var findings = observe(spec, nodes, own, active);
     boolean isNewMode = lastMode != null && lastMode != spec.mode();
     trackCooldowns(spec, own, now);
     previouslyActive = activeByNode(policy, watched).values();
     podReadiness.update(
         policy,
-        examined,
+        findings.examined(),
         findings.lostElsewhere(),
         name -> leadership.leads() || leadership.nodeOfOtherLeader().equals(Optional.of(name)));
     deleteExpired(policy, watched, now);
-    var budget = new HealingBudget(policy, findings.byName().size(), examined, all, now);
+    var budget = new HealingBudget(policy, findings.byName().size(), findings.examined(), all, now);
     var verdicts = new HashMap<String, HealingPlanner.Diagnosed>();
     var waiting = new LinkedHashMap<NodeHealth, Optional<Blocker>>();
-    var healed =
-        own.stream().map(healing -> healing.getSpec().node().uid()).collect(Collectors.toSet());
-    var relevant =
-        examined.stream()
-            .filter(node -> isSuspect(node) || healed.contains(node.uid()))
-            .sorted(Comparator.comparing(node -> node.awaySince().orElse(now)))
-            .toList();
-    blockedUntil
-        .keySet()
-        .retainAll(relevant.stream().map(NodeHealth::uid).collect(Collectors.toSet()));
+    var relevant = relevant(findings, own);
+    var uids = relevant.stream().map(NodeHealth::uid).collect(Collectors.toSet());
+    blockedUntil.keySet().retainAll(uids);
     for (var node : relevant) {
       var stepBlocker =
           budget.stepBlocker(node, Optional.ofNullable(cooldownStarts.get(node.uid())));
@@ -307,6 +282,34 @@ final class PolicyController {
         podReadiness.markedNodes(),
         podReadiness.problems(),
         nextPoll(findings, active));
+  }
+
+  private Findings observe(
+      SerfHealingPolicySpec spec,
+      DiffableMap<Node> nodes,
+      List<SerfHealing> own,
+      Map<String, SerfHealing> active) {
+    var tracked = new HashSet<>(drained);
+    tracked.addAll(podReadiness.trackedNodes());
+    own.forEach(healing -> tracked.add(healing.getSpec().node().name()));
+    var findings =
+        monitor.observe(
+            spec, nodes, tracked, active.keySet(), uid -> mayGetStep(spec, active.get(uid)));
+    drained =
+        findings.examined().stream()
+            .filter(it -> DrainNotifier.isDrained(it.node()))
+            .map(NodeHealth::name)
+            .toList();
+    return findings;
+  }
+
+  /** Returns the nodes that are suspect or have a healing, the longest absence first. */
+  private static List<NodeHealth> relevant(Findings findings, List<SerfHealing> own) {
+    var healed = own.stream().map(it -> it.getSpec().node().uid()).collect(Collectors.toSet());
+    return findings.examined().stream()
+        .filter(node -> isSuspect(node) || healed.contains(node.uid()))
+        .sorted(Comparator.comparing(node -> node.awaySince().orElse(Instant.MAX)))
+        .toList();
   }
 
   private static boolean mayGetStep(SerfHealingPolicySpec spec, @Nullable SerfHealing healing) {

@@ -45,6 +45,13 @@ record Verdicts(Map<String, Report> reports) {
     return isUndecided || NodeExemption.isPaused(report.policy()) ? new Unknown() : released;
   }
 
+  /**
+   * Whether the API server has reported that the SerfCluster of the healing's policy is missing.
+   */
+  boolean lacksCluster(SerfHealing healing) {
+    return reportFor(healing).filter(report -> !report.coversNodes()).isPresent();
+  }
+
   private Optional<Report> reportFor(SerfHealing healing) {
     return Optional.ofNullable(reports.get(healing.getSpec().policy().uid()))
         .filter(it -> HealingPlanner.belongsTo(healing, it.policy()))

@@ -18,7 +18,8 @@ class HealingArchitectureTest {
   private static final String CORE =
       ".*\\.(diagnosis\\.\\w+|Healing(Core|Controller|Effect|Planner|Budget)|Policy(Controller|StatusFactory)"
           + "|Verdicts|Pod(Readiness|Changes)|LastEndpoints|Node(Conditions|Marks)|Step(Delays|Outcome)"
-          + "|Fence(s|Controller|Effect|Evidence|Gate|Methods|Pass|Step)|PowerResult|VerifiedSecrets)(\\$.*)?";
+          + "|Fence(s|Controller|Effect|Evidence|Gate|Methods|Pass|Step)|MethodRequests|TurnOff"
+          + "|PowerResult|VerifiedSecrets)(\\$.*)?";
 
   @ArchTest
   static final ArchRule theCoreUsesNoClientThreadOrSystemClock =

@@ -63,7 +63,8 @@ class HealingPlannerTest {
   /** Decides and acts until the planner has to wait, and returns the attempts. */
   private List<String> run(Verdict verdict) {
     var attempts = new ArrayList<String>();
-    while (HealingPlanner.isActive(healing)) {
+    for (int pass = 0; HealingPlanner.isActive(healing); pass++) {
+      assertThat(pass).as("the planner waits in the end").isLessThan(100);
       var decision = new HealingPlanner(healing, now).decide(verdict);
       healing.setStatus(decision.status());
       if (decision.action().isPresent()) {
@@ -277,5 +278,23 @@ class HealingPlannerTest {
 
     assertThat(run(downSince(START))).isEmpty();
     assertThat(states()).containsExactly(StepState.DRY_RUN, StepState.PENDING, StepState.PENDING);
+  }
+
+  @Test
+  void anEvictionThatALimitHasHeldGetsItsFullTimeoutAgain() {
+    use("steps: [{after: 5s, evict: {}, timeout: 10s}]");
+    outcomes.addAll(Collections.nCopies(3, new StepOutcome.Retry("refused")));
+    now = START.plusSeconds(5);
+    run(downSince(START));
+
+    var node = Healings.lost("n1", Diagnosis.NODE_DOWN, START);
+    var blockEnd = Optional.of(START.plusSeconds(50));
+    now = START.plusSeconds(55);
+    run(new Diagnosed(policy.getSpec(), node, Optional.empty(), blockEnd, now));
+    assertThat(states()).containsExactly(StepState.RUNNING);
+
+    now = START.plusSeconds(65);
+    run(new Diagnosed(policy.getSpec(), node, Optional.empty(), blockEnd, now));
+    assertThat(states()).containsExactly(StepState.FAILED);
   }
 }

@@ -82,7 +82,7 @@ final class SimulatedFenceWorker {
               operator.election,
               operator.clock,
               cluster.random);
-      perform(FenceController.start(fence, inputs));
+      perform(FenceController.start(fence, inputs, true));
     }
   }
 

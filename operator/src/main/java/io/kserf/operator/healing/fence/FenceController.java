@@ -76,17 +76,25 @@ public final class FenceController {
     requests = new MethodRequests(pass, () -> false);
   }
 
-  /** Returns the first effect of a pass. */
-  public static FenceEffect start(SerfFence fence, Inputs inputs) {
+  /**
+   * Returns the first effect of a pass.
+   *
+   * @param hasCapacity whether the runner can afford a pass, which may wait for a silent BMC
+   */
+  public static FenceEffect start(SerfFence fence, Inputs inputs, boolean hasCapacity) {
     var status = fence.statusOrEmpty();
     if (!inputs.leadership().leads()) {
       return new Wait(Leadership.RECHECK_INTERVAL);
+    }
+    // A fence that may have touched its machine never waits for the others.
+    if (!hasCapacity && !Fences.hasFinalizer(fence)) {
+      return new Wait(Duration.ofMillis(inputs.random().nextLong(200, 2_000)));
     }
     if (status.phase() != Phase.DONE) {
       return new Observe(seen -> new FenceController(fence, seen, inputs).proceed());
     }
     if (Fences.hasFinalizer(fence)) {
-      return new SetFinalizer(fence, false, written -> start(written, inputs));
+      return new SetFinalizer(fence, false, written -> start(written, inputs, hasCapacity));
     }
     var left = KEPT_FOR.minus(Fences.ageOf(status.phaseTime(), inputs.clock().instant()));
     boolean hasActed = status.turnedOff() || status.releaseTime() != null;

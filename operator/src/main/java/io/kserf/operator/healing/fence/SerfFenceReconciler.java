@@ -109,12 +109,7 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
     if (context.isPrimaryResourceDeleted() || !runner.manages(fence.getSpec().clusterRef())) {
       return control;
     }
-    // A fence that may have touched its machine never waits for the others.
     boolean hasPermit = passes.tryAcquire();
-    if (!hasPermit && !Fences.hasFinalizer(fence)) {
-      return control.rescheduleAfter(
-          Duration.ofMillis(ThreadLocalRandom.current().nextLong(200, 2_000)));
-    }
     try {
       var inputs =
           new FenceController.Inputs(
@@ -123,7 +118,7 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
               leadership,
               runner.clock(),
               ThreadLocalRandom.current());
-      perform(FenceController.start(fence, inputs), fence, context)
+      perform(FenceController.start(fence, inputs, hasPermit), fence, context)
           .ifPresent(control::rescheduleAfter);
       return control;
     } finally {

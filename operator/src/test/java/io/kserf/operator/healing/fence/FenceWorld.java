@@ -62,6 +62,7 @@ final class FenceWorld implements Leadership {
   boolean isOn = true;
   boolean isLinkUp;
   boolean isProbed = true;
+  boolean hasCapacity = true;
   boolean runsPods = true;
   boolean hasPendingOff;
   boolean isOffByFence;
@@ -251,7 +252,7 @@ final class FenceWorld implements Leadership {
     var inputs =
         new FenceController.Inputs(
             this::evidence, () -> others, this, () -> now, new SplittableRandom(1));
-    var effect = FenceController.start(Objects.requireNonNull(stored), inputs);
+    var effect = FenceController.start(Objects.requireNonNull(stored), inputs, hasCapacity);
     while (!(effect instanceof Wait wait)) {
       var event = choices.event();
       apply(event);
