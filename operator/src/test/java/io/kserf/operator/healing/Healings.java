@@ -22,6 +22,8 @@ import java.util.Optional;
 
 /** Policies and healings for tests. */
 public final class Healings {
+  private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
+
   private Healings() {}
 
   /**
@@ -30,18 +32,18 @@ public final class Healings {
    * @param spec as YAML, without {@code clusterRef}
    */
   public static SerfHealingPolicy policy(String spec) {
-    var serialization = new KubernetesSerialization();
+
     var fields =
         new HashMap<String, Object>(
             Map.of("mode", "Enforce", "clusterRef", Map.of("namespace", "ns", "name", "fleet")));
     fields.putAll(
-        serialization.unmarshal(
+        SERIALIZATION.unmarshal(
             new ByteArrayInputStream(("---\n" + spec).getBytes(StandardCharsets.UTF_8)),
             new TypeReference<Map<String, Object>>() {}));
     var policy = new SerfHealingPolicy();
     policy.setMetadata(
         new ObjectMetaBuilder().withName("heal").withUid("heal").withGeneration(1L).build());
-    policy.setSpec(serialization.convertValue(fields, SerfHealingPolicySpec.class));
+    policy.setSpec(SERIALIZATION.convertValue(fields, SerfHealingPolicySpec.class));
     return policy;
   }
 

@@ -88,6 +88,8 @@ final class HealingOracle {
   private final ControlPlane controlPlane;
   private final SerfHealingPolicySpec policy;
   private final Duration after;
+  private final Duration stableFor;
+  private final Duration rebootTimeout;
   private final List<Violation> violations = new ArrayList<>();
   private final Map<SimulatedMachine, MachineHistory> histories = new HashMap<>();
 
@@ -111,6 +113,8 @@ final class HealingOracle {
     this.policy = policy;
     controlPlane = cluster.controlPlane;
     after = ActionOracle.delayOf(policy.steps(), policy.steps().size() - 1);
+    stableFor = Durations.parse(policy.recovery().stableFor());
+    rebootTimeout = Durations.parse(policy.evidence().rebootTimeout());
     actions = new ActionOracle(cluster, this, after);
     power = new PowerOracle(cluster, this, policy);
     calmSince = cluster.now();
@@ -218,6 +222,17 @@ final class HealingOracle {
 
   /** While a machine is back from a short absence, its pods are as ready as without Kserf. */
   private void requireEndpoints(MachineHistory history) {
+    for (var pod : controlPlane.podsOn(history.machine)) {
+      if (staysWorse(pod, pod.isReadyWithoutKserf && !pod.isReady && !mayStayMarked(history))) {
+        reportOnce(
+            Rule.ENDPOINTS,
+            history,
+            "is back, and its pod of %s is not ready".formatted(pod.service));
+      }
+    }
+  }
+
+  private boolean mayStayMarked(MachineHistory history) {
     // Without the agent, only the kubelet can tell whether the pods have survived.
     boolean awaitsKubelet =
         !isOlder(history.lastWithoutAgent, FAILURE_TIMEOUT)
@@ -225,15 +240,7 @@ final class HealingOracle {
                 && isOlder(lastUnableToAct, KUBELET_DELAY));
     boolean flaps =
         history.absencesOf(GRACE, FLAP_WINDOW) > 1 || !isOlder(history.lastRelapse, FLAP_WINDOW);
-    boolean isExempt = awaitsKubelet || flaps || wasGivenUp(history, KUBELET_DELAY);
-    for (var pod : controlPlane.podsOn(history.machine)) {
-      if (staysWorse(pod, pod.isReadyWithoutKserf && !pod.isReady && !isExempt)) {
-        reportOnce(
-            Rule.ENDPOINTS,
-            history,
-            "is back, and its pod of %s is not ready".formatted(pod.service));
-      }
-    }
+    return awaitsKubelet || flaps || wasGivenUp(history, KUBELET_DELAY);
   }
 
   /** No Service loses its last endpoint before the user's delay has passed. */
@@ -278,10 +285,7 @@ final class HealingOracle {
   private void requireHealing(MachineHistory history) {
     var machine = history.machine;
     var detection =
-        DETECTED_WITHIN.plus(
-            machine.hasLeft || !history.isSudden
-                ? Durations.parse(policy.evidence().rebootTimeout())
-                : Duration.ZERO);
+        DETECTED_WITHIN.plus(machine.hasLeft || !history.isSudden ? rebootTimeout : Duration.ZERO);
     if (isDue(history, calmSince, detection, "explained") && !isExplained(machine)) {
       report(Rule.HEALING, machine, "is not healed, and no status says why");
     }
@@ -371,7 +375,7 @@ final class HealingOracle {
       report(Rule.CLEANUP, history.machine, "is back and not released");
     }
     // Its kubelet marks the pods ready now and then, and the operator has to correct that.
-    var stableFor = Durations.parse(policy.recovery().stableFor());
+
     var replica = controlPlane.replicaOn(history.machine);
     boolean flaps =
         replica.isReady

@@ -97,7 +97,9 @@ record HealingScenario(long seed, List<Injection> injections) {
   }
 
   static HealingScenario of(Fault fault, long seed) {
-    return new HealingScenario(seed, List.of(new Injection(fault, Duration.ZERO, seed)));
+    // With the cluster's own seed, the fault would always choose the machines of the operators.
+    long faultSeed = new SplittableRandom(seed).nextLong();
+    return new HealingScenario(seed, List.of(new Injection(fault, Duration.ZERO, faultSeed)));
   }
 
   /** Two to four faults that start within two minutes, and up to two more if the policy fences. */
@@ -124,9 +126,9 @@ record HealingScenario(long seed, List<Injection> injections) {
         .toList();
   }
 
-  HealingScenario withoutPowerFaults() {
+  HealingScenario withOnly(List<Fault> faults) {
     return new HealingScenario(
-        seed, injections.stream().filter(it -> !it.fault().isAboutPower()).toList());
+        seed, injections.stream().filter(it -> faults.contains(it.fault())).toList());
   }
 
   /** Starts the operators in a cluster, with these policies. The oracle judges the first. */
