@@ -21,7 +21,8 @@ class FenceControllerTest {
 
   private void runFor(Duration duration, Answer answer) {
     var end = world.now.plus(duration);
-    while (world.now.isBefore(end) && !world.hasEnded()) {
+    for (int pass = 0; world.now.isBefore(end) && !world.hasEnded(); pass++) {
+      assertThat(pass).as("the fence pauses between its passes").isLessThan(2_000);
       world.letTimePass(world.runPass(Choices.only(answer)));
     }
   }
@@ -159,6 +160,7 @@ class FenceControllerTest {
   void aMachineStaysOffWhileTheRequestOfASecondMethodMayTakeEffect() {
     world = FenceWorld.withMethods(FenceWorld.REDFISH + ", {job: {template: {}}}");
     while (!world.log.contains("TURN_OFF HealingJob")) {
+      assertThat(world.now).isBefore(FenceWorld.START.plusSeconds(10));
       world.now = world.now.plus(world.runPass(Choices.only(Answer.ACTS_LATER)));
     }
     world.apply(Event.LATE_REQUEST_TAKES_EFFECT);
@@ -197,9 +199,7 @@ class FenceControllerTest {
 
   @Test
   void aFenceThatIsTakenOverSendsNothingMoreAndRaisesNoAlert() {
-    while (world.status().phase() != Phase.TURNING_ON) {
-      world.runPass(Choices.only(Answer.OBEYS));
-    }
+    runUntil(Phase.TURNING_ON, Answer.OBEYS);
     runFor(Duration.ofMinutes(5), Answer.SILENT);
     assertThat(Fences.problemOf(world.stored)).contains(Fences.Problem.MACHINE_OFF);
 
@@ -223,5 +223,97 @@ class FenceControllerTest {
 
     assertThat(changes()).isEmpty();
     assertThat(Fences.problemOf(world.stored)).contains(Fences.Problem.NEEDS_USER);
+  }
+
+  private void runUntil(Phase phase, Answer answer) {
+    for (int pass = 0; world.status().phase() != phase; pass++) {
+      assertThat(pass).isLessThan(20);
+      world.runPass(Choices.only(answer));
+    }
+  }
+
+  @Test
+  void onlyAFenceThatHasNotStartedWaitsForCapacity() {
+    world.hasCapacity = false;
+    runFor(10);
+    assertThat(world.log).isEmpty();
+
+    world.hasCapacity = true;
+    runUntil(Phase.TURNING_OFF, Answer.OBEYS);
+    world.hasCapacity = false;
+    runFor(10);
+    assertThat(changes()).endsWith("TURN_ON Redfish");
+  }
+
+  @Test
+  void nothingIsReleasedUnlessTheBmcStillReportsTheMachineAsOff() {
+    runUntil(Phase.OFF, Answer.OBEYS);
+    runFor(Duration.ofSeconds(5), Answer.SILENT);
+    world.setPower(true);
+    runFor(5);
+
+    assertThat(changes()).containsExactly("TURN_OFF Redfish");
+    assertThat(world.hasEnded()).isTrue();
+  }
+
+  @Test
+  void aDeletedFenceWaitsForItsLastRequestAndTurnsTheMachineOn() {
+    runUntil(Phase.TURNING_OFF, Answer.ACTS_LATER);
+    world.apply(Event.FENCE_DELETED);
+    runFor(10);
+
+    assertThat(changes()).containsExactly("TURN_OFF Redfish", "TURN_ON Redfish");
+    assertThat(world.stored).isNull();
+  }
+
+  @Test
+  void aFenceWhoseRequestHadNoEffectEndsAtItsTimeoutIfTheNodeIsBack() {
+    runUntil(Phase.TURNING_OFF, Answer.ACTS_LATER);
+    world.hasPendingOff = false;
+    world.apply(Event.NODE_RETURNS);
+    runFor(50);
+    assertThat(world.hasEnded()).isFalse();
+
+    runFor(30);
+    assertThat(world.hasEnded()).isTrue();
+  }
+
+  /** The world asserts the safety rules. This is a quick part of {@link FenceExplorationTest}. */
+  @Test
+  void noSingleEventLeavesAMachineOff() {
+    for (var method :
+        List.of(FenceWorld.REDFISH, "{agent: {name: fence_a, secretRef: {name: a}}}")) {
+      var start = FenceWorld.withMethods(method);
+      for (var event : List.of(Event.LEADER_CHANGE, Event.NODE_RETURNS, Event.FENCE_DELETED)) {
+        for (int effect = 0; effect < 25; effect++) {
+          world = start.copy();
+          var choices = once(event, effect);
+          for (int pass = 0; pass < 20 && !world.hasEnded(); pass++) {
+            world.isLinkUp |= pass > 8;
+            var pause = world.runPass(choices);
+            world.letTimePass(pause.toMillis() > 1 ? Duration.ofHours(1) : pause);
+          }
+          assertThat(world.isOn && world.hasEnded())
+              .as("%s before effect %d of %s", event, effect, method)
+              .isTrue();
+        }
+      }
+    }
+  }
+
+  private static Choices once(Event event, int effect) {
+    return new Choices() {
+      private int effects;
+
+      @Override
+      public Event event() {
+        return effects++ == effect ? event : Event.NONE;
+      }
+
+      @Override
+      public Answer answer() {
+        return Answer.OBEYS;
+      }
+    };
   }
 }

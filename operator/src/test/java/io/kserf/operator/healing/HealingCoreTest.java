@@ -1,0 +1,424 @@
+package io.kserf.operator.healing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.kserf.api.v1alpha1.healing.Diagnosis;
+import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.SerfFence;
+import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
+import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.operator.healing.traffic.NodeConditions.Report;
+import io.kserf.operator.healing.traffic.PodReadiness.Scope;
+import io.kserf.operator.kubernetes.ResourceNames;
+import io.kserf.operator.watches.SerfClusterLookup;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HealingCoreTest {
+  private static final String CORDON = "EXECUTE cordon n1";
+  private static final String EVICT = "EXECUTE evict n1";
+  private static final String UNCORDON = "UNDO cordon n1";
+  private static final String SPEC =
+      """
+      steps: [{cordon: {}}, {after: 20s, evict: {}}]
+      recovery: {stableFor: 5s}
+      evidence: {rebootTimeout: 25s}
+      """;
+
+  private CoreWorld world = new CoreWorld(SPEC + "limits: {cooldown: 40s}");
+
+  private SerfHealing startHealing() {
+    world.lose("n1");
+    world.runFor(5);
+    assertThat(world.attempts).containsExactly(CORDON);
+    return world.healings.getFirst();
+  }
+
+  /** Asserts that an attempt is made after this time, give or take two seconds. */
+  private void assertAfter(int seconds, String attempt) {
+    world.runFor(seconds - 2);
+    assertThat(world.attempts).doesNotContain(attempt);
+    world.runFor(4);
+    assertThat(world.attempts).contains(attempt);
+  }
+
+  private void assertUntouchedFor(int seconds) {
+    world.runFor(seconds);
+    assertThat(world.healings).isEmpty();
+    assertThat(world.podMarks).isEmpty();
+    assertThat(world.conditionOf("n1").status).isEqualTo("True");
+  }
+
+  @Test
+  void aLostNodeIsHealedAndEverythingIsUndoneWhenItIsBack() {
+    assertThat(world.pass.nextIn()).hasSeconds(10);
+    var healing = startHealing();
+    assertThat(world.pass.nextIn()).hasMillis(500);
+    assertThat(world.podMarks).isEqualTo(Map.of("n1", Scope.SPARE));
+    assertThat(world.conditionOf("n1")).isEqualTo(Report.NODE_DOWN);
+    assertThat(healing.getSpec().address()).isEqualTo("10.0.0.1");
+    assertThat(healing.getSpec().lastHeartbeatTime()).isEqualTo(world.now.minusSeconds(7));
+    assertAfter(15, EVICT);
+    assertThat(world.podMarks).containsEntry("n1", Scope.ALL);
+
+    world.restore("n1");
+    assertAfter(5, UNCORDON);
+    assertThat(world.podMarks).containsEntry("n1", Scope.NONE);
+    assertThat(world.conditionOf("n1")).isEqualTo(Report.MEMBER_ALIVE);
+    assertThat(healing.getFinalizers()).isNotEmpty();
+    world.runFor(7);
+    assertThat(healing.getFinalizers()).isEmpty();
+    assertThat(world.healings).containsExactly(healing);
+  }
+
+  @Test
+  void aNodeWhoseAgentAloneHasFailedIsNotTouchedAndDoesNotCountTowardsTheLimit() {
+    world.silentAgents.add("n1");
+    world.setMember("n1", ObservedMemberStatus.FAILED, false);
+    assertUntouchedFor(25);
+    assertThat(world.conditionOf("n1")).isEqualTo(Report.AGENT_DOWN);
+    assertThat(world.health("n1").upSince()).isPresent();
+    assertThat(world.result().budget().unhealthy()).isZero();
+  }
+
+  @Test
+  void aMemberThatFailsWithoutBeingUnreachableNeedsTheLongerSilence() {
+    world.silence("n1");
+    world.setMember("n1", ObservedMemberStatus.FAILED, false);
+    assertAfter(8, CORDON);
+  }
+
+  @Test
+  void aFalseAlarmLengthensTheRequiredSilence() {
+    world.setMember("n1", ObservedMemberStatus.ALIVE, true);
+    assertUntouchedFor(2);
+    world.restore("n1");
+    world.runFor(1);
+    world.lose("n1");
+    assertAfter(7, CORDON);
+  }
+
+  @Test
+  void anOperatorThatReachesAMinorityOfTheAgentsDoesNothing() {
+    world.lose("n1", "n2", "n3");
+    assertUntouchedFor(25);
+    assertThat(world.health("n5").diagnosis()).isEqualTo(Diagnosis.INSUFFICIENT_DATA);
+  }
+
+  @Test
+  void theDelayStartsAgainThirtySecondsAfterAStorm() {
+    startHealing();
+    world.lose("n2");
+    world.runFor(20);
+    assertThat(world.healings).hasSize(1);
+    world.restore("n2");
+    assertAfter(30 + 20, EVICT);
+  }
+
+  @Test
+  void anAgentThatFallsSilentTogetherWithALostNodeCountsTowardsAStorm() {
+    world.silentAgents.add("n2");
+    world.lose("n1");
+    assertAfter(9, CORDON);
+  }
+
+  @Test
+  void nothingIsWrittenDuringAPauseAndTheDelayStartsAfterIt() {
+    var annotations = world.policy.getMetadata().getAnnotations();
+    annotations.put(NodeExemption.PAUSED_ANNOTATION, "true");
+    world.lose("n1");
+    assertUntouchedFor(25);
+    annotations.clear();
+    assertAfter(20, EVICT);
+  }
+
+  @Test
+  void aPausedNodeIsNotTouched() {
+    world.edit(
+        "n1", it -> it.getMetadata().getAnnotations().put(NodeExemption.PAUSED_ANNOTATION, "true"));
+    world.lose("n1");
+    assertUntouchedFor(10);
+  }
+
+  @Test
+  void aPolicyThatObservesChangesNothingAndItsDelayStartsWhenItEnforces() {
+    var enforcing = world.policy.getSpec();
+    world.policy.setSpec(Healings.policy(SPEC + "mode: Observe").getSpec());
+    world.lose("n1");
+    world.runFor(25);
+    assertThat(world.attempts).isEmpty();
+    assertThat(world.podMarks).isEmpty();
+    assertThat(world.conditionOf("n2")).isEqualTo(Report.NONE);
+    world.policy.setSpec(enforcing);
+    assertAfter(20, EVICT);
+  }
+
+  @Test
+  void aNodeWhoseLeaseCannotBeReadIsNotHealedAndItsDelayStartsAgain() {
+    world.answersLeaseReads = false;
+    world.lose("n1");
+    world.runFor(25);
+    assertThat(world.healings).isEmpty();
+    assertThat(world.health("n1").finding().isSilent()).isFalse();
+    assertThat(world.conditionOf("n1")).isEqualTo(Report.MEMBER_ALIVE);
+    world.answersLeaseReads = true;
+    assertAfter(20, EVICT);
+  }
+
+  @Test
+  void aLeaseIsNotOverdueWhileMostKubeletsCannotRenewTheirs() {
+    world.silentKubelets.addAll(List.of("n2", "n3", "n4"));
+    startHealing();
+    world.runFor(33);
+    world.silentKubelets.retainAll(List.of("n1"));
+    assertAfter(14, EVICT);
+  }
+
+  @Test
+  void aSecondFailureIsFlappingAndItsEvictionWaitsForTheCooldown() {
+    startHealing();
+    assertAfter(15, EVICT);
+    world.restore("n1");
+    assertAfter(5, UNCORDON);
+    assertThat(world.health("n1").isFlapping()).isFalse();
+    world.attempts.clear();
+    startHealing();
+    assertThat(world.health("n1").isFlapping()).isTrue();
+    assertThat(world.healings).extracting(ResourceNames::nameOf).doesNotHaveDuplicates();
+    assertAfter(33 + 20, EVICT);
+  }
+
+  @Test
+  void anAnswerOfThePortRestartsTheDelayButDoesNotClearTheCondition() {
+    startHealing();
+    assertThat(world.reconnected).isEmpty();
+    world.silentPorts.clear();
+    world.runFor(10);
+    assertThat(world.reconnected).containsExactly("n1");
+    assertThat(world.conditionOf("n1")).isEqualTo(Report.NODE_DOWN);
+    assertThat(world.health("n1").isFlapping()).isFalse();
+    world.silence("n1");
+    assertAfter(21, EVICT);
+    assertThat(world.health("n1").isFlapping()).isTrue();
+  }
+
+  @Test
+  void aNodeThatHasShutDownLosesItsTrafficAndHasTimeToReboot() {
+    world.silence("n1");
+    world.setMember("n1", ObservedMemberStatus.LEFT, false);
+    world.runFor(15);
+    assertThat(world.podMarks).containsEntry("n1", Scope.SPARE);
+    assertThat(world.conditionOf("n1")).isEqualTo(Report.REBOOTING);
+    world.setCondition("n1", "Ready", "Unknown", "");
+    assertAfter(11, CORDON);
+  }
+
+  @Test
+  void theOperatorKeepsConnectingToTheAgentOfALostNodeWithoutAMember() {
+    world.members.remove("n1");
+    world.silence("n1");
+    world.runFor(10);
+    assertThat(world.reconnected).isEmpty();
+    world.runFor(10);
+    assertThat(world.reconnected).containsExactly("n1");
+  }
+
+  @Test
+  void aHealingContinuesAfterTheAgentsHaveForgottenTheMember() {
+    startHealing();
+    world.members.remove("n1");
+    world.setCondition("n1", "Ready", "Unknown", "");
+    assertAfter(23, EVICT);
+  }
+
+  @Test
+  void aNewNodeDoesNotInheritTheFailedMemberOfItsName() {
+    var healing = startHealing();
+    world.edit(
+        "n1",
+        it -> {
+          it.getMetadata().setUid("new");
+          it.getMetadata().setCreationTimestamp(world.now.toString());
+        });
+    world.runFor(12);
+    assertThat(healing.getStatus().outcome()).isEqualTo(HealingOutcome.NODE_GONE);
+    assertThat(world.attempts).containsExactly(CORDON);
+    assertThat(world.health("n1").diagnosis()).isEqualTo(Diagnosis.HEALTHY);
+  }
+
+  @Test
+  void aMemberWithAnotherAddressSaysNothingAboutANode() {
+    world.edit("n1", it -> it.getStatus().getAddresses().getFirst().setAddress("10.0.0.9"));
+    world.lose("n1");
+    assertUntouchedFor(10);
+  }
+
+  @Test
+  void anAnswerFromAnAddressThatANewerNodeHasTakenIsNoSignOfLife() {
+    startHealing();
+    world.edit(
+        "n2",
+        it -> {
+          it.getMetadata().setCreationTimestamp(world.now.toString());
+          it.getStatus().getAddresses().add(new NodeAddress(CoreWorld.ipOf("n1"), "InternalIP"));
+        });
+    world.silentPorts.clear();
+    assertAfter(23, EVICT);
+  }
+
+  @Test
+  void aStandbyOnlyMarksThePodsOnTheNodeOfTheLeader() {
+    world.leads = false;
+    world.lose("n1");
+    assertUntouchedFor(10);
+    world.nodeOfOtherLeader = Optional.of("n1");
+    world.runFor(1);
+    assertThat(world.podMarks).containsOnlyKeys("n1");
+    world.leads = true;
+    assertAfter(9, EVICT);
+  }
+
+  @Test
+  void aLeaderThatMayHaveBeenReplacedUndoesNothing() {
+    startHealing();
+    world.isExclusive = false;
+    world.restore("n1");
+    world.runFor(10);
+    assertThat(world.attempts).containsExactly(CORDON);
+  }
+
+  @Test
+  void aHealingDoesNotEndBecauseTheWatchLacksItsNode() {
+    var healing = startHealing();
+    world.missingInWatch.add("n1");
+    world.runFor(5);
+    assertThat(HealingPlanner.isActive(healing)).isTrue();
+
+    world.policy.setSpec(Healings.policy(SPEC + "nodeSelector: {matchLabels: {a: b}}").getSpec());
+    assertAfter(2, UNCORDON);
+  }
+
+  @Test
+  void aHealingWaitsDuringATemporaryProblemAndIsUndoneWithoutItsSerfCluster() {
+    startHealing();
+    world.problem = Optional.of(Problem.temporary("Connecting", ""));
+    world.runFor(25);
+    assertThat(world.attempts).containsExactly(CORDON);
+    world.problem = Optional.of(SerfClusterLookup.notFound("ns", "fleet"));
+    assertAfter(2, UNCORDON);
+    assertThat(world.conditionOf("n1")).isEqualTo(Report.NONE);
+  }
+
+  @Test
+  void aPolicyThatNeedsACorrectionRunsNoStepButReleasesANodeThatIsBack() {
+    startHealing();
+    world.problem = Optional.of(Problem.permanent("Forbidden", ""));
+    world.runFor(25);
+    assertThat(world.attempts).containsExactly(CORDON);
+    world.restore("n1");
+    assertAfter(5, UNCORDON);
+  }
+
+  @Test
+  void aDeletedHealingIsUndoneAndStartsTheCooldown() {
+    var healing = startHealing();
+    healing.getMetadata().setDeletionTimestamp(world.now.toString());
+    assertAfter(2, UNCORDON);
+    assertThat(healing.getFinalizers()).isEmpty();
+    assertAfter(36 + 20, EVICT);
+  }
+
+  @Test
+  void twoHealingsOfControlPlaneNodesThatWereCreatedTogetherTakeTurns() {
+    world = new CoreWorld(SPEC + "limits: {maxUnhealthy: 2}");
+    world.lose("n1", "n2");
+    for (var name : List.of("n1", "n2")) {
+      world.edit(
+          name,
+          it -> it.getMetadata().getLabels().put("node-role.kubernetes.io/control-plane", ""));
+      world.runFor(1);
+      world.create(
+          PolicyController.newHealing(world.policy, world.health(name), List.of(), world.now),
+          _ -> {});
+    }
+    world.runFor(10);
+    assertThat(world.attempts).containsExactly(CORDON);
+    world.restore("n1");
+    assertAfter(5, "EXECUTE cordon n2");
+  }
+
+  @Test
+  void aVerdictIsConfirmedOnlyWhileNothingButItsAgeChanges() {
+    var healing = startHealing();
+    var earlier = world.pass.verdicts();
+    var verdict = (HealingPlanner.Diagnosed) earlier.of(healing);
+    world.runFor(2);
+    assertThat(world.pass.verdicts().differ(earlier, healing)).isFalse();
+    assertThat(world.pass.verdicts().confirmedAt(healing, verdict)).isAfter(verdict.observedAt());
+    world.lose("n2");
+    assertThat(world.pass.verdicts().differ(earlier, healing)).isTrue();
+    assertThat(world.pass.verdicts().confirmedAt(healing, verdict)).isEqualTo(Instant.EPOCH);
+  }
+
+  @Test
+  void aFenceLearnsOfAStormAndGetsNoEvidenceFromADeletedPolicy() {
+    var healing = startHealing().getSpec();
+    var fence = new SerfFence();
+    var settings = Healings.policy("steps: [{fence: {}}]").getSpec().steps().getFirst().fence();
+    fence.setSpec(
+        new SerfFenceSpec(
+            healing.node(),
+            healing.node(),
+            healing.policy(),
+            healing.clusterRef(),
+            "",
+            world.now,
+            false,
+            "30s",
+            "1m",
+            settings));
+    assertThat(world.pass.verdicts().of(fence).orElseThrow())
+        .matches(it -> it.block().isEmpty() && it.allowsRelease());
+    world.lose("n2");
+    assertThat(world.pass.verdicts().of(fence).orElseThrow())
+        .matches(it -> it.block().isPresent() && !it.allowsRelease());
+    world.policy.getMetadata().setDeletionTimestamp(world.now.toString());
+    assertThat(world.pass.verdicts().of(fence)).isEmpty();
+  }
+
+  @Test
+  void nodesThatFailTogetherRespectTheStartRateAndTheSecondGetsItsFullDelay() {
+    world = new CoreWorld(SPEC + "limits: {maxUnhealthy: 2, maxStartsPerMinute: 1}");
+    world.lose("n1", "n2");
+    assertAfter(3 + 60 + 20, "EXECUTE evict n2");
+  }
+
+  @Test
+  void onlyFinishedHealingsBeyondTheHistoryAreDeletedAndOnlyAfterTheirCooldown() {
+    for (int i = 0; i < 21; i++) {
+      var healing = Healings.of(world.policy, "gone" + i, world.now.minusSeconds(70 + i));
+      healing.setStatus(
+          SerfHealingStatusBuilder.builder(SerfHealingStatus.empty())
+              .outcome(HealingOutcome.NODE_GONE)
+              .completionTime(healing.getSpec().startTime())
+              .build());
+      world.healings.add(healing);
+    }
+    startHealing();
+    assertThat(world.healings).hasSize(22);
+    world.runFor(6);
+    assertThat(world.healings)
+        .hasSize(21)
+        .extracting(ResourceNames::nameOf)
+        .doesNotContain("gone20-1");
+  }
+}
