@@ -91,7 +91,7 @@ networkPolicy:
   enabled: false
   # The TCP ports of the API server: those of the Service `kubernetes` and of its endpoints.
   apiServerPorts: [443, 6443]
-  # The TCP ports on the nodes: each SerfCluster's `spec.ports.rpc`, and each healing policy's `resetConnections.port`.
+  # The TCP ports on the nodes: each SerfCluster's `spec.ports.rpc` and `spec.ports.resetConnections`.
   agentPorts: [7373, 9748]
   # The NetworkPolicy peers that may read the operator's metrics. If empty, all may.
   metricsFrom: []

@@ -640,6 +640,7 @@ spec:
                   gossip: 9747
                   rpc: 7373
                   http: 9746
+                  resetConnections: 9748
                 description: "The ports that each agent opens on its node. Two SerfClusters\
                   \ that share a node need different ports."
                 properties:
@@ -659,6 +660,15 @@ spec:
                     maximum: 65535
                     minimum: 1
                     type: "integer"
+                  resetConnections:
+                    default: 9748
+                    description: "The TCP port on which the pods that reset connections\
+                      \ listen for the operator. They run only while a SerfHealingPolicy\
+                      \ enables traffic.resetConnections. Default: 9748."
+                    format: "int32"
+                    maximum: 65535
+                    minimum: 1024
+                    type: "integer"
                   rpc:
                     default: 7373
                     description: "The RPC port (TCP). The operator and the kserf command\
@@ -673,6 +683,8 @@ spec:
                     \ agent opens all three on the node's address"
                   rule: "self.gossip != self.rpc && self.gossip != self.http && self.rpc\
                     \ != self.http"
+                - message: "ports.resetConnections must differ from the agent's ports"
+                  rule: "!(self.resetConnections in [self.gossip, self.rpc, self.http])"
               profile:
                 default: "LAN"
                 description: "Timing of gossip and failure detection. Serf's presets:\

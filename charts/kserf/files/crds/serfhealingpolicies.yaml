@@ -891,7 +891,7 @@ spec:
                     enabled: true
                   resetConnections:
                     enabled: false
-                    port: 9748
+                    podNetworks: []
                 description: "How traffic is kept away from a node that is unreachable."
                 properties:
                   markPodsNotReady:
@@ -927,27 +927,32 @@ spec:
                   resetConnections:
                     default:
                       enabled: false
-                      port: 9748
+                      podNetworks: []
                     description: "Makes all other nodes route new connections away\
                       \ from the pods of an unreachable node, and reset open TCP connections\
                       \ to those pods once the node is down. The limits do not apply."
                     properties:
                       enabled:
                         default: false
-                        description: "Whether the operator runs a DaemonSet for this,\
-                          \ whose pods have the capabilities NET_ADMIN and NET_RAW.\
-                          \ In Observe mode they only count connections. Default:\
-                          \ false."
+                        description: "Whether connections are reset. All policies\
+                          \ of a SerfCluster share one DaemonSet, whose pods have\
+                          \ the capabilities NET_ADMIN and NET_RAW. In Observe mode\
+                          \ they only count connections. Default: false."
                         type: "boolean"
-                      port:
-                        default: 9748
-                        description: "The TCP port of each node on which these pods\
-                          \ listen for the operator. Two policies need different ports.\
-                          \ Default: 9748."
-                        format: "int32"
-                        maximum: 65535
-                        minimum: 1024
-                        type: "integer"
+                      podNetworks:
+                        description: "The address ranges of the pod network, such\
+                          \ as 10.244.0.0/16. Addresses that a Node or its pods claim\
+                          \ outside these ranges are ignored. Default: no restriction."
+                        items:
+                          maxLength: 43
+                          minLength: 1
+                          type: "string"
+                        maxItems: 16
+                        type: "array"
+                        x-kubernetes-list-type: "atomic"
+                        x-kubernetes-validations:
+                        - message: "podNetworks takes ranges such as 10.244.0.0/16"
+                          rule: "self.all(network, isCIDR(network))"
                     type: "object"
                 type: "object"
             required:

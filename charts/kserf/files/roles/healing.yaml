@@ -45,7 +45,7 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]
-  # resetConnections: run a DaemonSet with NET_ADMIN and NET_RAW, and delete it when the feature is turned off.
+  # resetConnections: run a DaemonSet with NET_ADMIN and NET_RAW, and delete it when no policy needs it.
   - apiGroups: [apps]
     resources: [daemonsets]
     verbs: [delete, add-capabilities]

@@ -55,15 +55,13 @@ class NativeSafetyTest {
             "io.netty.machineId",
             "jboss.host.name",
             "jdk.httpclient.allowRestrictedHeaders",
-            "jdk.httpserver.maxConnections",
             "jdk.pollerMode",
             "jdk.readPollers",
             "jdk.tls.server.disableExtensions",
             "networkaddress.cache.negative.ttl",
             "networkaddress.cache.ttl",
             "quarkus.http.host",
-            "quarkus.http.port",
-            "sun.net.httpserver.maxReqTime");
+            "quarkus.http.port");
   }
 
   /** A native executable can call a C function only if its build knew the signature. */

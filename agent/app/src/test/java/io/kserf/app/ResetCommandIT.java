@@ -1,10 +1,13 @@
 package io.kserf.app;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.daemon.Loopback;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcOptions;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.tls.ClientTls;
 import io.kserf.rpc.tls.TestAuthority;
 import java.io.IOException;
 import java.net.Socket;
@@ -13,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +42,7 @@ class ResetCommandIT {
     Files.copy(client.keyIn(directory), reader.resolve("tls.key"));
     Files.writeString(reader.resolve("token"), "token");
     Files.writeString(reader.resolve("server-name"), "agent");
-    Files.writeString(Files.createDirectory(directory.resolve("sync")).resolve("hmac"), "key");
+    Files.createSymbolicLink(directory.resolve("tls"), reader);
   }
 
   private AgentProcess start(String namespaces, String setup) throws IOException {
@@ -69,12 +73,35 @@ class ResetCommandIT {
       await().until(() -> isClosed(sockets.getLast()));
       assertThat(isClosed(sockets.getFirst())).isFalse();
 
-      sockets.getFirst().getOutputStream().write("POST /sync HTTP/1.1\r\n".getBytes(US_ASCII));
       await().atMost(Duration.ofSeconds(25)).until(() -> isClosed(sockets.getFirst()));
     } finally {
       for (Socket socket : sockets) {
         socket.close();
       }
+    }
+  }
+
+  @Test
+  void itsServerAnswersRpcOverMutualTls() throws IOException {
+    var secret = directory.resolve("tls");
+    var tls =
+        ClientTls.trusting(secret.resolve("ca.crt"))
+            .withCertificate(secret.resolve("tls.crt"), secret.resolve("tls.key"))
+            .withServerName("reader");
+    var options = RpcOptions.of(IP + ":" + PORT).withTls(tls);
+    try (var process = start("-m", "true")) {
+      process.awaitLine("connections cannot be reset on this node");
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .ignoreExceptions()
+          .untilAsserted(
+              () -> {
+                try (var client = RpcClient.connect(options)) {
+                  var report =
+                      client.syncResets(new RpcRequest.SyncResets("", "1", List.of(), List.of()));
+                  assertThat(report.problem()).isNotEmpty();
+                }
+              });
     }
   }
 

@@ -73,7 +73,7 @@ final class Rehearsal {
   }
 
   private static void resetOneConnection(Netfilter netfilter) throws IOException {
-    var node = new WatchedNode("rehearsal", List.of(), List.of(Cidr.parse(SERVER)));
+    var node = new WatchedNode("rehearsal", List.of(), List.of(Cidr.parse(SERVER)), true);
     // A rule must exist first, because the kernel tracks connections only while a rule needs them.
     netfilter.setRules(List.of(node), List.of());
     try (var server = new ServerSocket(0, 1, InetAddress.ofLiteral(SERVER));

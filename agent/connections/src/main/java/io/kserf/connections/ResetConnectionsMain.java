@@ -1,11 +1,11 @@
 package io.kserf.connections;
 
 import io.kserf.connections.netfilter.Netfilter;
-import io.kserf.connections.sync.SyncRequest;
 import io.kserf.connections.sync.SyncServer;
 import io.kserf.rpc.ReconnectOptions;
 import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.RpcReconnector;
+import io.kserf.rpc.protocol.ResetSync;
 import io.kserf.rpc.tls.ClientTls;
 import io.kserf.swim.Address;
 import io.kserf.swim.SocketError;
@@ -20,14 +20,13 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Random;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code kserf reset-connections NODE IP PORT AGENT_PORT DIRECTORY}. The operator starts this
  * command; it is not meant for users.
  *
  * <p>The directory contains the files of the SerfCluster's reader Secret in {@code reader/}, and
- * the key that signs the operator's requests in {@code sync/hmac}. If the kernel refuses a request
+ * the certificates of the {@link SyncServer} in {@code tls/}. If the kernel refuses a request
  * later, the process exits, which removes its rules, and the kubelet starts it again.
  */
 public final class ResetConnectionsMain {
@@ -59,19 +58,16 @@ public final class ResetConnectionsMain {
 
   private static void run(String node, Address listen, String agent, Path directory)
       throws IOException, InterruptedException {
-    // These limits bound the memory and the time that unauthenticated clients can take.
-    System.setProperty("jdk.httpserver.maxConnections", "8");
-    System.setProperty("sun.net.httpserver.maxReqTime", "5");
-
-    var key = directory.resolve("sync/hmac");
+    var tls = directory.resolve("tls");
     Netfilter netfilter;
     try {
       netfilter = Rehearsal.open("kserf_" + listen.port());
     } catch (Rehearsal.UnsupportedNodeException e) {
       // The process keeps running, so that the operator can show the reason in the policy's status.
       log("connections cannot be reset on this node: " + e.getMessage());
+      var report = new ResetSync.Report(String.valueOf(e.getMessage()), Map.of());
       try (var _ =
-          new SyncServer(socketAddress(listen), key, new UnsupportedNode(e.getMessage()))) {
+          new SyncServer(socketAddress(listen), tls, _ -> report, ResetConnectionsMain::log)) {
         Thread.currentThread().join();
         return;
       }
@@ -89,16 +85,9 @@ public final class ResetConnectionsMain {
     var members = new AgentMembers(node, controller);
     try (netfilter;
         var _ = RpcReconnector.start(options, members);
-        var _ = new SyncServer(socketAddress(listen), key, controller)) {
+        var _ = new SyncServer(socketAddress(listen), tls, controller, ResetConnectionsMain::log)) {
       log("the rehearsal has passed; waiting for the operator on " + listen);
       controller.run();
-    }
-  }
-
-  private record UnsupportedNode(@Nullable String problem) implements SyncServer.Receiver {
-    @Override
-    public Map<String, Integer> sync(SyncRequest request) {
-      return Map.of();
     }
   }
 

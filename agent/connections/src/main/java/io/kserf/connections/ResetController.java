@@ -2,9 +2,9 @@ package io.kserf.connections;
 
 import io.kserf.connections.netfilter.Connection;
 import io.kserf.connections.netfilter.DataPath;
-import io.kserf.connections.sync.SyncRequest;
 import io.kserf.connections.sync.SyncServer;
 import io.kserf.connections.sync.WatchedNode;
+import io.kserf.rpc.protocol.ResetSync;
 import io.kserf.swim.Address;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  *       silent rounds.
  *   <li>Connections to a node whose member has failed are reset after {@value #ROUNDS_TO_RESET}
  *       silent rounds.
+ *   <li>Ranges that the operator adds meanwhile get no rule until they have been silent for {@value
+ *       #ROUNDS_FOR_NEW_RANGES} rounds. A range that contains another node's address is ignored.
  *   <li>Nothing is done while more members are lost than alive, because this node may be cut off.
  *       Only members that have a Node count: the member of a deleted Node stays failed for a long
  *       time.
@@ -57,6 +59,8 @@ final class ResetController implements SyncServer.Receiver {
    */
   private static final int ROUNDS_TO_RESET = 7;
 
+  private static final int ROUNDS_FOR_NEW_RANGES = 3;
+
   /** By then Kubernetes has removed the node's endpoints, and its addresses may be reused. */
   static final Duration RULE_LIFETIME = Duration.ofMinutes(2);
 
@@ -76,7 +80,6 @@ final class ResetController implements SyncServer.Receiver {
   private static final int MAX_SWEEPS = 30;
 
   private static final int WITNESSES = 3;
-  private static final int SAMPLED_PODS = 3;
 
   private final DataPath dataPath;
   private final Prober prober;
@@ -85,11 +88,10 @@ final class ResetController implements SyncServer.Receiver {
   private final Consumer<String> log;
 
   // All guarded by this.
-  private final Map<String, WatchedNode> watched = new HashMap<>();
+  private Map<String, WatchedNode> watched = Map.of();
   private final Map<String, Member> members = new HashMap<>();
   private final Map<String, Incident> incidents = new TreeMap<>();
   private final Map<String, Integer> unreported = new HashMap<>();
-  private boolean isEnforced;
   private Instant syncedAt = Instant.MIN;
   private Instant nextProbeAt = Instant.MIN;
   private List<List<WatchedNode>> rules = List.of(List.of(), List.of());
@@ -121,7 +123,10 @@ final class ResetController implements SyncServer.Receiver {
 
   /** A watched node whose member is lost. */
   private static final class Incident {
-    WatchedNode node;
+    WatchedNode listed; // as the operator has sent it
+    WatchedNode probed; // without the ranges that are ignored
+    WatchedNode node; // with only the ranges that may get rules
+    int newRangeRounds;
     Phase phase = Phase.PROBING;
     int silentRounds;
     Instant expiresAt = Instant.MAX;
@@ -133,8 +138,19 @@ final class ResetController implements SyncServer.Receiver {
     int sweeps;
     final Set<Integer> counted = new HashSet<>();
 
-    Incident(WatchedNode node) {
-      this.node = node;
+    Incident(WatchedNode listed, WatchedNode probed) {
+      this.listed = listed;
+      this.probed = probed;
+      this.node = probed;
+    }
+
+    /** Whether this node's own rule would answer a probe of the address. */
+    boolean rejects(Address address) {
+      return phase == Phase.RESETTING && node.hasPod(address);
+    }
+
+    boolean hasRules() {
+      return phase == Phase.AVOIDING || phase == Phase.RESETTING;
     }
   }
 
@@ -155,25 +171,16 @@ final class ResetController implements SyncServer.Receiver {
   }
 
   @Override
-  public synchronized Map<String, Integer> sync(SyncRequest request) {
-    if (request.isComplete()) {
-      watched.clear();
-    }
-    if (request.isEnforced() != isEnforced) {
-      incidents.clear();
-    }
-    request.removed().forEach(watched::remove);
-    request.nodes().forEach(node -> watched.put(node.name(), node));
-    isEnforced = request.isEnforced();
+  public synchronized ResetSync.Report sync(Map<String, WatchedNode> nodes) {
+    watched = nodes;
     syncedAt = clock.instant();
     var resets = Map.copyOf(unreported);
     unreported.clear();
     notifyAll();
-    return resets;
+    return new ResetSync.Report(problem(), resets);
   }
 
-  @Override
-  public synchronized @Nullable String problem() {
+  synchronized String problem() {
     if (members.isEmpty()) {
       return "the local agent does not answer, or knows no other member";
     }
@@ -191,7 +198,7 @@ final class ResetController implements SyncServer.Receiver {
             .anyMatch(incident -> incident.phase != Phase.EXPIRED && incident.answeredAt == null);
     return needsWitnesses && unwitnessedRounds > MAX_UNWITNESSED_ROUNDS
         ? "too few witnesses answer: check that the gossip port of the other nodes is open for TCP"
-        : null;
+        : "";
   }
 
   private static boolean mayBeCutOff(int alive, int lost) {
@@ -241,7 +248,7 @@ final class ResetController implements SyncServer.Receiver {
 
   private List<WatchedNode> nodesIn(Phase... phases) {
     return incidents.values().stream()
-        .filter(incident -> isEnforced && List.of(phases).contains(incident.phase))
+        .filter(incident -> incident.node.isEnforced() && List.of(phases).contains(incident.phase))
         .map(incident -> incident.node)
         .toList();
   }
@@ -264,24 +271,38 @@ final class ResetController implements SyncServer.Receiver {
     }
     for (var incident : List.copyOf(incidents.values())) {
       var node = lost.get(incident.node.name());
-      if (node == null || !node.probes().equals(incident.node.probes())) {
+      if (node == null
+          || node.isEnforced() != incident.node.isEnforced()
+          || !node.probes().equals(incident.node.probes())) {
         enter(incident, Phase.PROBING, now);
         incidents.remove(incident.node.name());
-      } else if (!node.equals(incident.node)) {
+      } else if (!node.equals(incident.listed)) {
         // The operator has supplied the addresses of the pods, or has withdrawn some.
-        boolean hasNewPods = !incident.node.pods().containsAll(node.pods());
-        incident.node = node;
-        if (hasNewPods && incident.phase != Phase.EXPIRED) {
-          incident.needsSample = true;
-          incident.sweeps = 0;
-          incident.sweepAt = incident.phase == Phase.PROBING ? Instant.MAX : now;
-        }
+        incident.listed = node;
+        incident.probed = withoutOtherNodes(node);
+        incident.node = incident.probed.withOnlyPods(incident.node.pods()::contains);
+        incident.newRangeRounds = 0;
+        incident.needsSample = true;
       }
     }
-    lost.forEach((name, node) -> incidents.computeIfAbsent(name, _ -> new Incident(node)));
+    lost.forEach(
+        (name, node) ->
+            incidents.computeIfAbsent(name, _ -> new Incident(node, withoutOtherNodes(node))));
+  }
+
+  private WatchedNode withoutOtherNodes(WatchedNode node) {
+    var others = membersWithNode(State.ALIVE);
+    return node.withOnlyPods(
+        range -> others.stream().map(Member::address).noneMatch(range::contains));
   }
 
   private void advance(Incident incident, Instant now) {
+    if (incident.newRangeRounds >= ROUNDS_FOR_NEW_RANGES
+        && !incident.node.equals(incident.probed)) {
+      incident.node = incident.probed;
+      incident.sweeps = 0;
+      incident.sweepAt = incident.hasRules() ? now : Instant.MAX;
+    }
     boolean hasFailed =
         members.get(incident.node.name()) instanceof Member member
             && member.state() == State.FAILED;
@@ -300,22 +321,23 @@ final class ResetController implements SyncServer.Receiver {
     if (phase == incident.phase) {
       return;
     }
-    boolean hadRules = incident.phase == Phase.AVOIDING || incident.phase == Phase.RESETTING;
+    boolean hadRules = incident.hasRules();
     incident.phase = phase;
     incident.sweeps = 0;
     incident.sweepAt = Instant.MAX;
     var name = incident.node.name();
-    if (phase == Phase.AVOIDING || phase == Phase.RESETTING) {
+    if (incident.hasRules()) {
       incident.sweepAt = now;
       incident.expiresAt = hadRules ? incident.expiresAt : now.plus(RULE_LIFETIME);
       report(
+          incident,
           phase == Phase.AVOIDING
               ? "new connections avoid node %s, which is unreachable"
               : "resetting the connections to node %s, which is down",
           name);
     } else if (hadRules) {
       incident.expiresAt = phase == Phase.EXPIRED ? incident.expiresAt : Instant.MAX;
-      report("the rules for node %s are removed", name);
+      report(incident, "the rules for node %s are removed", name);
     }
   }
 
@@ -331,6 +353,7 @@ final class ResetController implements SyncServer.Receiver {
       var own =
           connections.stream().filter(connection -> connection.leadsTo(incident.node)).toList();
       boolean resets = incident.phase == Phase.RESETTING;
+      boolean isEnforced = incident.node.isEnforced();
       int count = 0;
       for (var connection : own) {
         if (isEnforced && !connection.isOpen() && connection.isTranslated()) {
@@ -342,7 +365,7 @@ final class ResetController implements SyncServer.Receiver {
       }
       if (count > 0) {
         unreported.merge(incident.node.name(), count, Integer::sum);
-        report("reset %d connections to node %s", count, incident.node.name());
+        report(incident, "reset %d connections to node %s", count, incident.node.name());
       }
       boolean repeats = isEnforced && resets && !own.isEmpty() && ++incident.sweeps < MAX_SWEEPS;
       incident.sweepAt = repeats ? clock.instant().plus(SWEEP_INTERVAL) : Instant.MAX;
@@ -351,7 +374,7 @@ final class ResetController implements SyncServer.Receiver {
 
   private List<Connection> connectionsTo(List<Incident> some) {
     return dataPath.connections(
-        connection -> some.stream().anyMatch(incident -> connection.leadsTo(incident.node)));
+        connection -> some.stream().anyMatch(incident -> connection.leadsTo(incident.probed)));
   }
 
   /** Probes the lost nodes, and then the witnesses. */
@@ -378,8 +401,8 @@ final class ResetController implements SyncServer.Receiver {
     samplePods(silent.stream().filter(incident -> incident.needsSample).toList());
     nextProbeAt = clock.instant().plus(PROBE_INTERVAL);
     for (var incident : silent) {
-      var pods = incident.phase == Phase.RESETTING ? List.<Address>of() : incident.sampledPods;
-      Stream.concat(incident.node.probes().stream(), pods.stream())
+      Stream.concat(incident.node.probes().stream(), incident.sampledPods.stream())
+          .filter(address -> !incident.rejects(address))
           .forEach(address -> prober.probe(address, () -> onAnswer(incident, address)));
     }
     if (!silent.isEmpty()) {
@@ -395,18 +418,18 @@ final class ResetController implements SyncServer.Receiver {
     for (var incident : some) {
       incident.needsSample = false;
       incident.sampledPods =
-          connections.stream()
-              .filter(connection -> connection.leadsTo(incident.node) && connection.isOpen())
-              .map(Connection::server)
-              .distinct()
-              .limit(SAMPLED_PODS)
-              .toList();
+          incident.probed.sample(
+              connections.stream()
+                  .filter(connection -> connection.leadsTo(incident.probed) && connection.isOpen())
+                  .map(Connection::server)
+                  .distinct()
+                  .toList());
     }
   }
 
   private synchronized void onAnswer(Incident incident, Address address) {
-    // While connections are reset, a pod's refusal comes from this node's own rule.
-    if (incident.phase != Phase.RESETTING || !incident.node.hasPod(address)) {
+    if (!incident.rejects(address)) {
+      incident.newRangeRounds = 0;
       incident.answeredAt = address;
       incident.needsSample = true;
       incident.silentRounds = 0;
@@ -422,27 +445,31 @@ final class ResetController implements SyncServer.Receiver {
     var alive = new ArrayList<>(membersWithNode(State.ALIVE));
     Collections.shuffle(alive, random);
     var witnesses = alive.subList(0, Math.min(WITNESSES, alive.size()));
+    var targets = silent.stream().map(incident -> incident.probed).toList();
     var missing = new AtomicInteger(witnesses.size() / 2 + 1);
     for (var witness : witnesses) {
       prober.probe(
           witness.address(),
           () -> {
             if (missing.decrementAndGet() == 0) {
-              onWitnessed(silent);
+              onWitnessed(silent, targets);
             }
           });
     }
   }
 
-  private synchronized void onWitnessed(List<Incident> probed) {
+  private synchronized void onWitnessed(List<Incident> probed, List<WatchedNode> targets) {
     unwitnessedRounds = 0;
-    probed.stream()
-        .filter(incident -> incident.answeredAt == null)
-        .forEach(incident -> incident.silentRounds++);
+    for (var incident : probed) {
+      if (incident.answeredAt == null) {
+        incident.silentRounds++;
+        incident.newRangeRounds += targets.contains(incident.probed) ? 1 : 0;
+      }
+    }
     notifyAll();
   }
 
-  private void report(String format, Object... arguments) {
-    log.accept(format.formatted(arguments) + (isEnforced ? "" : " (dry run)"));
+  private void report(Incident incident, String format, Object... arguments) {
+    log.accept(format.formatted(arguments) + (incident.node.isEnforced() ? "" : " (dry run)"));
   }
 }

@@ -98,7 +98,8 @@ final class KernelScenario {
         new WatchedNode(
             "dead",
             List.of(Address.of(InetAddress.ofLiteral(deadHost).getAddress(), 7946)),
-            List.of(Cidr.parse(deadPod + (isIpv6 ? "/61" : "/22"))));
+            List.of(Cidr.parse(deadPod + (isIpv6 ? "/61" : "/22"))),
+            true);
     var doomed = List.of(connect(deadPod), connect(podService), connect(hostService));
     var spared = List.of(connect(livingPod), connect(deadHost));
     var inFlight = connect(podService);
@@ -167,7 +168,7 @@ final class KernelScenario {
         IntStream.range(1, 2000)
             .mapToObj(i -> Cidr.parse("10.200.%d.%d".formatted(i / 250, i % 250)))
             .toList();
-    var rack = List.of(new WatchedNode("rack", List.of(), pods));
+    var rack = List.of(new WatchedNode("rack", List.of(), pods, true));
     netfilter.setRules(rack, rack);
   }
 

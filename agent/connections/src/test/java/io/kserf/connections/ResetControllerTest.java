@@ -6,7 +6,6 @@ import io.kserf.connections.ResetController.Member;
 import io.kserf.connections.ResetController.State;
 import io.kserf.connections.netfilter.Connection;
 import io.kserf.connections.netfilter.DataPath;
-import io.kserf.connections.sync.SyncRequest;
 import io.kserf.connections.sync.WatchedNode;
 import io.kserf.swim.Address;
 import io.kserf.swim.Cidr;
@@ -89,7 +88,8 @@ class ResetControllerTest {
     return new WatchedNode(
         "n" + number,
         List.of(host, host.withPort(10250)),
-        List.of(Cidr.parse("10.244.%d.0/24".formatted(number))));
+        List.of(Cidr.parse("10.244.%d.0/24".formatted(number))),
+        true);
   }
 
   private void probe(Address address, Runnable onAnswer) {
@@ -112,9 +112,13 @@ class ResetControllerTest {
   private Map<String, Integer> sync(boolean isEnforced, WatchedNode... nodes) {
     var all = new HashMap<String, WatchedNode>();
     Stream.of("n2", "n3", "n4", "n5").forEach(name -> all.put(name, WatchedNode.spared(name)));
-    Stream.of(nodes).forEach(node -> all.put(node.name(), node));
-    var request = new SyncRequest(isEnforced, true, List.copyOf(all.values()), List.of());
-    return controller.sync(SyncRequest.decode(request.encode()));
+    Stream.of(nodes)
+        .forEach(
+            node ->
+                all.put(
+                    node.name(),
+                    new WatchedNode(node.name(), node.probes(), node.pods(), isEnforced)));
+    return controller.sync(all).resets();
   }
 
   private void gossip(int number, State state) {
@@ -270,7 +274,7 @@ class ResetControllerTest {
   @Test
   void failedMembersOfDeletedNodesDoNotCount() {
     IntStream.rangeClosed(6, 12).forEach(number -> gossip(number, State.FAILED));
-    assertThat(controller.problem()).isNull();
+    assertThat(controller.problem()).isEmpty();
     cutPower(2);
     gossip(2, State.FAILED);
 
@@ -282,7 +286,7 @@ class ResetControllerTest {
   @Test
   void aNodeReportsWhyItWouldNotActOnTheNextFailure() {
     gossip(3, State.FAILED);
-    assertThat(controller.problem()).isNull();
+    assertThat(controller.problem()).isEmpty();
     gossip(4, State.FAILED);
     assertThat(controller.problem()).startsWith("2 of 4 other nodes are lost");
     gossip(5, State.FAILED);
@@ -293,9 +297,9 @@ class ResetControllerTest {
 
   @Test
   void aNodeOfAClusterOfThreeReportsNoProblem() {
-    controller.sync(new SyncRequest(true, false, List.of(), List.of("n4", "n5")));
+    controller.sync(Map.of("n2", NODE, "n3", node(3)));
 
-    assertThat(controller.problem()).isNull();
+    assertThat(controller.problem()).isEmpty();
   }
 
   @Test
@@ -377,17 +381,51 @@ class ResetControllerTest {
   }
 
   @Test
-  void addressesThatTheOperatorSuppliesLaterAreResetToo() {
-    sync(true, new WatchedNode("n2", NODE.probes(), List.of()));
+  void addressesThatTheOperatorSuppliesLaterAreProbedAndThenReset() {
+    sync(true, new WatchedNode("n2", NODE.probes(), List.of(), true));
     cutPower(2);
     gossip(2, State.FAILED);
     run(10);
     assertThat(kernel.reset).isEmpty();
 
-    sync(true, new WatchedNode("n2", NODE.probes(), List.of(Cidr.parse(POD.ipText()))));
-    controller.tick();
+    sync(true, new WatchedNode("n2", NODE.probes(), List.of(Cidr.parse(POD.ipText())), true));
+    run(0.9);
+    assertThat(probed).contains(POD);
+    assertThat(kernel.avoided).noneMatch(node -> node.hasPod(POD));
+    assertThat(kernel.reset).isEmpty();
+    run(1);
+    assertThat(kernel.reset).containsExactly(1);
+  }
+
+  @Test
+  void aRangeThatArrivesDuringAResetIsNotResetIfItsPodAnswers() {
+    cutPower(2);
+    gossip(2, State.FAILED);
+    run(10);
+    IntStream.rangeClosed(2, 5).forEach(id -> connect(id, POD.withPort(id), true, false));
+    connect(6, Address.parse("10.244.3.5:80"), true, false);
+
+    sync(
+        true,
+        new WatchedNode(
+            "n2", NODE.probes(), List.of(NODE.pods().getFirst(), Cidr.parse("10.244.3.5")), true));
+    run(60);
 
     assertThat(kernel.reset).containsExactly(1);
+    assertThat(kernel.avoided).isEmpty();
+  }
+
+  @Test
+  void aRangeThatContainsAnotherNodeIsIgnored() {
+    sync(
+        true,
+        new WatchedNode(
+            "n2", NODE.probes(), List.of(NODE.pods().getFirst(), Cidr.parse("0.0.0.0/0")), true));
+    cutPower(2);
+    gossip(2, State.FAILED);
+    run(10);
+
+    assertThat(kernel.rejected).containsExactly(NODE);
   }
 
   @Test

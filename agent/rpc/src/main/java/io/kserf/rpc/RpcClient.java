@@ -1,6 +1,7 @@
 package io.kserf.rpc;
 
 import io.kserf.rpc.protocol.HandlerSync;
+import io.kserf.rpc.protocol.ResetSync;
 import io.kserf.rpc.protocol.RpcComparison;
 import io.kserf.rpc.protocol.RpcCoordinate;
 import io.kserf.rpc.protocol.RpcEvent;
@@ -231,6 +232,11 @@ public final class RpcClient implements AutoCloseable {
   /** Used by the Kserf operator; see {@link HandlerSync}. */
   public HandlerSync.Report syncHandlers(RpcRequest.SyncHandlers request) {
     return call(request).requireBody(HandlerSync.Report.class);
+  }
+
+  /** Used by the Kserf operator; see {@link ResetSync}. */
+  public ResetSync.Report syncResets(RpcRequest.SyncResets request) {
+    return call(request).requireBody(ResetSync.Report.class);
   }
 
   /**

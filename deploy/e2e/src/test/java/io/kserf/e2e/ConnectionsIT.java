@@ -132,6 +132,9 @@ final class ConnectionsIT {
     }
     if (!processes.isEmpty()) {
       fleet.kubectl("delete", "--ignore-not-found", POLICY, "daemonset/backend", "service/backend");
+      await("without a policy, the operator deletes the privileged pods")
+          .atMost(SOON)
+          .until(() -> fleet.pods("kserf-reset-connections").isEmpty());
     }
   }
 

@@ -51,6 +51,9 @@ final class UninstallIT {
         .forEach(line -> fleet.kubectl.run(Stream.of(line.strip().split(" ")).skip(1).toList()));
     assertThat(fleet.isCordoned(node)).isFalse();
     fleet.times.until("SerfCluster deleted, no agent left", () -> fleet.agents().isEmpty());
+    fleet.times.until(
+        "SerfCluster deleted, nothing of the connection resets left",
+        () -> !fleet.kubectl("get", "daemonsets,secrets", "--output=name").contains("fleet-reset"));
     fleet.uninstall();
     fleet.kubectl("delete", "crds", "--selector", "app.kubernetes.io/part-of=kserf");
     fleet.kubectl("delete", "namespace", Fleet.NAMESPACE);

@@ -7,18 +7,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Repeats a task on a virtual thread until the thread is interrupted. Exceptions do not stop it.
  */
-final class RepeatedWork {
+public final class RepeatedWork {
   private static final Logger LOG = LoggerFactory.getLogger(RepeatedWork.class);
   private static final Duration RETRY_AFTER_FAILURE = Duration.ofSeconds(1);
 
   private RepeatedWork() {}
 
-  interface Pass {
+  public interface Pass {
     void run() throws InterruptedException;
   }
 
   /** Returns an unstarted thread. */
-  static Thread thread(String name, Pass pass) {
+  public static Thread thread(String name, Pass pass) {
     return Thread.ofVirtual().name(name).unstarted(() -> repeat(name, pass));
   }
 

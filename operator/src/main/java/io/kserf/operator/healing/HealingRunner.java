@@ -20,6 +20,7 @@ import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.apiserver.RequestTimeout;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.config.OperatorSettings;
+import io.kserf.operator.healing.connections.ConnectionResets;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.fence.FenceEvidence;
 import io.kserf.operator.healing.fence.FenceExecutor;
@@ -231,6 +232,7 @@ public final class HealingRunner {
       var patientClient = RequestTimeout.withTimeout(client, RequestTimeout.LONGEST);
       leases = new NodeLeaseWatch(client, core.leases(), thread);
       conditions = new NodeConditionWriter(patientClient, clock);
+      var events = new HealingEventRecorder(settings.instance());
       shared =
           new PolicyEffects.Shared(
               HealingRunner.this,
@@ -240,7 +242,13 @@ public final class HealingRunner {
               leases,
               new PodReadinessMarker(patientClient, this::isControlPlane, clock),
               new FenceExecutor(settings.agentImage()),
-              new HealingEventRecorder(settings.instance()));
+              events,
+              new ConnectionResets(
+                  agents,
+                  client,
+                  clock,
+                  HealingRunner.this::requestPass,
+                  (policy, node, count) -> events.recordResets(policy, node, count, client)));
     }
 
     private Set<ResourceID> onHealingChange() {
@@ -267,6 +275,7 @@ public final class HealingRunner {
     public void stop() {
       super.stop();
       thread.execute(core::close);
+      thread.execute(shared.resets()::close);
       thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
       thread.shutdown();
     }
@@ -312,6 +321,7 @@ public final class HealingRunner {
           .forEach(healing -> verdictListeners.forEach(listener -> listener.accept(healing)));
       if (leads) {
         watchedPolicies.stream().map(ResourceID::fromResource).forEach(this::reconcile);
+        shared.resets().startRounds(watchedPolicies);
       }
     }
 

@@ -84,7 +84,8 @@ final class PolicyEffects implements PolicyController.Effects {
       NodeLeaseWatch leases,
       PodReadinessMarker pods,
       FenceExecutor fences,
-      HealingEventRecorder events) {}
+      HealingEventRecorder events,
+      ConnectionResets resets) {}
 
   PolicyEffects(SerfHealingPolicy policy, Shared shared, Runnable onClose) {
     this.shared = shared;
@@ -98,12 +99,7 @@ final class PolicyEffects implements PolicyController.Effects {
     fences =
         new FencePreflight(
             shared.fences(), client, shared.leadership(), clock, runner::requestPass);
-    resets =
-        new ConnectionResets(
-            client,
-            clock,
-            runner::requestPass,
-            (current, node, count) -> shared.events().recordResets(current, node, count, client));
+    resets = shared.resets();
     drainedNodes = new BackgroundValue<>(clock, runner::requestPass);
   }
 
@@ -207,19 +203,14 @@ final class PolicyEffects implements PolicyController.Effects {
         _ -> then.run());
   }
 
-  /**
-   * After the feature has been turned off, this continues until its DaemonSet is deleted, which
-   * removes its condition from the status.
-   */
+  /** A policy with a problem starts no pods, but withdraws its nodes from pods that already run. */
   @Override
   public void updateResets(
       SerfHealingPolicy policy, Collection<NodeHealth> selected, Collection<Node> all) {
-    var status = PolicyStatusFactory.statusOf(policy);
-    boolean isUsed =
-        policy.getSpec().traffic().resetConnections().enabled()
-            || status.condition(PolicyStatusFactory.CONNECTION_RESET_READY).isPresent();
-    if (isUsed && (checks.problem(policy).isEmpty() || resets.readiness().isPresent())) {
-      resets.update(policy, selected, all, reports().byName().values());
+    if (checks.problem(policy).isEmpty() || resets.readiness(policy).isPresent()) {
+      resets.update(policy, selected, all);
+    } else {
+      resets.forget(uid);
     }
   }
 
@@ -242,7 +233,7 @@ final class PolicyEffects implements PolicyController.Effects {
     var status =
         factory
             .fencing(fences.check(policy, nodesToFence(policy, result.findings())))
-            .connectionResets(resets.readiness())
+            .connectionResets(resets.readiness(policy))
             .of(
                 result,
                 checks.stepProblems(policy),
@@ -316,7 +307,7 @@ final class PolicyEffects implements PolicyController.Effects {
   public void close() {
     agents().ifPresent(agents -> agents.portProber().forget(uid));
     fences.close();
-    resets.close();
+    resets.forget(uid);
     onClose.run();
   }
 }

@@ -9,7 +9,7 @@ import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.conditions.Listing;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.HealingBudget.Blocker;
-import io.kserf.operator.healing.connections.ConnectionResets;
+import io.kserf.operator.healing.connections.ResetReadiness;
 import io.kserf.operator.healing.diagnosis.Findings;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds the status of a SerfHealingPolicy. Pure. */
@@ -102,18 +101,16 @@ final class PolicyStatusFactory {
    *
    * @param readiness empty until this operator knows it
    */
-  PolicyStatusFactory connectionResets(Optional<ConnectionResets.Readiness> readiness) {
-    var known = readiness.filter(Predicate.not(ConnectionResets.Readiness.DISABLED::equals));
-    boolean isEnabled = policy.getSpec().traffic().resetConnections().enabled();
-    if (known.isPresent()) {
-      conditions.set(
-          CONNECTION_RESET_READY,
-          known.get().isReady(),
-          known.get().reason(),
-          known.get().message());
-    } else if (isEnabled && previous.condition(CONNECTION_RESET_READY).isEmpty()) {
+  PolicyStatusFactory connectionResets(Optional<ResetReadiness> readiness) {
+    if (!policy.getSpec().traffic().resetConnections().enabled()) {
+      return this;
+    }
+    if (readiness.isPresent()) {
+      var known = readiness.get();
+      conditions.set(CONNECTION_RESET_READY, known.isReady(), known.reason(), known.message());
+    } else if (previous.condition(CONNECTION_RESET_READY).isEmpty()) {
       conditions.setUnknown(CONNECTION_RESET_READY, "Starting", "the DaemonSet is being created");
-    } else if (isEnabled || readiness.isEmpty()) {
+    } else {
       conditions.keepPrevious(CONNECTION_RESET_READY);
     }
     return this;

@@ -52,6 +52,11 @@ public abstract class PerClusterEventSource<R> extends TriggeringEventSource<R, 
     return Optional.ofNullable(clusters.get(cluster)).map(Opened::resource);
   }
 
+  /** The SerfClusters that have an open object. */
+  public final Set<ResourceID> clusters() {
+    return Set.copyOf(clusters.keySet());
+  }
+
   protected final Collection<R> all() {
     return clusters.values().stream().map(Opened::resource).toList();
   }

@@ -320,7 +320,7 @@ final class RbacRules {
     return List.of(
         RbacRule.to("resetConnections: find the addresses of pods.", "", List.of("pods"), "list"),
         RbacRule.to(
-            "resetConnections: run a DaemonSet with NET_ADMIN and NET_RAW, and delete it when the feature is turned off.",
+            "resetConnections: run a DaemonSet with NET_ADMIN and NET_RAW, and delete it when no policy needs it.",
             "apps",
             List.of("daemonsets"),
             "delete",

@@ -1,98 +1,130 @@
 package io.kserf.connections.sync;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import io.kserf.webhook.WebhookSignature;
+import io.kserf.rpc.protocol.MalformedRpcException;
+import io.kserf.rpc.protocol.ResetSync;
+import io.kserf.rpc.protocol.RpcCall;
+import io.kserf.rpc.protocol.RpcEncoder;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.protocol.RpcRequestReader;
+import io.kserf.rpc.tls.ServerTls;
+import io.kserf.rpc.tls.TlsServer;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.time.Instant;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 
 /**
- * Accepts the operator's {@link SyncRequest}s. A body is parsed only after its signature has been
- * verified. No clock is involved, because the clocks of nodes may be wrong. Thread-safe.
+ * Serves the RPC command {@code sync-resets} over mutual TLS. There is no token, because every node
+ * would learn it. The client's certificate is the only proof, so the trusted authority must issue
+ * client certificates only to the operator. Thread-safe.
  */
 public final class SyncServer implements AutoCloseable {
-  private final HttpServer server;
-  private final Path keyFile;
+  // These limits bound the memory and the time that unauthenticated clients can take.
+  private static final int MAX_CONNECTIONS = 8;
+  private static final Duration CONNECTION_LIFETIME = Duration.ofSeconds(10);
+
+  private final TlsServer tls;
+  private final ServerSocket listener;
   private final Receiver receiver;
-  private String challenge = UUID.randomUUID().toString(); // guarded by this
+  private final Semaphore permits = new Semaphore(MAX_CONNECTIONS);
 
-  /** The state that the operator synchronizes. */
+  // Both guarded by this.
+  private final Map<String, WatchedNode> watched = new HashMap<>();
+  private String version = "";
+
+  /** Gets the whole list of nodes, by name, after each request. */
   public interface Receiver {
-    /** Applies a request, and returns {@link SyncReport#resets}. */
-    Map<String, Integer> sync(SyncRequest request);
-
-    /** See {@link SyncReport#problem}. */
-    @Nullable String problem();
+    ResetSync.Report sync(Map<String, WatchedNode> nodes);
   }
 
   /**
-   * @param keyFile contains the signing key, and is read for each request
+   * @param secret a directory with {@code tls.crt}, {@code tls.key} and {@code ca.crt}, which are
+   *     read again when they change
    * @throws IOException if the address cannot be bound
    */
-  public SyncServer(InetSocketAddress address, Path keyFile, Receiver receiver) throws IOException {
-    this.keyFile = keyFile;
+  public SyncServer(InetSocketAddress address, Path secret, Receiver receiver, Consumer<String> log)
+      throws IOException {
     this.receiver = receiver;
-    server = HttpServer.create(address, 0, SyncRequest.PATH, this::handle);
-    server.setExecutor(Thread::startVirtualThread);
-    server.start();
+    var clientCa = Optional.of(secret.resolve("ca.crt"));
+    tls =
+        TlsServer.load(
+            new ServerTls(secret.resolve("tls.crt"), secret.resolve("tls.key"), clientCa), log);
+    listener = new ServerSocket(address.getPort(), 0, address.getAddress());
+    Thread.startVirtualThread(this::accept);
   }
 
-  public InetSocketAddress address() {
-    return server.getAddress();
+  public int port() {
+    return listener.getLocalPort();
   }
 
-  private void handle(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      respond(exchange, exchange.getRequestBody().readNBytes(SyncRequest.MAX_BYTES));
-    }
-  }
-
-  private void respond(HttpExchange exchange, byte[] body) throws IOException {
-    int status = HttpURLConnection.HTTP_OK;
-    Map<String, Integer> resets = Map.of();
-    byte[] report;
-    synchronized (this) {
-      if (!challenge.equals(exchange.getRequestHeaders().getFirst("webhook-id"))) {
-        status = HttpURLConnection.HTTP_CONFLICT;
-      } else if (!isSigned(exchange, body)) {
-        status = HttpURLConnection.HTTP_FORBIDDEN;
-      } else {
-        resets = receiver.sync(SyncRequest.decode(body));
-        challenge = UUID.randomUUID().toString();
+  private void accept() {
+    while (!listener.isClosed()) {
+      try {
+        var client = listener.accept();
+        if (permits.tryAcquire()) {
+          Thread.startVirtualThread(() -> serveWithinLifetime(client));
+        } else {
+          client.close();
+        }
+      } catch (IOException e) {
+        // Either the server is closing, or this one connection failed.
       }
-      report = new SyncReport(challenge, receiver.problem(), resets).encode();
     }
-    // Requests are rare, and the operator should not hold a connection to every node.
-    exchange.getResponseHeaders().set("Connection", "close");
-    exchange.sendResponseHeaders(status, report.length);
-    exchange.getResponseBody().write(report);
   }
 
-  private boolean isSigned(HttpExchange exchange, byte[] body) throws IOException {
-    var expected = headers(Files.readAllBytes(keyFile), challenge, body).get("webhook-signature");
-    var actual = exchange.getRequestHeaders().getFirst("webhook-signature");
-    return expected != null
-        && actual != null
-        && MessageDigest.isEqual(expected.getBytes(UTF_8), actual.getBytes(UTF_8));
+  private void serveWithinLifetime(Socket client) {
+    try (client) {
+      Thread.startVirtualThread(() -> serve(client)).join(CONNECTION_LIFETIME);
+    } catch (IOException | InterruptedException e) {
+      // The connection is closed either way.
+    } finally {
+      permits.release();
+    }
   }
 
-  /** Returns the headers of a signed request. The challenge replaces the timestamp, which is 0. */
-  public static Map<String, String> headers(byte[] key, String challenge, byte[] body) {
-    return WebhookSignature.headers(key, challenge, Instant.EPOCH, body);
+  private void serve(Socket client) {
+    try {
+      client.setTcpNoDelay(true);
+      var secured = tls.handshake(client);
+      var requests = RpcRequestReader.forLargeRequests(secured.getInputStream());
+      for (var call = requests.next(); call.isPresent(); call = requests.next()) {
+        secured.getOutputStream().write(respond(call.get()));
+      }
+    } catch (IOException | MalformedRpcException e) {
+      // The client was refused or has disconnected. The operator reports its failed requests.
+    }
+  }
+
+  private byte[] respond(RpcCall call) {
+    return switch (call.request()) {
+      case RpcRequest.Handshake _ -> RpcEncoder.response(call.seq(), "");
+      case RpcRequest.SyncResets request -> sync(call.seq(), request);
+      default -> RpcEncoder.response(call.seq(), RpcRequest.Unsupported.ERROR);
+    };
+  }
+
+  private synchronized byte[] sync(long seq, RpcRequest.SyncResets request) {
+    var nodes = request.nodes().stream().map(WatchedNode::of).toList();
+    if (request.base().isEmpty()) {
+      watched.clear();
+    } else if (!request.base().equals(version)) {
+      return RpcEncoder.response(seq, "the changes are for another version of the list");
+    }
+    request.removed().forEach(watched::remove);
+    nodes.forEach(node -> watched.put(node.name(), node));
+    version = request.version();
+    return RpcEncoder.response(seq, "", receiver.sync(Map.copyOf(watched)));
   }
 
   @Override
-  public void close() {
-    server.stop(0);
+  public void close() throws IOException {
+    listener.close();
   }
 }

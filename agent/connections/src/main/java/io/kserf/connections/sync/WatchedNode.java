@@ -1,8 +1,11 @@
 package io.kserf.connections.sync;
 
+import io.kserf.rpc.protocol.ResetSync;
 import io.kserf.swim.Address;
 import io.kserf.swim.Cidr;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A node of the Kubernetes cluster. The operator derives it from the Node object, so nothing in it
@@ -12,8 +15,11 @@ import java.util.List;
  * @param probes TCP ports at each of the node's addresses. An answer from any of them is a sign of
  *     life. Empty if the node is {@link #spared}
  * @param pods the addresses of the node's pods; empty while they are not known
+ * @param isEnforced false if connections to the node are only counted
  */
-public record WatchedNode(String name, List<Address> probes, List<Cidr> pods) {
+public record WatchedNode(String name, List<Address> probes, List<Cidr> pods, boolean isEnforced) {
+  private static final int SAMPLES_PER_RANGE = 3;
+
   public WatchedNode {
     probes = List.copyOf(probes);
     pods = List.copyOf(pods);
@@ -21,7 +27,28 @@ public record WatchedNode(String name, List<Address> probes, List<Cidr> pods) {
 
   /** Returns a node whose connections are never reset. Its member still counts as alive or lost. */
   public static WatchedNode spared(String name) {
-    return new WatchedNode(name, List.of(), List.of());
+    return new WatchedNode(name, List.of(), List.of(), false);
+  }
+
+  static WatchedNode of(ResetSync.Node node) {
+    return new WatchedNode(
+        node.name(),
+        node.probes().stream().map(Address::parse).toList(),
+        node.pods().stream().map(Cidr::parse).toList(),
+        node.isEnforced());
+  }
+
+  public ResetSync.Node toRpc() {
+    return new ResetSync.Node(
+        name,
+        probes.stream().map(Address::toString).toList(),
+        pods.stream().map(Cidr::toString).toList(),
+        isEnforced);
+  }
+
+  /** Returns this node with only those ranges of pods that match. */
+  public WatchedNode withOnlyPods(Predicate<Cidr> filter) {
+    return new WatchedNode(name, probes, pods.stream().filter(filter).toList(), isEnforced);
   }
 
   public boolean isSpared() {
@@ -41,5 +68,14 @@ public record WatchedNode(String name, List<Address> probes, List<Cidr> pods) {
   /** Whether this is one of the node's own addresses, whatever its port. */
   public boolean hasHost(Address address) {
     return probes.stream().anyMatch(probe -> probe.host().equals(address.host()));
+  }
+
+  /**
+   * Chooses some addresses from each range, so that a silent range cannot hide one that answers.
+   */
+  public List<Address> sample(List<Address> servers) {
+    return Stream.concat(pods.stream(), hosts().stream())
+        .flatMap(range -> servers.stream().filter(range::contains).limit(SAMPLES_PER_RANGE))
+        .toList();
   }
 }

@@ -45,6 +45,7 @@ final class RequestBodyWriter {
               .strings("Nodes", r.nodes())
               .field("Port", r.port());
       case RpcRequest.SyncHandlers r -> HandlerSync.write(out, r);
+      case RpcRequest.SyncResets r -> ResetSync.write(out, r);
       case RpcRequest.Members _,
           RpcRequest.LamportTime _,
           RpcRequest.Leave _,

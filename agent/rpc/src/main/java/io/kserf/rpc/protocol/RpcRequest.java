@@ -37,6 +37,7 @@ public sealed interface RpcRequest {
       case CompareViews _ -> "compare-views";
       case LamportTime _ -> "lamport-time";
       case SyncHandlers _ -> "sync-handlers";
+      case SyncResets _ -> "sync-resets";
       case Unsupported unsupported -> unsupported.command();
     };
   }
@@ -198,6 +199,16 @@ public sealed interface RpcRequest {
    * @param deliveries are listed in the order in which the endpoints must receive them
    */
   record SyncHandlers(List<HandlerSync.Endpoint> endpoints, List<HandlerSync.Delivery> deliveries)
+      implements RpcRequest {}
+
+  /**
+   * A Kserf extension; see {@link ResetSync}.
+   *
+   * @param base the version of the list that this request changes; empty if it replaces the list. A
+   *     receiver with another version refuses the request.
+   * @param version the version of the resulting list
+   */
+  record SyncResets(String base, String version, List<ResetSync.Node> nodes, List<String> removed)
       implements RpcRequest {}
 
   /**

@@ -25,7 +25,16 @@ public final class RpcRequestReader {
   private long seq;
 
   public RpcRequestReader(InputStream in) {
-    this.in = new MsgpackDecoder(in, RpcLimits.REQUEST);
+    this(in, RpcLimits.REQUEST);
+  }
+
+  private RpcRequestReader(InputStream in, RpcLimits limits) {
+    this.in = new MsgpackDecoder(in, limits);
+  }
+
+  /** Accepts requests that list all nodes of the largest cluster. Authenticate the client first. */
+  public static RpcRequestReader forLargeRequests(InputStream in) {
+    return new RpcRequestReader(in, RpcLimits.RESPONSE);
   }
 
   /**
@@ -93,6 +102,7 @@ public final class RpcRequestReader {
                       b.strings("Nodes"), b.u16("Port"), b.strings("AddressTags")));
       case "query" -> query(body());
       case "sync-handlers" -> HandlerSync.readRequest(body());
+      case "sync-resets" -> ResetSync.readRequest(body());
       default -> new RpcRequest.Unsupported(command);
     };
   }

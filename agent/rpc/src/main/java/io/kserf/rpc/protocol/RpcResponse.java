@@ -21,7 +21,8 @@ public sealed interface RpcResponse permits RpcResponse.Body, RpcEvent, RpcQuery
           Sent,
           RpcComparison,
           LogLine,
-          HandlerSync.Report {}
+          HandlerSync.Report,
+          ResetSync.Report {}
 
   /**
    * The response to {@link RpcRequest.Join}, even if the join failed.

@@ -69,6 +69,7 @@ public final class RpcResponseReader {
           case RpcRequest.CompareViews _ -> ResponseBodies.viewsCompared(next());
           case RpcRequest.LamportTime _ -> new RpcResponse.Sent(next().u64("LTime"));
           case RpcRequest.SyncHandlers _ -> HandlerSync.readReport(next());
+          case RpcRequest.SyncResets _ -> ResetSync.readReport(next());
           default -> null;
         });
   }

@@ -14,6 +14,9 @@ import io.soabase.recordbuilder.core.RecordBuilder;
     message =
         "ports.gossip, ports.rpc and ports.http must differ: the agent opens all three on the"
             + " node's address")
+@ValidationRule(
+    value = "!(self.resetConnections in [self.gossip, self.rpc, self.http])",
+    message = "ports.resetConnections must differ from the agent's ports")
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
 public record Ports(
@@ -37,14 +40,21 @@ public record Ports(
         @Default("9746")
         @Min(1)
         @Max(65535)
-        int http) {
+        int http,
+    @JsonPropertyDescription(
+            "The TCP port on which the pods that reset connections listen for the operator. They run only while a SerfHealingPolicy enables traffic.resetConnections. Default: 9748.")
+        @Default("9748")
+        @Min(1024)
+        @Max(65535)
+        int resetConnections) {
 
   /** The default ports. Gossip avoids Serf's port 7946, because MetalLB and Docker Swarm use it. */
-  public static final Ports DEFAULT = new Ports(9747, 7373, 9746);
+  public static final Ports DEFAULT = new Ports(9747, 7373, 9746, 9748);
 
   public Ports {
     gossip = gossip == 0 ? 9747 : gossip;
     rpc = rpc == 0 ? 7373 : rpc;
     http = http == 0 ? 9746 : http;
+    resetConnections = resetConnections == 0 ? 9748 : resetConnections;
   }
 }

@@ -4,11 +4,10 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
-import io.fabric8.generator.annotation.Max;
-import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.kserf.api.v1alpha1.common.CelRules;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -35,20 +34,21 @@ public record HealingTraffic(
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record ResetConnections(
       @JsonPropertyDescription(
-              "Whether the operator runs a DaemonSet for this, whose pods have the capabilities NET_ADMIN and NET_RAW. In Observe mode they only count connections. Default: false.")
+              "Whether connections are reset. All policies of a SerfCluster share one DaemonSet, whose pods have the capabilities NET_ADMIN and NET_RAW. In Observe mode they only count connections. Default: false.")
           @Default("false")
           Boolean enabled,
       @JsonPropertyDescription(
-              "The TCP port of each node on which these pods listen for the operator. Two policies need different ports. Default: 9748.")
-          @Default("9748")
-          @Min(1024)
-          @Max(65535)
-          Integer port) {
-    public static final ResetConnections DEFAULT = new ResetConnections(false, 9748);
+              "The address ranges of the pod network, such as 10.244.0.0/16. Addresses that a Node or its pods claim outside these ranges are ignored. Default: no restriction.")
+          @Size(max = 16)
+          @ValidationRule(
+              value = "self.all(network, isCIDR(network))",
+              message = "podNetworks takes ranges such as 10.244.0.0/16")
+          List<@Size(min = 1, max = 43) String> podNetworks) {
+    public static final ResetConnections DEFAULT = new ResetConnections(false, List.of());
 
     public ResetConnections {
       enabled = Objects.requireNonNullElse(enabled, false);
-      port = Objects.requireNonNullElse(port, 9748);
+      podNetworks = List.copyOf(Objects.requireNonNullElse(podNetworks, List.of()));
     }
   }
 

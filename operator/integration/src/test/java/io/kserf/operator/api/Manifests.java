@@ -20,6 +20,7 @@ final class Manifests {
       SerfCluster/1st {}                                         | starting with a letter
       SerfCluster/a23456789-123456789-123456789-123456789-123456789-x {} | at most 50
       SerfCluster {ports: {gossip: 7373}}                        | ports.gossip, ports.rpc and ports.http must differ
+      SerfCluster {ports: {resetConnections: 7373}}              | ports.resetConnections must differ
       SerfCluster {ports: {gossip: 70000}}                       | less than or equal to 65535
       SerfCluster {encryption: {mode: Disabled}}                 | set encryption.allowUnencrypted: true
       SerfCluster {encryption: {mode: Disabled, allowUnencrypted: false}} | set encryption.allowUnencrypted: true

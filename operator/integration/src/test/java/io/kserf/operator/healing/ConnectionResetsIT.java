@@ -5,15 +5,17 @@ import static io.kserf.operator.healing.HealingFixture.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.connections.sync.SyncRequest;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.kserf.connections.sync.SyncServer;
 import io.kserf.connections.sync.WatchedNode;
+import io.kserf.operator.kubernetes.Secrets;
+import io.kserf.rpc.protocol.ResetSync;
 import io.kserf.swim.Cidr;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(1)
 class ConnectionResetsIT implements SyncServer.Receiver {
+  private static final String NAME = "fleet-reset-connections";
+  private static final String ENABLED = QUICK + ", traffic: {resetConnections: {enabled: true}}";
+
   @RegisterExtension final HealingFixture healing = new HealingFixture();
 
   private final Map<String, WatchedNode> watched = new ConcurrentHashMap<>();
@@ -38,67 +43,46 @@ class ConnectionResetsIT implements SyncServer.Receiver {
   private volatile String problem = "the kernel is too old";
 
   @Override
-  public Map<String, Integer> sync(SyncRequest request) {
-    request.nodes().forEach(node -> watched.put(node.name(), node));
-    request.removed().forEach(watched::remove);
-    return Objects.requireNonNullElse(resets.poll(), Map.of());
+  public ResetSync.Report sync(Map<String, WatchedNode> nodes) {
+    watched.putAll(nodes);
+    return new ResetSync.Report(problem, Objects.requireNonNullElse(resets.poll(), Map.of()));
   }
 
-  @Override
-  public String problem() {
-    return problem;
+  private DaemonSet daemonSet() {
+    var fixture = healing.fixture;
+    return fixture.client.apps().daemonSets().inNamespace(fixture.namespace).withName(NAME).get();
   }
 
   @Test
-  void theDaemonSetIsManagedAndGetsTheAddressesOfALostNodesPods(@TempDir Path directory)
-      throws IOException {
+  void thePodsGetTheAddressesOfALostNodesPods(@TempDir Path directory) throws IOException {
     var fixture = healing.fixture;
-    var key = directory.resolve("hmac");
-    try (var server = new SyncServer(new InetSocketAddress("127.0.0.1", 0), key, this)) {
-      fixture.api.kubectl("create", "serviceaccount", "default", "-n", fixture.namespace);
-      fixture.api.apply(
-          "{apiVersion: v1, kind: Pod, metadata: {name: web, namespace: %s}, spec: {nodeName: %s, containers: [{name: a, image: a}]}}"
-              .formatted(fixture.namespace, healing.full("d")));
-      healing.patchStatus("pod/web", "{phase: Running, podIP: 10.9.0.4, podIPs: [{ip: 10.9.0.4}]}");
-      healing.policy(
-          "heal",
-          QUICK
-              + ", traffic: {resetConnections: {enabled: true, port: %d}}"
-                  .formatted(server.address().getPort()));
-      healing.awaitCondition("heal", "ConnectionResetReady", "NotRunning");
-      var name = fixture.policyName("heal") + "-reset-connections";
-      var daemonSet =
-          fixture.client.apps().daemonSets().inNamespace(fixture.namespace).withName(name);
-      assertThat(
-              daemonSet
-                  .get()
-                  .getSpec()
-                  .getTemplate()
-                  .getSpec()
-                  .getContainers()
-                  .getFirst()
-                  .getSecurityContext()
-                  .getCapabilities()
-                  .getAdd())
-          .containsExactly("NET_ADMIN", "NET_RAW");
+    fixture.api.kubectl("create", "serviceaccount", "default", "-n", fixture.namespace);
+    fixture.api.apply(
+        "{apiVersion: v1, kind: Pod, metadata: {name: web, namespace: %s}, spec: {nodeName: %s, containers: [{name: a, image: a}]}}"
+            .formatted(fixture.namespace, healing.full("d")));
+    healing.patchStatus("pod/web", "{phase: Running, podIP: 10.9.0.4, podIPs: [{ip: 10.9.0.4}]}");
+    healing.policy("heal", ENABLED);
+    healing.awaitCondition("heal", "ConnectionResetReady", "NotRunning");
+    for (var file : Secrets.texts(fixture.secret(NAME)).entrySet()) {
+      Files.writeString(directory.resolve(file.getKey()), file.getValue());
+    }
 
-      Files.write(
-          key,
-          Base64.getDecoder()
-              .decode(
-                  fixture
-                      .client
-                      .secrets()
-                      .inNamespace(fixture.namespace)
-                      .withName(name)
-                      .get()
-                      .getData()
-                      .get("hmac")));
-      healing.silenceKubelet("d");
-      healing.hangAgent("d");
-
+    try (var server =
+        new SyncServer(new InetSocketAddress("127.0.0.1", 0), directory, this, _ -> {})) {
+      fixture.api.kubectl(
+          "patch",
+          "serfcluster/fleet",
+          "-n",
+          fixture.namespace,
+          "--type=merge",
+          "--patch=spec: {ports: {resetConnections: %d}}".formatted(server.port()));
+      // After a change of the policy, the operator reads the port without waiting for a minute.
+      fixture.policy("heal", ENABLED.replace("true", "true, podNetworks: [10.9.0.0/16]"));
       assertThat(healing.awaitCondition("heal", "ConnectionResetReady", "CannotReset").toString())
           .contains(problem);
+
+      healing.silenceKubelet("d");
+      healing.hangAgent("d");
       await()
           .atMost(SOON)
           .until(
@@ -111,11 +95,32 @@ class ConnectionResetsIT implements SyncServer.Receiver {
               () -> healing.eventNotes("ConnectionsReset"),
               List.of("node %s: 7 connections to its pods were reset".formatted(healing.full("d")))
                   ::equals);
-
-      fixture.policy("heal", QUICK);
-
-      healing.awaitPolicy("heal", status -> status.condition("ConnectionResetReady").isEmpty());
-      assertThat(daemonSet.get()).isNull();
     }
+  }
+
+  @Test
+  void theSerfClusterOwnsOneDaemonSetUntilNoPolicyNeedsIt() {
+    var fixture = healing.fixture;
+    for (var policy : List.of("first", "second")) {
+      fixture.policy(policy, ENABLED);
+      healing.awaitCondition(policy, "ConnectionResetReady", "NotRunning");
+    }
+    var shared = daemonSet();
+    var pod = shared.getSpec().getTemplate().getSpec();
+    assertThat(shared.getMetadata().getOwnerReferences())
+        .extracting(OwnerReference::getKind)
+        .containsExactly("SerfCluster");
+    assertThat(pod.getContainers().getFirst().getSecurityContext().getCapabilities().getAdd())
+        .containsExactly("NET_ADMIN", "NET_RAW");
+    assertThat(pod.getVolumes())
+        .extracting(volume -> volume.getSecret().getSecretName())
+        .containsExactly("fleet-reader", NAME);
+
+    fixture.policy("first", QUICK);
+    healing.awaitPolicy("first", status -> status.condition("ConnectionResetReady").isEmpty());
+    assertThat(daemonSet().getMetadata().getUid()).isEqualTo(shared.getMetadata().getUid());
+
+    fixture.api.kubectl("delete", "serfhealingpolicy", fixture.policyName("second"));
+    await().atMost(SOON).until(() -> daemonSet() == null);
   }
 }

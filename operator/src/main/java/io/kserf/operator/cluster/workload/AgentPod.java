@@ -116,7 +116,8 @@ public record AgentPod(
         new Ports(
             port(args, AgentDaemonSet.GOSSIP_FLAG, Ports.DEFAULT.gossip()),
             port(args, AgentDaemonSet.RPC_FLAG, Ports.DEFAULT.rpc()),
-            port(args, AgentDaemonSet.HTTP_FLAG, Ports.DEFAULT.http())),
+            port(args, AgentDaemonSet.HTTP_FLAG, Ports.DEFAULT.http()),
+            Ports.DEFAULT.resetConnections()),
         args.contains(AgentDaemonSet.RPC_TLS_FLAG),
         pod.getMetadata().getUid(),
         pod.getMetadata().getDeletionTimestamp() != null,

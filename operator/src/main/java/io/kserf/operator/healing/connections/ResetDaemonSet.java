@@ -3,11 +3,7 @@ package io.kserf.operator.healing.connections;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -15,9 +11,7 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
-import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.connections.ResetConnectionsMain;
-import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.util.Map;
 
@@ -26,34 +20,34 @@ import java.util.Map;
  * the agents' DaemonSet, so that they stay unprivileged and are not restarted for it. Pure.
  */
 final class ResetDaemonSet {
-  static final String KEY = "hmac";
 
   private static final String DIRECTORY = "/etc/kserf";
 
   private ResetDaemonSet() {}
 
-  /**
-   * The name of the DaemonSet, and of the Secret with the key that signs the operator's requests.
-   */
-  static String nameOf(SerfHealingPolicy policy) {
-    return ResourceNames.nameOf(policy) + "-reset-connections";
+  /** The name of a SerfCluster's DaemonSet, and of the Secret with its server certificate. */
+  static String nameOf(String cluster) {
+    return cluster + "-reset-connections";
   }
 
-  static Secret secret(SerfHealingPolicy policy, String key) {
-    return new SecretBuilder()
-        .withMetadata(metadata(policy))
-        .withType("Opaque")
-        .withStringData(Map.of(KEY, key))
-        .build();
+  static boolean hasOwnLabels(DaemonSet set, String cluster) {
+    return set.getSpec().getSelector().getMatchLabels().equals(labels(cluster));
+  }
+
+  /** The label managed-by is left out, because the watch of the agents' pods selects by it. */
+  private static Map<String, String> labels(String cluster) {
+    return Map.of(
+        "app.kubernetes.io/name", "kserf-reset-connections", ResourceNames.INSTANCE_LABEL, cluster);
   }
 
   /**
    * @param agents the pod template of the agents, whose image and placement are used
    */
-  static DaemonSet of(SerfHealingPolicy policy, SerfCluster cluster, PodSpec agents) {
-    var labels = metadata(policy).getLabels();
+  static DaemonSet of(SerfCluster cluster, PodSpec agents) {
+    var name = nameOf(ResourceNames.nameOf(cluster));
+    var labels = labels(ResourceNames.nameOf(cluster));
     return new DaemonSetBuilder()
-        .withMetadata(metadata(policy))
+        .withMetadata(ResourceNames.ownedMeta(cluster, name).edit().withLabels(labels).build())
         .withNewSpec()
         .withNewSelector()
         .withMatchLabels(labels)
@@ -84,18 +78,16 @@ final class ResetDaemonSet {
         .withType("RuntimeDefault")
         .endSeccompProfile()
         .endSecurityContext()
-        .withContainers(container(policy, cluster, agents.getContainers().getFirst()))
-        .withVolumes(
-            volume("reader", ResourceNames.reader(cluster)), volume("sync", nameOf(policy)))
+        .withContainers(container(cluster, agents.getContainers().getFirst()))
+        .withVolumes(volume("reader", ResourceNames.reader(cluster)), volume("tls", name))
         .endSpec()
         .endTemplate()
         .endSpec()
         .build();
   }
 
-  private static Container container(
-      SerfHealingPolicy policy, SerfCluster cluster, Container agent) {
-    int port = policy.getSpec().traffic().resetConnections().port();
+  private static Container container(SerfCluster cluster, Container agent) {
+    var ports = cluster.getSpec().ports();
     return new ContainerBuilder()
         .withName(ResetConnectionsMain.COMMAND)
         .withImage(agent.getImage())
@@ -104,8 +96,8 @@ final class ResetDaemonSet {
             ResetConnectionsMain.COMMAND,
             "$(KSERF_NODE_NAME)",
             "$(KSERF_HOST_IP)",
-            Integer.toString(port),
-            Integer.toString(cluster.getSpec().ports().rpc()),
+            Integer.toString(ports.resetConnections()),
+            Integer.toString(ports.rpc()),
             DIRECTORY)
         .withEnv(agent.getEnv())
         // No port is declared: the scheduler would preempt another pod that has the same host port.
@@ -119,17 +111,7 @@ final class ResetDaemonSet {
         .withAdd("NET_ADMIN", "NET_RAW")
         .endCapabilities()
         .endSecurityContext()
-        .withVolumeMounts(mount("reader"), mount("sync"))
-        .build();
-  }
-
-  private static ObjectMeta metadata(SerfHealingPolicy policy) {
-    return new ObjectMetaBuilder()
-        .withNamespace(policy.getSpec().clusterRef().namespace())
-        .withName(nameOf(policy))
-        .addToLabels("app.kubernetes.io/name", "kserf-reset-connections")
-        .addToLabels("healing.kserf.io/policy", Digest.of(ResourceNames.nameOf(policy)))
-        .withOwnerReferences(ResourceNames.ownerReferenceTo(policy))
+        .withVolumeMounts(mount("reader"), mount("tls"))
         .build();
   }
 

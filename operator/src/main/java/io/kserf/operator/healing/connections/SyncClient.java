@@ -1,47 +1,34 @@
 package io.kserf.operator.healing.connections;
 
-import io.kserf.connections.sync.SyncReport;
-import io.kserf.connections.sync.SyncRequest;
-import io.kserf.connections.sync.SyncServer;
 import io.kserf.connections.sync.WatchedNode;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcException;
+import io.kserf.rpc.RpcOptions;
+import io.kserf.rpc.protocol.ResetSync;
+import io.kserf.rpc.protocol.RpcRequest;
+import io.kserf.rpc.tls.TlsClient;
 import io.kserf.swim.Address;
-import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the list of watched nodes to {@code kserf reset-connections} on every node. A node that has
  * accepted the previous list gets only the changes. For one thread at a time.
  */
-final class SyncClient implements AutoCloseable {
+final class SyncClient {
   private static final int CONCURRENT_REQUESTS = 64;
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .proxy(HttpClient.Builder.NO_PROXY)
-          .connectTimeout(TIMEOUT.dividedBy(2))
-          .executor(Thread::startVirtualThread)
-          .build();
-
   private Map<String, WatchedNode> sent = Map.of();
+  private String sentVersion = "";
 
-  /** The reports of the nodes that have accepted {@link #sent}. */
-  private Map<String, SyncReport> accepted = Map.of();
+  /** The reports of the nodes that have accepted a list, and the errors of the others, by name. */
+  record Results(SortedMap<String, ResetSync.Report> reports, SortedMap<String, String> failures) {}
 
   /** Whether this list differs from the last one that was sent. */
   boolean isNew(Map<String, WatchedNode> watched) {
@@ -52,84 +39,55 @@ final class SyncClient implements AutoCloseable {
    * Sends a list and waits for all responses.
    *
    * @param receivers the address of each node's process, by the node's name
-   * @return the reports of the nodes that have accepted the list, by name
    */
-  Map<String, SyncReport> send(
-      Map<String, WatchedNode> watched,
-      boolean isEnforced,
-      Map<String, Address> receivers,
-      byte[] key) {
-    var all = new SyncRequest(isEnforced, true, List.copyOf(watched.values()), List.of()).encode();
-    var changes =
-        new SyncRequest(
-                isEnforced,
-                false,
-                watched.values().stream()
-                    .filter(node -> !node.equals(sent.get(node.name())))
-                    .toList(),
-                sent.keySet().stream().filter(name -> !watched.containsKey(name)).toList())
-            .encode();
-    var reports = new ConcurrentHashMap<String, SyncReport>();
-    var permits = new Semaphore(CONCURRENT_REQUESTS);
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+  Results send(Map<String, WatchedNode> watched, Map<String, Address> receivers, TlsClient tls) {
+    var version = UUID.randomUUID().toString();
+    var all =
+        new RpcRequest.SyncResets(
+            "", version, watched.values().stream().map(WatchedNode::toRpc).toList(), List.of());
+    var changes = changesTo(watched, version);
+    var results = new Results(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
+    var options = RpcOptions.of("").withTls(tls).withTimeouts(TIMEOUT, TIMEOUT);
+    try (var threads =
+        Executors.newFixedThreadPool(CONCURRENT_REQUESTS, Thread.ofVirtual().factory())) {
       receivers.forEach(
-          (node, address) -> {
-            permits.acquireUninterruptibly();
-            threads.execute(
-                () -> {
-                  try {
-                    sync(address, accepted.get(node), changes, all, key)
-                        .ifPresent(report -> reports.put(node, report));
-                  } finally {
-                    permits.release();
-                  }
-                });
-          });
+          (node, address) ->
+              threads.execute(
+                  () -> {
+                    // Requests are rare, and the operator should not hold a connection to every
+                    // node.
+                    try (var client = RpcClient.connect(options.withAddress(address.toString()))) {
+                      results.reports().put(node, sync(client, changes, all));
+                    } catch (RpcException e) {
+                      results.failures().put(node, e.reason());
+                    }
+                  }));
     }
     sent = watched;
-    accepted = reports;
-    return reports;
+    sentVersion = version;
+    return results;
   }
 
-  private Optional<SyncReport> sync(
-      Address address, @Nullable SyncReport previous, byte[] changes, byte[] all, byte[] key) {
+  RpcRequest.SyncResets changesTo(Map<String, WatchedNode> watched, String version) {
+    return new RpcRequest.SyncResets(
+        sentVersion,
+        version,
+        watched.values().stream()
+            .filter(node -> !node.equals(sent.get(node.name())))
+            .map(WatchedNode::toRpc)
+            .toList(),
+        sent.keySet().stream().filter(name -> !watched.containsKey(name)).toList());
+  }
+
+  private static ResetSync.Report sync(
+      RpcClient client, RpcRequest.SyncResets changes, RpcRequest.SyncResets all) {
     try {
-      // Without a valid challenge, the first request only fetches one.
-      var response = post(address, previous == null ? "none" : previous.challenge(), changes, key);
-      if (response.statusCode() == HttpURLConnection.HTTP_CONFLICT) {
-        response = post(address, SyncReport.decode(response.body()).challenge(), all, key);
+      return client.syncResets(changes);
+    } catch (RpcException e) {
+      if (!e.refused()) {
+        throw e;
       }
-      return response.statusCode() == HttpURLConnection.HTTP_OK
-          ? Optional.of(SyncReport.decode(response.body()))
-          : Optional.empty();
-    } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
-      return Optional.empty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
+      return client.syncResets(all); // The node has restarted, or has missed a request.
     }
-  }
-
-  private HttpResponse<byte[]> post(Address address, String challenge, byte[] body, byte[] key)
-      throws ExecutionException, TimeoutException, InterruptedException {
-    var request =
-        HttpRequest.newBuilder(URI.create("http://" + address + SyncRequest.PATH))
-            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
-    SyncServer.headers(key, challenge, body).forEach(request::header);
-    var response =
-        http.sendAsync(
-            request.build(),
-            HttpResponse.BodyHandlers.limiting(
-                HttpResponse.BodyHandlers.ofByteArray(), SyncReport.MAX_BYTES));
-    try {
-      return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    } finally {
-      response.cancel(true);
-    }
-  }
-
-  @Override
-  public void close() {
-    http.shutdownNow();
   }
 }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingEvidence;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.connections.sync.WatchedNode;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If the network plugin follows {@code spec.podCIDRs}, the ranges are listed in advance, and
  *       a failure needs neither the operator nor the API server.
  *   <li>Otherwise the addresses of a node's pods are listed only while the node is silent.
+ *   <li>A kubelet can claim any addresses, so those outside {@code podNetworks} are left out.
+ *   <li>If several policies watch a node, a policy in mode Enforce wins.
  * </ul>
  */
 final class WatchedNodes {
@@ -82,6 +87,8 @@ final class WatchedNodes {
       int gossipPort,
       @Nullable Function<String, List<Pod>> podsOn,
       Instant now) {
+    boolean isEnforced = policy.getSpec().mode() == SerfHealingPolicySpec.Mode.ENFORCE;
+    var isInPodNetwork = within(policy.getSpec().traffic().resetConnections().podNetworks());
     var watched = new HashMap<String, WatchedNode>();
     all.forEach(name -> watched.put(name, WatchedNode.spared(name)));
     for (var node : NodeExemption.isPaused(policy) ? List.<NodeHealth>of() : nodes) {
@@ -95,9 +102,27 @@ final class WatchedNodes {
       } else if (node.finding().isSilent() && !node.isAwayFor(SUPPLY_ADDRESSES_FOR, now)) {
         pods = podsOn.apply(node.name()).stream().flatMap(WatchedNodes::addressesOf).toList();
       }
-      watched.put(node.name(), new WatchedNode(node.name(), probes, pods));
+      watched.put(
+          node.name(),
+          new WatchedNode(node.name(), probes, pods, isEnforced).withOnlyPods(isInPodNetwork));
     }
     return watched;
+  }
+
+  private static Predicate<Cidr> within(List<String> networks) {
+    var ranges = networks.stream().flatMap(WatchedNodes::range).toList();
+    return pods -> networks.isEmpty() || ranges.stream().anyMatch(range -> range.contains(pods));
+  }
+
+  /** Combines the lists of all policies of a SerfCluster. */
+  static Map<String, WatchedNode> merge(Collection<Map<String, WatchedNode>> lists) {
+    return lists.stream()
+        .flatMap(list -> list.values().stream())
+        .collect(
+            Collectors.toMap(
+                WatchedNode::name,
+                node -> node,
+                (first, second) -> first.isEnforced() || second.isSpared() ? first : second));
   }
 
   private static boolean isSpared(NodeHealth node, Instant now) {

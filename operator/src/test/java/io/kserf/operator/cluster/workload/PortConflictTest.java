@@ -42,14 +42,16 @@ class PortConflictTest {
 
   @Test
   void otherPortsDoNotClash() {
-    var apart = cluster("apart", "2026-01-02T00:00:00Z", new Ports(8946, 8373, 8746), Map.of());
+    var apart =
+        cluster("apart", "2026-01-02T00:00:00Z", new Ports(8946, 8373, 8746, 9748), Map.of());
 
     assertThat(clash(apart, old, apart)).isEmpty();
   }
 
   @Test
   void anyTwoPortsMayClash() {
-    var crossed = cluster("crossed", "2026-01-02T00:00:00Z", new Ports(8946, 9747, 8746), Map.of());
+    var crossed =
+        cluster("crossed", "2026-01-02T00:00:00Z", new Ports(8946, 9747, 8746, 9748), Map.of());
 
     assertThat(clash(crossed, old, crossed).orElseThrow().message()).contains("port 9747");
   }

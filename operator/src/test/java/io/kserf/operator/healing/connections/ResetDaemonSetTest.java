@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.kserf.operator.cluster.members.SampleMembers;
-import io.kserf.operator.healing.Healings;
 import org.junit.jupiter.api.Test;
 
 class ResetDaemonSetTest {
@@ -12,7 +11,7 @@ class ResetDaemonSetTest {
   void thePodDeclaresNoPortForWhichTheSchedulerCouldPreemptAnotherPod() {
     var agents = new PodSpecBuilder().addNewContainer().endContainer().build();
 
-    var set = ResetDaemonSet.of(Healings.policy("{}"), SampleMembers.cluster(), agents);
+    var set = ResetDaemonSet.of(SampleMembers.cluster(), agents);
 
     assertThat(set.getSpec().getTemplate().getSpec().getContainers().getFirst().getPorts())
         .isEmpty();

@@ -1,26 +1,34 @@
 package io.kserf.operator.healing.connections;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import io.kserf.connections.sync.SyncReport;
-import io.kserf.connections.sync.SyncRequest;
 import io.kserf.connections.sync.SyncServer;
 import io.kserf.connections.sync.WatchedNode;
+import io.kserf.operator.agents.connection.RpcCredentials;
+import io.kserf.operator.agents.connection.TlsFiles;
+import io.kserf.operator.certificates.ClusterCertificates;
+import io.kserf.rpc.RpcClient;
+import io.kserf.rpc.RpcOptions;
+import io.kserf.rpc.protocol.ResetSync;
+import io.kserf.rpc.tls.ClientTls;
+import io.kserf.rpc.tls.TlsClient;
 import io.kserf.swim.Address;
 import io.kserf.swim.Cidr;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,101 +37,156 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The operator's client with the real server of {@code kserf reset-connections}. */
 class SyncClientTest implements SyncServer.Receiver {
-  private static final byte[] KEY = "a key for tests".getBytes(UTF_8);
   private static final WatchedNode A =
       new WatchedNode(
           "a",
           List.of(Address.parse("[fd00::1]:7946")),
-          List.of(Cidr.parse("fd44::/64"), Cidr.parse("10.1.0.0/24")));
+          List.of(Cidr.parse("fd44::/64"), Cidr.parse("10.1.0.0/24")),
+          true);
   private static final WatchedNode B =
-      new WatchedNode("b", List.of(Address.parse("10.0.0.2:7946")), List.of());
+      new WatchedNode("b", List.of(Address.parse("10.0.0.2:7946")), List.of(), true);
 
-  private final List<SyncRequest> received = new CopyOnWriteArrayList<>();
+  private final List<Map<String, WatchedNode>> received = new CopyOnWriteArrayList<>();
   private final SyncClient client = new SyncClient();
+  private final TlsFiles files = new TlsFiles();
+  private ClusterCertificates certificates =
+      ResetCertificates.next(Optional.empty(), "", Instant.now());
   private SyncServer server;
-  private Path keyFile;
+  @TempDir Path secret;
 
   @Override
-  public Map<String, Integer> sync(SyncRequest request) {
-    received.add(request);
-    return Map.of("b", received.size());
-  }
-
-  @Override
-  public String problem() {
-    return "an old kernel";
+  public ResetSync.Report sync(Map<String, WatchedNode> nodes) {
+    received.add(nodes);
+    return new ResetSync.Report("an old kernel", Map.of("b", 2));
   }
 
   @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
-    keyFile = Files.write(directory.resolve("hmac"), KEY);
-    server = new SyncServer(new InetSocketAddress("127.0.0.1", 0), keyFile, this);
+  void start() throws IOException {
+    mount();
+    server = new SyncServer(new InetSocketAddress("127.0.0.1", 0), secret, this, _ -> {});
+  }
+
+  private void mount() throws IOException {
+    for (var file : ResetCertificates.forPods(certificates).entrySet()) {
+      Files.writeString(secret.resolve(file.getKey()), file.getValue());
+    }
   }
 
   @AfterEach
-  void stop() {
+  void stop() throws IOException {
     server.close();
-    client.close();
+    files.close();
   }
 
-  private Map<String, SyncReport> send(byte[] key, WatchedNode... nodes) {
+  private TlsClient operator() {
+    return files.clientFor(ResetCertificates.forOperator(certificates));
+  }
+
+  private RpcClient connect(TlsClient tls) {
+    return RpcClient.connect(RpcOptions.of("127.0.0.1:" + server.port()).withTls(tls));
+  }
+
+  /** Repeats the round, as the operator does if a busy machine misses the timeout. */
+  private SyncClient.Results send(WatchedNode... nodes) {
     var watched = Stream.of(nodes).collect(Collectors.toMap(WatchedNode::name, node -> node));
     var receivers =
         Map.of(
-            "n",
-            Address.parse("127.0.0.1:" + server.address().getPort()),
-            "off",
-            Address.parse("127.0.0.1:1"));
-    return client.send(watched, true, receivers, key);
+            "n", Address.parse("127.0.0.1:" + server.port()), "off", Address.parse("127.0.0.1:1"));
+    return await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> client.send(watched, receivers, operator()),
+            results -> results.reports().containsKey("n"));
   }
 
   @Test
   void aNodeGetsTheWholeListOnceAndThenOnlyChanges() {
-    send(KEY, A);
-    var reports = send(KEY, B);
+    var results = send(A, WatchedNode.spared("c"));
+    var changes = client.changesTo(Map.of("a", A, "b", B), "next");
+    try (var rpc = connect(operator())) {
+      rpc.syncResets(changes);
+    }
 
-    assertThat(received)
-        .containsExactly(
-            new SyncRequest(true, true, List.of(A), List.of()),
-            new SyncRequest(true, false, List.of(B), List.of("a")));
-    assertThat(reports).containsOnlyKeys("n");
-    assertThat(reports.get("n"))
-        .returns("an old kernel", SyncReport::problem)
-        .returns(Map.of("b", 2), SyncReport::resets);
+    assertThat(changes.nodes()).containsExactly(B.toRpc());
+    assertThat(received.getLast()).isEqualTo(Map.of("a", A, "b", B));
+    assertThat(results.failures()).containsOnlyKeys("off");
+    assertThat(results.reports())
+        .containsValue(new ResetSync.Report("an old kernel", Map.of("b", 2)));
   }
 
   @Test
   void aProcessThatHasRestartedGetsTheWholeListAgain() throws IOException {
-    send(KEY, A);
+    send(A);
     server.close();
-    server = new SyncServer(new InetSocketAddress("127.0.0.1", 0), keyFile, this);
+    start();
+    send(A, B);
 
-    send(KEY, A);
-
-    assertThat(received).hasSize(2).allMatch(SyncRequest::isComplete);
+    assertThat(received.getLast()).containsOnlyKeys("a", "b");
   }
 
   @Test
-  void aRequestWithAnotherKeyIsRefused() {
-    assertThat(send("another key".getBytes(UTF_8), A)).isEmpty();
-    assertThat(received).isEmpty();
-  }
-
-  @Test
-  void aRequestIsAcceptedOnlyOnce() throws IOException, InterruptedException {
-    var body = new SyncRequest(true, true, List.of(B), List.of()).encode();
-    var request =
-        HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + server.address().getPort() + SyncRequest.PATH))
-            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
-    SyncServer.headers(KEY, send(KEY, A).get("n").challenge(), body).forEach(request::header);
-
-    try (var http = HttpClient.newHttpClient()) {
-      assertThat(http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
-          .isEqualTo(200);
-      assertThat(http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
-          .isEqualTo(409);
+  void changesAreAcceptedOnlyOnce() {
+    send(A);
+    var changes = client.changesTo(Map.of("b", B), "next");
+    try (var rpc = connect(operator())) {
+      rpc.syncResets(changes);
+      assertThatThrownBy(() -> rpc.syncResets(changes)).hasMessageContaining("another version");
     }
-    assertThat(received).hasSize(2);
+  }
+
+  @Test
+  void aListOfTenThousandNodesIsAccepted() {
+    send(
+        IntStream.range(0, 10_000)
+            .mapToObj(i -> new WatchedNode("n" + i, A.probes(), A.pods(), true))
+            .toArray(WatchedNode[]::new));
+
+    assertThat(received.getLast()).hasSize(10_000);
+  }
+
+  @Test
+  void noCertificateThatANodeHoldsIsAcceptedFromAClient() {
+    var name = ResetCertificates.forOperator(certificates).serverName();
+    var agents =
+        ClusterCertificates.selfIssued(
+            Optional.empty(), name, "", Instant.now(), new SecureRandom());
+    var held =
+        Map.of(
+            certificates.agentsCertificate(),
+            certificates.agentsKey(),
+            agents.agentsCertificate(),
+            agents.agentsKey(),
+            agents.operatorCertificate(),
+            agents.operatorKey());
+
+    held.forEach(
+        (certificate, key) -> {
+          var tls =
+              files.clientFor(
+                  new RpcCredentials("", certificates.trusted(), certificate, key, name));
+          assertThatThrownBy(() -> connect(tls))
+              .hasMessageContaining("does not accept this certificate");
+        });
+    var anonymous =
+        new TlsClient(ClientTls.trusting(secret.resolve("ca.crt")).withServerName(name));
+    assertThatThrownBy(() -> connect(anonymous))
+        .hasMessageContaining("requires a client certificate");
+  }
+
+  @Test
+  void aRunningPodThatIsOneStepBehindFollowsAChangeOfAuthority() throws IOException {
+    var oldAuthority = certificates.trusted();
+    var now = Instant.now();
+    for (int step = 0; step < 3; step++) {
+      mount();
+      certificates =
+          ResetCertificates.next(
+              Optional.of(certificates),
+              "renew",
+              now.plus(ResetCertificates.STEP.multipliedBy(step)));
+      send(A);
+    }
+
+    assertThat(certificates.trusted()).doesNotContain(oldAuthority);
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class WatchedNodesTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
-  private static final SerfHealingPolicy POLICY = Healings.policy("{}");
+  private static final SerfHealingPolicy POLICY = Healings.policy("mode: Enforce");
 
   private static NodeHealth withAddresses(NodeHealth health, int number) {
     health.node().getSpec().setPodCIDRs(List.of("10.244.%d.0/24".formatted(number)));
@@ -62,7 +62,8 @@ class WatchedNodesTest {
             new WatchedNode(
                 "n1",
                 List.of(Address.parse("10.0.0.1:7946"), Address.parse("10.0.0.1:10250")),
-                List.of(Cidr.parse("10.244.1.0/24"))));
+                List.of(Cidr.parse("10.244.1.0/24")),
+                true));
   }
 
   @Test
@@ -143,5 +144,33 @@ class WatchedNodesTest {
                 List.of(inRange, pod("n2", "10.244.1.8", "Running", false)), nodes))
         .isFalse();
     assertThat(WatchedNodes.followsPodCidrs(List.of(), nodes)).isFalse();
+  }
+
+  @Test
+  void addressesOutsideThePodNetworkAreLeftOut() {
+    var policy = Healings.policy("traffic: {resetConnections: {podNetworks: [10.9.0.0/16]}}");
+    var nodes = List.of(lost(2, Diagnosis.UNREACHABLE));
+    var pods =
+        List.of(
+            pod("n2", "10.9.0.1", "Running", false), pod("n2", "192.168.0.1", "Running", false));
+
+    assertThat(WatchedNodes.of(policy, nodes, Set.of(), 7946, _ -> pods, NOW).get("n2").pods())
+        .containsExactly(Cidr.parse("10.9.0.1"));
+    assertThat(WatchedNodes.of(policy, nodes, Set.of(), 7946, null, NOW).get("n2").pods())
+        .isEmpty();
+  }
+
+  @Test
+  void eachNodeGetsTheStrongestModeOfThePoliciesThatWatchIt() {
+    var all = Set.of("n1", "n2", "n3");
+    var enforced = WatchedNodes.of(POLICY, List.of(alive(1)), all, 7946, null, NOW);
+    var observed =
+        WatchedNodes.of(
+            Healings.policy("mode: Observe"), List.of(alive(1), alive(2)), all, 7946, null, NOW);
+
+    assertThat(observed.values()).noneMatch(WatchedNode::isEnforced);
+    assertThat(WatchedNodes.merge(List.of(enforced, observed)))
+        .isEqualTo(WatchedNodes.merge(List.of(observed, enforced)))
+        .containsValues(enforced.get("n1"), observed.get("n2"), WatchedNode.spared("n3"));
   }
 }
