@@ -1,6 +1,7 @@
 package io.kserf.operator.external;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.operator.agents.RepeatedWork;
 import io.kserf.operator.membership.AgentView;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
@@ -31,22 +32,17 @@ public final class ClusterSpectator implements AutoCloseable {
     spectator = Spectator.startInBackground(config);
     var _ = spectator.watchMembers().subscribe(_ -> onChange.run());
     var collector = new ViewCollector(config);
-    comparisons = Thread.ofVirtual().name("kserf-comparison").start(() -> compare(collector));
+    comparisons = RepeatedWork.thread("kserf-comparison", () -> compare(collector));
+    comparisons.start();
   }
 
-  private void compare(ViewCollector collector) {
+  private void compare(ViewCollector collector) throws InterruptedException {
     try {
-      while (true) {
-        try {
-          comparison = Optional.of(collector.compare());
-        } catch (SerfException e) {
-          // No member answers. The spectator reports the cause.
-        }
-        Thread.sleep(COMPARISON_INTERVAL);
-      }
-    } catch (InterruptedException e) {
-      // The spectator was closed.
+      comparison = Optional.of(collector.compare());
+    } catch (SerfException e) {
+      // No member answers. The spectator reports the cause.
     }
+    Thread.sleep(COMPARISON_INTERVAL);
   }
 
   /** The last known state of the cluster. It is unknown until a member has answered. */

@@ -4,6 +4,7 @@ import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.service.EndpointPort;
 import io.kserf.api.v1alpha1.service.SerfServiceSpec;
+import io.kserf.node.address.HostPort;
 import io.kserf.operator.conditions.ProblemException;
 import io.kserf.operator.membership.TargetMatcher;
 import io.kserf.operator.service.EndpointSlices.EndpointSliceKey;
@@ -113,10 +114,7 @@ public record EndpointSelection(
 
   private static MemberEndpoint endpointOf(ObservedMember member, boolean leaving) {
     var memberAddress = member.address();
-    var host =
-        memberAddress
-            .substring(0, Math.max(0, memberAddress.lastIndexOf(':')))
-            .replaceAll("[\\[\\]]", "");
+    var host = HostPort.tryParse(memberAddress).map(HostPort::host).orElse("");
     InetAddress address;
     try {
       address = InetAddress.ofLiteral(host);

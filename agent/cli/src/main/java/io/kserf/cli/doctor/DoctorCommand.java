@@ -11,6 +11,7 @@ import io.kserf.daemon.flags.CompletionCandidates;
 import io.kserf.daemon.flags.GoFlags;
 import io.kserf.daemon.flags.Help;
 import io.kserf.node.GossipCredentials;
+import io.kserf.node.address.HostPort;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;
 import io.kserf.serf.SerfException;
@@ -40,7 +41,7 @@ public final class DoctorCommand implements Command {
   private static final Path PROC = Path.of("/proc");
 
   private final List<String> configFiles = new ArrayList<>();
-  private final List<PeerName> peers = new ArrayList<>();
+  private final List<HostPort> peers = new ArrayList<>();
   private final List<String> peerHttp = new ArrayList<>();
   private String encryptKey = "";
   private String format = OutputFormat.DEFAULT;
@@ -86,7 +87,7 @@ public final class DoctorCommand implements Command {
         .value("format", OutputFormat.CANDIDATES, value -> format = value)
         .value("keyring-file", CompletionCandidates.FILES, value -> keyringFile = value)
         .value("label", value -> label = value)
-        .value("peer", value -> peers.add(PeerName.parse(value)))
+        .value("peer", value -> peers.add(parseAddress(value)))
         .value("peer-http", peerHttp::add);
   }
 
@@ -143,7 +144,7 @@ public final class DoctorCommand implements Command {
   }
 
   private void checkPeers(GossipCredentials credentials, int packetBytes, DoctorReport report) {
-    for (PeerName peer : peers) {
+    for (HostPort peer : peers) {
       for (InetAddress ip :
           report.withProgress(
               "the name " + peer.host(), () -> NameCheck.resolve(peer.host(), report::add))) {
@@ -154,7 +155,7 @@ public final class DoctorCommand implements Command {
       }
     }
     if (!peers.isEmpty()) {
-      List<String> seeds = peers.stream().map(PeerName::toString).toList();
+      List<String> seeds = peers.stream().map(HostPort::toString).toList();
       var config = SpectatorConfig.of(seeds).with(credentials).withLog(Log.silent());
       report.check("whether the members agree", new ViewCheck(config)::run);
     }
@@ -199,18 +200,18 @@ public final class DoctorCommand implements Command {
   /** Returns the gossip address that an agent with this configuration would use. */
   private static Address configuredGossipAddress(Optional<AgentConfig> config) {
     try {
-      PeerName bind = PeerName.parse(config.map(AgentConfig::bind).orElse("0.0.0.0"));
+      HostPort bind = parseAddress(config.map(AgentConfig::bind).orElse("0.0.0.0"));
       byte[] ip = InetAddress.getByName(bind.host()).getAddress();
       return Address.of(ip, bind.port());
     } catch (IllegalArgumentException | UnknownHostException e) {
-      return Address.ipv4(0, 0, 0, 0, PeerName.DEFAULT_PORT);
+      return Address.ipv4(0, 0, 0, 0, HostPort.DEFAULT_PORT);
     }
   }
 
   /** Returns the address if it belongs to this host. */
   private static Optional<Address> localAddress(String address) {
     try {
-      PeerName rpc = PeerName.parse(address.startsWith(":") ? "0.0.0.0" + address : address);
+      HostPort rpc = parseAddress(address.startsWith(":") ? "0.0.0.0" + address : address);
       InetAddress ip = InetAddress.getByName(rpc.host());
       boolean isLocal =
           ip.isAnyLocalAddress()
@@ -220,5 +221,17 @@ public final class DoctorCommand implements Command {
     } catch (IllegalArgumentException | UnknownHostException | SocketException e) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * @throws IllegalArgumentException if the text is not an address that can be dialed
+   */
+  static HostPort parseAddress(String text) {
+    return HostPort.tryParse(text)
+        .filter(address -> address.port() != 0)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "it must be HOST[:PORT], IPv6 with a port as [fd00::1]:7946"));
   }
 }

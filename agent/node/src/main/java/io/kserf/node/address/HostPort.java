@@ -3,6 +3,7 @@ package io.kserf.node.address;
 import io.kserf.serf.SerfException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Optional;
 
 /**
  * A parsed {@code host[:port]}, not yet resolved. An IPv6 address needs brackets if a port follows;
@@ -29,6 +30,15 @@ public record HostPort(String host, int port) {
       return of(key, text, text, "", defaultPort);
     }
     return of(key, text, text.substring(0, colon), text.substring(colon), defaultPort);
+  }
+
+  /** Parses an address whose port defaults to {@link #DEFAULT_PORT}; empty if it is malformed. */
+  public static Optional<HostPort> tryParse(String text) {
+    try {
+      return Optional.of(parse("", text, DEFAULT_PORT));
+    } catch (SerfException e) {
+      return Optional.empty();
+    }
   }
 
   private static HostPort of(

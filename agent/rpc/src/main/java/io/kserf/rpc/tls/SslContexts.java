@@ -1,11 +1,16 @@
 package io.kserf.rpc.tls;
 
+import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -18,8 +23,8 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the JDK's TLS contexts with certificates from PEM files. */
-final class SslContexts {
+/** Creates the JDK's TLS contexts with certificates in PEM. */
+public final class SslContexts {
   static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
   /** By default the JDK keeps the sessions of the last 20,480 connections for a day. */
@@ -58,6 +63,28 @@ final class SslContexts {
     return context;
   }
 
+  /**
+   * Returns a client context that trusts only these authorities.
+   *
+   * @throws CertificateException if the PEM text contains no valid certificate
+   */
+  public static SSLContext trusting(byte[] authorities) throws CertificateException {
+    var certificates =
+        CertificateFactory.getInstance("X.509")
+            .generateCertificates(new ByteArrayInputStream(authorities));
+    if (certificates.isEmpty()) {
+      throw new CertificateException("there is no certificate");
+    }
+    return of(
+        Optional.empty(),
+        trustManagers(certificates.stream().map(X509Certificate.class::cast).toList()));
+  }
+
+  /** Returns a client context in which this manager decides which servers are trusted. */
+  public static SSLContext trusting(TrustManager manager) {
+    return of(Optional.empty(), new TrustManager[] {manager});
+  }
+
   private static SSLContext of(
       Optional<SingleCertificateKeyManager> keyManager, TrustManager @Nullable [] trust) {
     KeyManager @Nullable [] keys = keyManager.map(each -> new KeyManager[] {each}).orElse(null);
@@ -71,8 +98,12 @@ final class SslContexts {
   }
 
   private static TrustManager[] trustManagers(Path file, Consumer<String> warnings) {
+    return trustManagers(Certificates.read("the CA's certificate", file, warnings));
+  }
+
+  private static TrustManager[] trustManagers(List<X509Certificate> authorities) {
     Set<TrustAnchor> anchors =
-        Certificates.read("the CA's certificate", file, warnings).stream()
+        authorities.stream()
             .map(certificate -> new TrustAnchor(certificate, null))
             .collect(Collectors.toSet());
     try {

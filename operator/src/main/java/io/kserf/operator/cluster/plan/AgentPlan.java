@@ -1,10 +1,11 @@
 package io.kserf.operator.cluster.plan;
 
+import io.kserf.node.address.HostPort;
 import io.kserf.operator.agents.AgentCommand;
-import io.kserf.operator.cluster.workload.HostAndPort;
 import io.kserf.operator.membership.ClusterView;
 import io.kserf.operator.membership.MemberObservation;
 import io.kserf.operator.membership.Partitions;
+import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -91,7 +92,9 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
 
   private static List<String> addressOf(String agent, ObservedState observed) {
     return Optional.ofNullable(observed.agents().nodes().pods().get(agent)).stream()
-        .flatMap(pod -> pod.address().map(ip -> HostAndPort.of(ip, pod.ports().gossip())).stream())
+        .flatMap(
+            pod ->
+                pod.address().map(ip -> new HostPort(ip, pod.ports().gossip()).toString()).stream())
         .toList();
   }
 
@@ -113,7 +116,7 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
     return isAddress(seed)
         ? alive
             .map(MemberObservation::address)
-            .anyMatch(HostAndPort.normalized(withPort(seed))::equals)
+            .anyMatch(HostPort.tryParse(seed).map(AgentPlan::normalized).orElse(seed)::equals)
         : alive.anyMatch(
             member -> !observed.agents().nodes().metadata().agents().contains(member.name()));
   }
@@ -122,8 +125,11 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
     return seed.startsWith("[") || seed.matches("[0-9.]+(:[0-9]+)?");
   }
 
-  private static String withPort(String seed) {
-    return seed.matches(".*[^\\]]:[0-9]+|\\[.*\\]:[0-9]+") ? seed : seed + ":7946";
+  /** Returns the notation that member lists use. An IPv6 address has many notations. */
+  private static String normalized(HostPort seed) {
+    var ip = NetUtil.createInetAddressFromIpAddressString(seed.host());
+    return new HostPort(ip == null ? seed.host() : NetUtil.toAddressString(ip), seed.port())
+        .toString();
   }
 
   private static List<AgentCommand> tagChanges(ObservedState observed, ClusterView view) {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.NodeAffinity;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.kserf.api.v1alpha1.cluster.Ports;
+import io.kserf.node.address.HostPort;
 import io.kserf.operator.agents.connection.AgentEndpoint;
 import io.kserf.operator.watches.Fields;
 import java.util.Collection;
@@ -94,7 +95,8 @@ public record AgentPod(
 
   /** The agent's endpoint; empty while its address is not known. */
   public Optional<AgentEndpoint> endpoint() {
-    return address.map(ip -> new AgentEndpoint(node, HostAndPort.of(ip, ports.rpc()), uid, tls));
+    return address.map(
+        ip -> new AgentEndpoint(node, new HostPort(ip, ports.rpc()).toString(), uid, tls));
   }
 
   /** Whether the agent stopped because one of its ports was in use. */
@@ -144,7 +146,8 @@ public record AgentPod(
         .dropWhile(arg -> !arg.equals(flag))
         .skip(1)
         .findFirst()
-        .map(address -> Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)))
+        .flatMap(HostPort::tryParse)
+        .map(HostPort::port)
         .orElse(defaultPort);
   }
 

@@ -4,6 +4,7 @@ import io.kserf.api.v1alpha1.cluster.Seeds;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
+import io.kserf.node.address.HostPort;
 import io.kserf.operator.cluster.members.MemberList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,7 +40,8 @@ public final class SeedList {
     for (var node : nodes) {
       var ports = pods.get(node.name()) instanceof AgentPod pod ? pod.ports() : spec.ports();
       if (node.address().orElse(null) instanceof String ip) {
-        var candidate = new Candidate(node.name(), node.zone(), HostAndPort.of(ip, ports.gossip()));
+        var candidate =
+            new Candidate(node.name(), node.zone(), new HostPort(ip, ports.gossip()).toString());
         byZone.computeIfAbsent(node.zone(), _ -> new ArrayList<>()).add(candidate);
         byAddress.putIfAbsent(candidate.address(), candidate);
       }

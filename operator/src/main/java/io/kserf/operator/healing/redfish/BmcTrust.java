@@ -2,11 +2,10 @@ package io.kserf.operator.healing.redfish;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kserf.rpc.tls.SslContexts;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -15,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** The certificates that a BMC may present. There is no option to accept any certificate. */
@@ -27,24 +24,13 @@ final class BmcTrust {
    * @param secret {@code tls.crt} pins certificates, and otherwise {@code ca.crt} replaces the
    *     public CAs
    */
-  static SSLContext context(Map<String, String> secret)
-      throws GeneralSecurityException, IOException {
-    TrustManager[] trust = null;
+  static SSLContext context(Map<String, String> secret) throws GeneralSecurityException {
     if (secret.get("tls.crt") instanceof String pinned) {
-      trust = new TrustManager[] {new Pinned(parse(pinned))};
-    } else if (secret.get("ca.crt") instanceof String authorities) {
-      var store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      for (var certificate : parse(authorities)) {
-        store.setCertificateEntry(Integer.toString(store.size()), certificate);
-      }
-      var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      factory.init(store);
-      trust = factory.getTrustManagers();
+      return SslContexts.trusting(new Pinned(parse(pinned)));
     }
-    var context = SSLContext.getInstance("TLS");
-    context.init(null, trust, null);
-    return context;
+    return secret.get("ca.crt") instanceof String authorities
+        ? SslContexts.trusting(authorities.getBytes(UTF_8))
+        : SSLContext.getDefault();
   }
 
   private static List<Certificate> parse(String pem) throws CertificateException {

@@ -81,7 +81,7 @@ public final class RedfishClient implements AutoCloseable {
               .connectTimeout(CONNECT_TIMEOUT)
               .executor(Thread::startVirtualThread)
               .build();
-    } catch (GeneralSecurityException | IOException e) {
+    } catch (GeneralSecurityException e) {
       throw BmcException.permanent(
           "tls.crt or ca.crt in Secret %s is not a PEM certificate", secretName);
     }

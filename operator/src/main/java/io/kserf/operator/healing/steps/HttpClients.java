@@ -1,18 +1,14 @@
 package io.kserf.operator.healing.steps;
 
 import io.kserf.operator.kubernetes.Digest;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
+import io.kserf.rpc.tls.SslContexts;
 import java.net.http.HttpClient;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** A cache of HTTP clients, keyed by the certificate authorities that they trust. Thread-safe. */
 public final class HttpClients {
@@ -48,19 +44,8 @@ public final class HttpClients {
 
   private static SSLContext context(byte[] authorities) {
     try {
-      var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-      trusted.load(null, null);
-      for (var certificate :
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(authorities))) {
-        trusted.setCertificateEntry(Integer.toString(trusted.size()), certificate);
-      }
-      var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(trusted);
-      var context = SSLContext.getInstance("TLS");
-      context.init(null, trust.getTrustManagers(), null);
-      return context;
-    } catch (GeneralSecurityException | IOException e) {
+      return SslContexts.trusting(authorities);
+    } catch (CertificateException e) {
       throw new StepException("ca.crt contains no PEM certificates");
     }
   }
