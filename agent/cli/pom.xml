@@ -26,6 +26,10 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.kserf</groupId>
       <artifactId>kserf-spectator</artifactId>
       <version>${project.version}</version>

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kserf.cli.json.GoJson;
 import io.kserf.rpc.protocol.RpcComparison;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -59,7 +62,7 @@ final class UiServer implements AutoCloseable {
   private final ClusterFeed feed;
   private final Supplier<RpcComparison> comparer;
   private final Optional<String> password;
-  private final GetServer server;
+  private final HttpListener server;
   private String comparison = ""; // guarded by this
   private long comparisonExpiry = System.nanoTime(); // guarded by this
 
@@ -78,7 +81,7 @@ final class UiServer implements AutoCloseable {
     this.feed = feed;
     this.comparer = comparer;
     this.password = password;
-    this.server = new GetServer(address, this::isAuthorized, this::handle);
+    this.server = new HttpListener(address, this::isAuthorized, this::handle);
   }
 
   /** Starts a server that needs no password. */
@@ -97,12 +100,12 @@ final class UiServer implements AutoCloseable {
     server.close();
   }
 
-  private boolean isAuthorized(GetServer.Request request) {
+  private boolean isAuthorized(HttpRequest request) {
     if (password.isEmpty()) {
-      return SAFE_HOST.matcher(request.header("Host")).matches();
+      return SAFE_HOST.matcher(request.headers().get("Host", "")).matches();
     }
     try {
-      String encoded = request.header("Authorization").replaceFirst("(?i)^Basic ", "");
+      String encoded = request.headers().get("Authorization", "").replaceFirst("(?i)^Basic ", "");
       String login = new String(Base64.getDecoder().decode(encoded), UTF_8);
       byte[] offered = login.substring(login.indexOf(':') + 1).getBytes(UTF_8);
       // This comparison takes the same time wherever the passwords differ.
@@ -112,9 +115,9 @@ final class UiServer implements AutoCloseable {
     }
   }
 
-  private void handle(GetServer.Request request, PrintStream out) {
+  private void handle(HttpRequest request, PrintStream out) {
     if (isAuthorized(request)) {
-      route(request.path(), out);
+      route(request, out);
     } else if (password.isPresent()) {
       text(out, 401, "Log in with any user name and the agent's token.");
     } else {
@@ -122,9 +125,13 @@ final class UiServer implements AutoCloseable {
     }
   }
 
-  private void route(String path, PrintStream out) {
+  private void route(HttpRequest request, PrintStream out) {
+    if (!request.method().equals(HttpMethod.GET)) {
+      text(out, 405, "Only GET requests are allowed.");
+      return;
+    }
+    String path = new QueryStringDecoder(request.uri()).rawPath();
     switch (path) {
-      case "" -> text(out, 405, "Only GET requests are allowed.");
       case "/" -> file(out, "/index.html");
       case "/api/members" ->
           GoJson.printLine(head(out, 200, "application/json"), feed.state().toJson());

@@ -78,7 +78,7 @@ class UiServerTest {
     assertThat(openPage.readLine()).startsWith("HTTP/1.1 200 ");
 
     BufferedReader oldest = send("");
-    for (int i = 0; i < GetServer.MAX_CONNECTIONS; i++) {
+    for (int i = 0; i < HttpListener.MAX_CONNECTIONS; i++) {
       send(unfinished);
     }
 
@@ -86,5 +86,10 @@ class UiServerTest {
     assertThat(oldest.readLine()).isNull();
     feed.update(state -> state.withOutage("stopped"));
     assertThat(openPage.lines().anyMatch(line -> line.contains("stopped"))).isTrue();
+  }
+
+  @Test
+  void aMalformedRequestGetsNoResponse() throws IOException {
+    assertThat(send("GET / SMTP\r\n\r\n").readLine()).isNull();
   }
 }

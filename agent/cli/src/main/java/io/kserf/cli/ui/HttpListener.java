@@ -2,7 +2,10 @@ package io.kserf.cli.ui;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedInputStream;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -15,45 +18,27 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * A minimal HTTP server that reads one request without a body from each connection.
+ * Accepts connections, and reads one request without a body from each, with Netty's HTTP codec.
  *
  * <p>The JDK's server refuses new connections at its limit, so anyone could lock users out by
  * opening connections and sending nothing, or sending very slowly. This server closes the oldest
  * connection instead. Authorized connections are counted separately, so that others cannot displace
  * them.
  */
-final class GetServer implements AutoCloseable {
+final class HttpListener implements AutoCloseable {
   static final int MAX_CONNECTIONS = 200;
 
   /** Browsers send the cookies of every other application on localhost, so headers can be long. */
   private static final int MAX_REQUEST_BYTES = 64 << 10;
 
+  private static final int CHUNK_BYTES = 8 << 10;
+
   private final ServerSocket listener;
   private final Thread acceptor;
   private final SequencedSet<Socket> unauthorized = new LinkedHashSet<>(); // guarded by this
   private final SequencedSet<Socket> authorized = new LinkedHashSet<>(); // guarded by this
-
-  /** The request line and the headers. */
-  record Request(String head) {
-    /** Returns the path without its query, or an empty string if this is not a GET request. */
-    String path() {
-      return find("\\AGET (/[^ ?]*)");
-    }
-
-    /** Returns the header's value, or an empty string if the header is missing. */
-    String header(String name) {
-      return find("(?i)\r\n" + name + ":[ \t]*([^\r]*)").strip();
-    }
-
-    private String find(String regex) {
-      Matcher found = Pattern.compile(regex).matcher(head);
-      return found.find() ? found.group(1) : "";
-    }
-  }
 
   /**
    * Starts to listen.
@@ -61,10 +46,10 @@ final class GetServer implements AutoCloseable {
    * @param handler writes the whole response to every request, authorized or not, on a virtual
    *     thread
    */
-  GetServer(
+  HttpListener(
       InetSocketAddress address,
-      Predicate<Request> isAuthorized,
-      BiConsumer<Request, PrintStream> handler)
+      Predicate<HttpRequest> isAuthorized,
+      BiConsumer<HttpRequest, PrintStream> handler)
       throws IOException {
     listener = new ServerSocket(address.getPort(), MAX_CONNECTIONS, address.getAddress());
     acceptor = Thread.startVirtualThread(() -> accept(isAuthorized, handler));
@@ -74,7 +59,8 @@ final class GetServer implements AutoCloseable {
     return (InetSocketAddress) listener.getLocalSocketAddress();
   }
 
-  private void accept(Predicate<Request> isAuthorized, BiConsumer<Request, PrintStream> handler) {
+  private void accept(
+      Predicate<HttpRequest> isAuthorized, BiConsumer<HttpRequest, PrintStream> handler) {
     while (!listener.isClosed()) {
       try {
         Socket client = listener.accept();
@@ -87,11 +73,13 @@ final class GetServer implements AutoCloseable {
   }
 
   private void serve(
-      Socket client, Predicate<Request> isAuthorized, BiConsumer<Request, PrintStream> handler) {
+      Socket client,
+      Predicate<HttpRequest> isAuthorized,
+      BiConsumer<HttpRequest, PrintStream> handler) {
     try (client;
         var out =
             new PrintStream(new BufferedOutputStream(client.getOutputStream()), false, UTF_8)) {
-      Request request = read(new BufferedInputStream(client.getInputStream()));
+      HttpRequest request = read(client.getInputStream());
       if (isAuthorized.test(request)) {
         moveTo(authorized, client);
       }
@@ -103,16 +91,25 @@ final class GetServer implements AutoCloseable {
     }
   }
 
-  private static Request read(InputStream in) throws IOException {
-    var head = new StringBuilder();
-    while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
-      int next = in.read();
-      if (next < 0 || head.length() == MAX_REQUEST_BYTES) {
-        throw new IOException("the request is incomplete or too long");
+  /** Reads until the headers are complete. The decoder's limits bound the memory. */
+  private static HttpRequest read(InputStream in) throws IOException {
+    var decoder =
+        new EmbeddedChannel(
+            new HttpRequestDecoder(MAX_REQUEST_BYTES, MAX_REQUEST_BYTES, CHUNK_BYTES));
+    try {
+      var chunk = new byte[CHUNK_BYTES];
+      int length = in.read(chunk);
+      while (length >= 0 && !decoder.writeInbound(Unpooled.copiedBuffer(chunk, 0, length))) {
+        length = in.read(chunk);
       }
-      head.append((char) next);
+      if (decoder.inboundMessages().peek() instanceof HttpRequest request
+          && request.decoderResult().isSuccess()) {
+        return request;
+      }
+      throw new IOException("the request is incomplete, malformed or too long");
+    } finally {
+      decoder.finishAndReleaseAll();
     }
-    return new Request(head.toString());
   }
 
   private synchronized void moveTo(SequencedSet<Socket> connections, Socket client) {
@@ -138,8 +135,8 @@ final class GetServer implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     synchronized (this) {
-      unauthorized.forEach(GetServer::closeQuietly);
-      authorized.forEach(GetServer::closeQuietly);
+      unauthorized.forEach(HttpListener::closeQuietly);
+      authorized.forEach(HttpListener::closeQuietly);
     }
   }
 
