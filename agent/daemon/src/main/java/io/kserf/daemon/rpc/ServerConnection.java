@@ -6,6 +6,7 @@ import io.kserf.rpc.protocol.RpcRequestReader;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.Telemetry;
+import io.kserf.swim.wire.PortProtocol;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,7 @@ final class ServerConnection {
   private final Log log;
   private final Telemetry telemetry;
   private final long startedNanos = System.nanoTime();
+  private int firstByte = -1;
 
   ServerConnection(
       ClientChannel channel,
@@ -83,7 +85,10 @@ final class ServerConnection {
           e.isBody()
               ? "Failed to evaluate request: decode failed"
               : "failed to decode request header";
-      log.log(Level.ERR, () -> "agent.ipc: %s: %s from=%s".formatted(what, e.getMessage(), this));
+      String hint = PortProtocol.RPC.hintFor(firstByte);
+      log.log(
+          Level.ERR,
+          () -> "agent.ipc: %s: %s from=%s%s".formatted(what, e.getMessage(), this, hint));
     } catch (RuntimeException e) {
       log.log(
           Level.ERR,
@@ -127,7 +132,11 @@ final class ServerConnection {
         Thread.currentThread().interrupt();
         throw new InterruptedIOException("interrupted while responding to a client");
       }
-      return super.read(buffer, offset, length);
+      int count = super.read(buffer, offset, length);
+      if (firstByte < 0 && count > 0) {
+        firstByte = buffer[offset] & 0xff;
+      }
+      return count;
     }
   }
 

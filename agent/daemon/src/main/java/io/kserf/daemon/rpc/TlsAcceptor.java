@@ -7,6 +7,7 @@ import io.kserf.rpc.tls.TlsServer;
 import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.runtime.RateLimitedLog;
+import io.kserf.swim.wire.PortProtocol;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
@@ -47,12 +48,14 @@ final class TlsAcceptor {
    * @throws IOException if the client is rejected, which is logged, or has disconnected
    */
   SSLSocket handshake(Socket socket, String client) throws IOException {
+    byte[] first = socket.getInputStream().readNBytes(1);
     try {
-      return tls.handshake(socket);
+      return tls.handshake(socket, first);
     } catch (IOException e) {
       // A client that disconnects without sending anything is only checking that the port is open.
       if (!(e.getCause() instanceof EOFException)) {
-        TlsServer.explain(e).ifPresent(why -> logRefusal(client, why));
+        String hint = PortProtocol.TLS.hintFor(first.length == 0 ? -1 : first[0] & 0xff);
+        TlsServer.explain(e).ifPresent(why -> logRefusal(client, why + hint));
       }
       throw e;
     }

@@ -6,6 +6,7 @@ import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.MalformedMessageException;
 import io.kserf.swim.runtime.RateLimitedLog;
+import io.kserf.swim.wire.PortProtocol;
 import io.kserf.swim.wire.StreamFrameDecoder;
 import io.kserf.swim.wire.StreamRole;
 import io.netty.bootstrap.ServerBootstrap;
@@ -95,6 +96,7 @@ final class TcpServer extends ChannelInitializer<SocketChannel> {
 
     private Future<?> deadline = loop.newSucceededFuture(null);
     private int ownBytes;
+    private int firstByte = -1;
     private boolean requestEnded;
 
     AcceptedStream(SocketChannel stream) {
@@ -121,6 +123,9 @@ final class TcpServer extends ChannelInitializer<SocketChannel> {
       if (bufferedBytes + chunk.readableBytes() > MAX_BYTES) {
         failToReceive("unfinished streams hold " + MAX_BYTES + " bytes");
         return;
+      }
+      if (firstByte < 0 && chunk.isReadable()) {
+        firstByte = chunk.getUnsignedByte(chunk.readerIndex());
       }
       bufferedBytes += chunk.readableBytes();
       ownBytes += chunk.readableBytes();
@@ -152,8 +157,9 @@ final class TcpServer extends ChannelInitializer<SocketChannel> {
 
     void refuse(String reason) {
       endRequest();
-      log.log(
-          () -> "memberlist: " + reason + " from=" + (peer == null ? "<unknown address>" : peer));
+      var from = peer == null ? "<unknown address>" : peer.toString();
+      var hint = PortProtocol.GOSSIP.hintFor(firstByte);
+      log.log(() -> "memberlist: " + reason + " from=" + from + hint);
       stream.close();
     }
 

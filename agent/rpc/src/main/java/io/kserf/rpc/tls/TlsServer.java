@@ -1,5 +1,6 @@
 package io.kserf.rpc.tls;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -67,15 +68,21 @@ public final class TlsServer {
    *     socket is then closed, and {@link #explain} returns the reason.
    */
   public SSLSocket handshake(Socket accepted) throws IOException {
-    String client = accepted.getInetAddress().getHostAddress();
+    return handshake(accepted, new byte[0]);
+  }
+
+  /**
+   * Like {@link #handshake(Socket)}, for a caller that has already read the client's first bytes.
+   */
+  public SSLSocket handshake(Socket accepted, byte[] consumed) throws IOException {
     // autoClose is false, because closing the accepted socket would reset the connection before the
     // client has received the reason for a refusal.
     var socket =
         (SSLSocket)
             currentContext()
                 .getSocketFactory()
-                .createSocket(accepted, client, accepted.getPort(), false);
-    socket.setUseClientMode(false);
+                .createSocket(accepted, new ByteArrayInputStream(consumed), false);
+
     socket.setEnabledProtocols(SslContexts.PROTOCOLS);
     socket.setNeedClientAuth(files.clientCa().isPresent());
     try {
