@@ -3,8 +3,8 @@
 #   docker build --target agent-jvm --tag ghcr.io/kserf/kserf:VERSION .
 #   docker build --target operator-jvm --tag ghcr.io/kserf/kserf-operator:VERSION .
 #
-# Releases use the targets agent-native and operator-native, which take longer to build. The target bundle is for Operator Lifecycle
-# Manager, and the target fence-agents for the fence method agent.
+# Releases use the targets agent-native and operator-native, which take longer to build. The target fence-agents is for the
+# fence method agent.
 
 # A JDK 25 on Debian or Ubuntu. The images get their Java runtime and their libc from it.
 ARG JDK_IMAGE=docker.io/library/eclipse-temurin:25-jdk-noble
@@ -19,11 +19,10 @@ ARG VERSION=0.1.0-SNAPSHOT
 ARG MAVEN_HOME_PARENT=/root
 
 FROM ${JDK_IMAGE} AS build
-ARG REGISTRY
 ARG VERSION
 ARG MAVEN_HOME_PARENT
 ENV KSERF_BUILD_CONTAINER=true HOME=${MAVEN_HOME_PARENT} MAVEN_OPTS=-Duser.home=${MAVEN_HOME_PARENT} \
-    MAVEN_ARGS="-B -ntp -DskipTests -Dkserf.aot.skip=true -Drevision=${VERSION} -Dimages.registry=${REGISTRY}"
+    MAVEN_ARGS="-B -ntp -DskipTests -Dkserf.aot.skip=true -Drevision=${VERSION}"
 WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
@@ -65,15 +64,6 @@ USER 65532:65532
 # The agent and operator images share this layer, so a node stores it only once.
 FROM base AS java
 COPY --from=build /out/runtime /opt/kserf/lib/runtime
-
-FROM scratch AS bundle
-COPY --from=build /out/bundle /
-LABEL operators.operatorframework.io.bundle.mediatype.v1=registry+v1 \
-      operators.operatorframework.io.bundle.manifests.v1=manifests/ \
-      operators.operatorframework.io.bundle.metadata.v1=metadata/ \
-      operators.operatorframework.io.bundle.package.v1=kserf \
-      operators.operatorframework.io.bundle.channels.v1=candidate \
-      operators.operatorframework.io.bundle.channel.default.v1=candidate
 
 FROM ${DEBIAN_IMAGE} AS fence-agents
 # The agents call ipmitool, snmpget, ssh and telnet. The SSH client refuses to run as a user who is not in /etc/passwd.

@@ -7,8 +7,7 @@ import java.util.Comparator;
 
 /**
  * Writes the directories that the Dockerfile copies into the images: {@code libc}, {@code runtime},
- * {@code agent/opt}, {@code operator/opt} and {@code bundle}. It runs in the Dockerfile's build
- * stage.
+ * {@code agent/opt} and {@code operator/opt}. It runs in the Dockerfile's build stage.
  */
 public final class ImageContents {
   private static final String RUNTIME = "opt/kserf/lib/runtime";
@@ -16,7 +15,6 @@ public final class ImageContents {
   private final Path repository = Path.of(System.getProperty("kserf.root"));
   private final Path out = Path.of(System.getProperty("images.out"));
   private final Path common = out.resolve("common");
-  private final String registry = System.getProperty("images.registry");
   private final String version = System.getProperty("kserf.version");
 
   /** The directory with both native executables, or empty for JVM images. */
@@ -46,7 +44,6 @@ public final class ImageContents {
     delete(runtime.resolve("bin"));
     Files.deleteIfExists(runtime.resolve("lib/jexec"));
     Files.move(common.resolve("base"), out.resolve("libc"));
-    new OlmBundle(repository, registry, version).write(out.resolve("bundle"));
   }
 
   /** Returns the root file system of the program. */

@@ -1,4 +1,4 @@
-/** Writes the files that the Dockerfile copies into the agent, operator and OLM bundle images. */
+/** Writes the files that the Dockerfile copies into the agent and operator images. */
 @NullMarked
 package io.kserf.images;
 
