@@ -92,14 +92,6 @@
         <directory>src/test/resources</directory>
       </testResource>
       <testResource>
-        <!-- Gossip captured from HashiCorp's serf -->
-        <directory>../swim/src/test/resources</directory>
-        <includes>
-          <include>vectors/udp-*.json</include>
-          <include>vectors/tcp-gossip.json</include>
-        </includes>
-      </testResource>
-      <testResource>
         <!-- RPC sessions with HashiCorp's agent -->
         <directory>../rpc/src/test/resources</directory>
         <includes>

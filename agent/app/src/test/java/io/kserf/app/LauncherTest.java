@@ -118,12 +118,6 @@ class LauncherTest {
   }
 
   @Test
-  void onlyPacketMayTakeMoreMemory() throws Exception {
-    assertThat(run(LAUNCHER, "packet", "decode").out).contains("-Xmx1g");
-    assertThat(run(LAUNCHER, "members", "packet").out).contains("-Xmx256m");
-  }
-
-  @Test
   void theAgentsVersionAndHelpDoNotStartQuarkus() throws Exception {
     assertThat(run(LAUNCHER, "agent", "-v").out).contains("io.kserf.cli.CliMain");
     assertThat(run(LAUNCHER, "agent", "--help").out).contains("io.kserf.cli.CliMain");

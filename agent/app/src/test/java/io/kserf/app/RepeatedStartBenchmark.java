@@ -22,7 +22,7 @@ class RepeatedStartBenchmark {
 
   /** The commands that need no agent. {@code kubectl} only prints its help without a cluster. */
   private static final List<String> LOCAL_COMMANDS =
-      List.of("completion bash", "keygen", "kubectl -h", "packet decode", "version");
+      List.of("completion bash", "keygen", "kubectl -h", "version");
 
   /** The commands that call the agent and exit. The last one stops the agent. */
   private static final List<String> CALLS =

@@ -20,7 +20,6 @@ import io.kserf.cli.members.MonitorCommand;
 import io.kserf.cli.messages.EventCommand;
 import io.kserf.cli.messages.QueryCommand;
 import io.kserf.cli.messages.ReachabilityCommand;
-import io.kserf.cli.packet.PacketCommand;
 import io.kserf.cli.ui.UiCommand;
 import io.kserf.daemon.flags.GoFlags;
 import java.io.PrintStream;
@@ -54,7 +53,6 @@ final class Cli {
               entry("leave", "Gracefully leaves the cluster and stops the agent"),
               entry("members", "Lists the members of the cluster"),
               entry("monitor", "Streams the agent's log and events"),
-              entry("packet", "Decodes captured gossip"),
               entry("query", "Sends a query to the cluster and prints the responses"),
               entry("reachability", "Tests whether all members are reachable"),
               entry("rtt", "Estimates the round-trip time between two members"),
@@ -89,7 +87,6 @@ final class Cli {
           case "leave" -> new LeaveCommand();
           case "members" -> new MembersCommand();
           case "monitor" -> new MonitorCommand();
-          case "packet" -> new PacketCommand();
           case "query" -> new QueryCommand();
           case "reachability" -> new ReachabilityCommand();
           case "rtt" -> new RttCommand();

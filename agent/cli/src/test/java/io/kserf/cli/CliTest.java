@@ -26,7 +26,6 @@ class CliTest {
         "leave",
         "members",
         "monitor",
-        "packet",
         "query",
         "reachability",
         "rtt",

@@ -121,8 +121,6 @@ class CompletionTest {
     assertThat(candidates("members -h --wa")).containsExactly("-watch");
     assertThat(candidates("agent -profile ")).containsExactly("lan", "wan", "local", "fast");
     assertThat(candidates("event -coalesce = f")).containsExactly("false");
-    assertThat(candidates("packet ")).containsExactly("decode");
-    assertThat(candidates("packet decode -s")).containsExactly("-stream");
     assertThat(candidates("completion ")).containsExactly("bash", "zsh", "fish");
     assertThat(response("agent -config-file ", Map.of())).containsExactly("files");
     assertThat(response("agent -config-dir=c", Map.of())).containsExactly("directories");

@@ -19,9 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HelpTest {
   private static final int WIDTH = 100;
 
-  /** Commands whose flags follow a subcommand. */
-  private static final Set<String> WITH_A_WORD_FIRST = Set.of("packet");
-
   /** The examples of these commands would start an agent or send packets. */
   private static final Set<String> NOT_TO_BE_RUN = Set.of("agent", "doctor");
 
@@ -74,8 +71,7 @@ class HelpTest {
   void examplesAreValidCommandLines(String command) {
     for (String example : help(command).examples()) {
       List<String> words = words(example, command);
-      List<String> flags = words.subList(WITH_A_WORD_FIRST.contains(command) ? 1 : 0, words.size());
-      assertThatCode(() -> parse(command, flags)).as(example).doesNotThrowAnyException();
+      assertThatCode(() -> parse(command, words)).as(example).doesNotThrowAnyException();
       if (!NOT_TO_BE_RUN.contains(command)) {
         assertThat(output(command, words)).as(example).doesNotContain("Usage: kserf");
       }

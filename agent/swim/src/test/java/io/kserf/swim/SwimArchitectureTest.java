@@ -117,8 +117,7 @@ class SwimArchitectureTest {
   static final ArchRule theWireFormatDoesNotDependOnMembership =
       noClasses()
           .that()
-          .resideInAnyPackage(
-              "io.kserf.swim.wire", "io.kserf.swim.msgpack", "io.kserf.swim.dissector")
+          .resideInAnyPackage("io.kserf.swim.wire", "io.kserf.swim.msgpack")
           .should()
           .dependOnClassesThat(
               resideInAnyPackage(

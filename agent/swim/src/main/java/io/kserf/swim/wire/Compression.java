@@ -29,7 +29,7 @@ public final class Compression {
   /**
    * Decompresses a message with a new decompressor. Use this method only for infrequent messages.
    */
-  public static DecompressedMessage unwrap(byte[] bytes, int from, int length, int limit) {
+  public static byte[] unwrap(byte[] bytes, int from, int length, int limit) {
     return unwrap(bytes, from, length, limit, new Lzw.Decompressor());
   }
 
@@ -38,8 +38,7 @@ public final class Compression {
    *
    * @param limit the maximum size of the decompressed message in bytes
    */
-  static DecompressedMessage unwrap(
-      byte[] bytes, int from, int length, int limit, Lzw.Decompressor lzw) {
+  static byte[] unwrap(byte[] bytes, int from, int length, int limit, Lzw.Decompressor lzw) {
     var in = new MsgpackReader(bytes, from + 1, length - 1);
     int algorithm = LZW;
     int dataFrom = from;
@@ -55,14 +54,6 @@ public final class Compression {
     if (algorithm != LZW) {
       throw new MalformedMessageException("cannot decompress unknown algorithm " + algorithm);
     }
-    return new DecompressedMessage(dataLength, lzw.run(bytes, dataFrom, dataLength, limit));
+    return lzw.run(bytes, dataFrom, dataLength, limit);
   }
-
-  /**
-   * A decompressed message.
-   *
-   * @param dataLength the length of the LZW data
-   * @param plain the message, with its type byte
-   */
-  public record DecompressedMessage(int dataLength, byte[] plain) {}
 }

@@ -117,7 +117,7 @@ public final class PacketCodec {
    */
   private byte[] decrypt(byte[] bytes, int from) {
     try {
-      return encryption.open(bytes, from, bytes.length - from, label.bytes()).plaintext();
+      return encryption.open(bytes, from, bytes.length - from, label.bytes());
     } catch (MalformedMessageException e) {
       // As in memberlist, only successful decryption distinguishes an encrypted datagram from
       // cleartext.
@@ -176,7 +176,7 @@ public final class PacketCodec {
 
     private byte[] decompress(byte[] bytes, int from, int length) {
       try {
-        return Compression.unwrap(bytes, from, length, inflatedBytesLeft, lzw).plain();
+        return Compression.unwrap(bytes, from, length, inflatedBytesLeft, lzw);
       } catch (MalformedMessageException e) {
         throw e.causing("Failed to decompress payload");
       }

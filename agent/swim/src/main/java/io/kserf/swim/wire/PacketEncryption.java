@@ -25,12 +25,6 @@ public final class PacketEncryption {
   private static final int TAG_BYTES = 16;
   private static final int OVERHEAD_BYTES = 1 + NONCE_BYTES + TAG_BYTES;
 
-  /** The nonce source for instances that only decrypt. */
-  public static final RandomGenerator NO_NONCES =
-      () -> {
-        throw new IllegalStateException("there are no nonces to encrypt with");
-      };
-
   private final Keyring keyring;
   private final RandomGenerator nonces;
   private final Cipher cipher;
@@ -94,7 +88,7 @@ public final class PacketEncryption {
    *
    * @throws MalformedMessageException with Serf's error text if decryption fails
    */
-  public EncryptionDetails open(byte[] bytes, int from, int length, byte[] associatedData) {
+  public byte[] open(byte[] bytes, int from, int length, byte[] associatedData) {
     int version = length == 0 ? -1 : bytes[from] & 0xff;
     if (version != 0 && version != 1) {
       throw MalformedMessageException.reportedToPeer(
@@ -113,8 +107,7 @@ public final class PacketEncryption {
       try {
         init(Cipher.DECRYPT_MODE, key, nonce, associatedData);
         byte[] padded = cipher.doFinal(bytes, body, from + length - body);
-        byte[] plaintext = version == 0 ? unpad(padded) : padded;
-        return new EncryptionDetails(version, key, nonce, associatedData, plaintext);
+        return version == 0 ? unpad(padded) : padded;
       } catch (GeneralSecurityException e) {
         // Try the next key.
       }

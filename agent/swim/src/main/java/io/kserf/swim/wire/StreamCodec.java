@@ -7,13 +7,11 @@ import io.kserf.swim.msgpack.IntegerEncoding;
 import io.kserf.swim.msgpack.MsgpackReader;
 import io.kserf.swim.msgpack.MsgpackWriter;
 import io.kserf.swim.msgpack.StructSchema;
-import io.kserf.swim.wire.Compression.DecompressedMessage;
 import io.kserf.swim.wire.Message.PushPull;
 import io.kserf.swim.wire.Message.User;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the one message that each side of a stream writes, with its layers: label,
@@ -96,47 +94,30 @@ public final class StreamCodec {
    *     MalformedMessageException#isReportedToPeer()} says whether to send an error response
    */
   public Message decode(byte[] stream, StreamRole writer) {
-    return dissect(stream, writer).message();
-  }
-
-  /** A message with its type byte, and the layers that were around it. */
-  public record Layers(
-      @Nullable EncryptionDetails encryption,
-      @Nullable DecompressedMessage decompressed,
-      int type,
-      Message message) {}
-
-  /** Decodes a stream as {@link #decode} does, and also returns the layers around the message. */
-  public Layers dissect(byte[] stream, StreamRole writer) {
     int from = writer == StreamRole.CLIENT ? label.stripStream(stream) : 0;
     if (from == stream.length) {
       throw new MalformedMessageException("missing message type byte");
     }
     byte[] bytes = stream;
-    EncryptionDetails decrypted = null;
-    DecompressedMessage decompressed = null;
     try {
       if (bytes[from] == MessageType.ENCRYPT) {
-        decrypted = decrypt(bytes, from);
-        bytes = decrypted.plaintext();
+        bytes = decrypt(bytes, from);
         from = 0;
       } else if (!keyring.acceptsClear()) {
         throw MalformedMessageException.reportedToPeer(
             DropReason.UNDECRYPTABLE, "encryption is configured but remote state is not encrypted");
       }
       if (from < bytes.length && bytes[from] == MessageType.COMPRESS) {
-        decompressed = decompress(bytes, from);
-        bytes = decompressed.plain();
+        bytes = decompress(bytes, from);
         from = 0;
       }
     } catch (MalformedMessageException e) {
       throw e.causing(RECEIVE_FAILED);
     }
-    Message message = decode(bytes, from, bytes.length - from);
-    return new Layers(decrypted, decompressed, bytes[from] & 0xff, message);
+    return decode(bytes, from, bytes.length - from);
   }
 
-  private EncryptionDetails decrypt(byte[] bytes, int from) {
+  private byte[] decrypt(byte[] bytes, int from) {
     if (!keyring.isEnabled()) {
       throw MalformedMessageException.reportedToPeer(
           DropReason.UNDECRYPTABLE, "remote state is encrypted and encryption is not configured");
@@ -158,14 +139,14 @@ public final class StreamCodec {
     return claimed;
   }
 
-  private static DecompressedMessage decompress(byte[] bytes, int from) {
-    DecompressedMessage decompressed;
+  private static byte[] decompress(byte[] bytes, int from) {
+    byte[] decompressed;
     try {
       decompressed = Compression.unwrap(bytes, from, bytes.length - from, MAX_INFLATED_BYTES);
     } catch (MalformedMessageException e) {
       throw MalformedMessageException.reportedToPeer(e.reason(), String.valueOf(e.getMessage()));
     }
-    if (decompressed.plain().length == 0) {
+    if (decompressed.length == 0) {
       throw MalformedMessageException.reportedToPeer(
           DropReason.MALFORMED, "decompressed message is empty");
     }

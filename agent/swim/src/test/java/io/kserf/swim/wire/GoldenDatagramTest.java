@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Named.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.dissector.DissectedPacket;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -49,8 +48,7 @@ class GoldenDatagramTest {
       return;
     }
     var encryption = new PacketEncryption(ring(layer, keys), Golden.recordedNonce(layer));
-    byte[] plain =
-        encryption.open(datagram, from, datagram.length - from, label.bytes()).plaintext();
+    byte[] plain = encryption.open(datagram, from, datagram.length - from, label.bytes());
     assertThat(plain).asHexString().isEqualTo(text(hex(layer.path("plaintext_hex"))));
     byte[] message = rewrap(plain, decoded.path("message"));
     int version = layer.path("version").intValue();
@@ -69,7 +67,7 @@ class GoldenDatagramTest {
         return Crc.wrap(rewrap(tail(bytes, Crc.HEADER_BYTES), expected.path("inner")));
       }
       case MessageType.COMPRESS -> {
-        byte[] plain = Compression.unwrap(bytes, 0, bytes.length, 65_536).plain();
+        byte[] plain = Compression.unwrap(bytes, 0, bytes.length, 65_536);
         assertThat(plain).asHexString().isEqualTo(text(hex(expected.path("plain_hex"))));
         return Golden.compressed(rewrap(plain, expected.path("inner")));
       }
@@ -132,18 +130,6 @@ class GoldenDatagramTest {
     for (int i = 0; i < messages.size(); i++) {
       compare(messages.get(i), expected.get(i));
     }
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("vectors")
-  void aCapturedDatagramIsDissected(JsonNode vector, JsonNode keys) {
-    byte[] datagram = hex(vector.path("hex"));
-    JsonNode decoded = vector.path("decoded");
-
-    var layers = DissectedPacket.open(datagram, "", ring(decoded.path("encryption"), keys));
-
-    assertThat(layers.label()).isEqualTo(decoded.path("label").asText(""));
-    assertThat(layers.content().type()).isEqualTo(decoded.path("message").path("type").intValue());
   }
 
   /** Returns the datagrams that Serf can send, which always use encryption version 1. */

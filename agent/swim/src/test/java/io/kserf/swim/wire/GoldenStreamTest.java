@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Named.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.swim.Keyring;
-import io.kserf.swim.dissector.DissectedStream;
 import io.kserf.swim.msgpack.IntegerEncoding;
 import io.kserf.swim.wire.Message.PushPull;
 import io.kserf.swim.wire.Message.User;
@@ -116,15 +115,6 @@ class GoldenStreamTest {
     return version == 1
         ? codec.encode(message, direction.writer)
         : codec.encrypt(version, new byte[0], codec.encode(message));
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("directions")
-  void aCapturedStreamIsDissected(Direction direction) {
-    var layers = DissectedStream.open(direction.bytes, direction.label, direction.keyring());
-
-    assertThat(layers.trailingBytes()).isZero();
-    assertThat(layers.type()).isEqualTo(direction.decoded.path("type").intValue());
   }
 
   @ParameterizedTest(name = "{0}")

@@ -41,7 +41,7 @@ class LzwTest {
     assertThat(new Lzw.Compressor(12345).run(plain)).isEqualTo(hex(pair.path("lzw_hex")));
     assertThat(decompress(hex(pair.path("lzw_hex")))).isEqualTo(plain);
     assertThat(Golden.compressed(plain)).isEqualTo(message);
-    assertThat(Compression.unwrap(message, 0, message.length, LIMIT).plain()).isEqualTo(plain);
+    assertThat(Compression.unwrap(message, 0, message.length, LIMIT)).isEqualTo(plain);
   }
 
   /**

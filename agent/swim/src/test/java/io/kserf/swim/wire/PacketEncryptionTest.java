@@ -20,7 +20,7 @@ class PacketEncryptionTest {
   private final PacketEncryption encryption = new PacketEncryption(keyring, new Random(1));
 
   private byte[] open(byte[] sealed) {
-    return encryption.open(sealed, 0, sealed.length, NOTHING).plaintext();
+    return encryption.open(sealed, 0, sealed.length, NOTHING);
   }
 
   @Test
@@ -43,8 +43,7 @@ class PacketEncryptionTest {
         byte[] plain = new byte[length];
         new Random(length).nextBytes(plain);
         byte[] sealed = codec.seal(version, NOTHING, plain, new byte[] {1, 2});
-        assertThat(codec.open(sealed, 0, sealed.length, new byte[] {1, 2}).plaintext())
-            .isEqualTo(plain);
+        assertThat(codec.open(sealed, 0, sealed.length, new byte[] {1, 2})).isEqualTo(plain);
       }
     }
   }
