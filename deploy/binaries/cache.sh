@@ -22,18 +22,14 @@ cached() {
   shift 3
   [[ -x $entry/$file ]] || begin "$name" || return 1
   # Another run may have filled the entry while this run waited for the lock.
-  if [[ -x $entry/$file ]]; then
-    say "$name: from cache $entry"
-  else
-    "$@" && keep "$entry" && say "$name: ready after $((SECONDS - started_at)) s"
-  fi
+  [[ ! -x $entry/$file ]] || return 0
+  "$@" && keep "$entry" && say "$name: ready after $((SECONDS - started_at)) s"
 }
 
 # on_path NAME: prints the result line if the program is on the PATH.
 on_path() {
   local file
   file=$(type -P "$1") || return 1
-  say "$1: from the PATH, $file"
   echo "$1=$(absolute "$file")"
 }
 

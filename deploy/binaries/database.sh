@@ -15,7 +15,7 @@ build_cloudnative_pg() { build_database_operator && unpack_database; }
 # The operator expects its program at a path that names the architecture. Its Go module also holds the manifest of the release.
 build_database_operator() {
   local module=github.com/cloudnative-pg/cloudnative-pg root=$work/operator
-  source_allowed go && has_go || return 1
+  has_go || return 1
   say "cloudnative-pg $CLOUDNATIVE_PG: building with Go"
   attempt cloudnative-pg env GOBIN="$root/operator" GOTOOLCHAIN=local CGO_ENABLED=0 \
     go install -trimpath -ldflags '-s -w' "$module/cmd/manager@v$CLOUDNATIVE_PG" ||

@@ -11,9 +11,7 @@ has_go() {
 
 # go_advice: prints what the user can do to make a Go build succeed.
 go_advice() {
-  if [[ -n ${KSERF_BINARIES_FROM:-} ]]; then
-    echo "Unset KSERF_BINARIES_FROM"
-  elif [[ $why == *"dial tcp"* ]]; then
+  if [[ $why == *"dial tcp"* ]]; then
     echo "Check the network connection and GOPROXY"
   elif [[ $why == *"go build of"* ]]; then
     echo "Fix the error of the Go build (its output is above)"
@@ -22,21 +20,21 @@ go_advice() {
   fi
 }
 
-# compile MODULE LDFLAGS OUTPUT PACKAGE...: uses the user's proxy and caches, but no setting that would change the result.
+# compile MODULE OUTPUT PACKAGE...: uses the user's proxy and caches, but no setting that would change the result.
 compile() {
-  local module=$1 ldflags=$2 output=$3
-  shift 3
+  local module=$1 output=$2
+  shift 2
   cd "$here/$module" || exit
   # -buildvcs=false: this repository's commit is unrelated to these programs, and Git fails in another user's checkout.
   exec env -u GOOS -u GOARCH GO111MODULE=on GOWORK=off GOTOOLCHAIN=local GOFLAGS='-mod=readonly -buildvcs=false' CGO_ENABLED=0 \
-    go build -trimpath -ldflags "-s -w $ldflags" -o "$output" "$@"
+    go build -trimpath -ldflags '-s -w' -o "$output" "$@"
 }
 
-# go_build WHAT MODULE LDFLAGS OUTPUT PACKAGE...
+# go_build WHAT MODULE OUTPUT PACKAGE...
 go_build() {
   local what=$1
   shift
-  source_allowed go && has_go || return 1
+  has_go || return 1
   say "$what: building with Go"
   attempt "$what" compile "$@" && return 0
   # A network error fits on one line, but the user needs more context for a compiler error.
@@ -55,7 +53,7 @@ go_tool() {
   echo "$1=$entry/$1"
 }
 
-build_go_tool() { go_build "$1" release-tools '' "$work/out/$1" "$2"; }
+build_go_tool() { go_build "$1" release-tools "$work/out/$1" "$2"; }
 
 coredns() {
   local entry
@@ -65,30 +63,24 @@ coredns() {
   echo "coredns=$entry/coredns"
 }
 
-build_coredns() { go_build "coredns $COREDNS" coredns '' "$work/out/coredns" . && runs "$work/out/coredns" "CoreDNS-$COREDNS" -version; }
+build_coredns() { go_build "coredns $COREDNS" coredns "$work/out/coredns" . && runs "$work/out/coredns" "CoreDNS-$COREDNS" -version; }
 
 serf() {
   local file
   if [[ -n ${KSERF_SERF:-} ]]; then
     file=$(absolute "$KSERF_SERF")
     is_program "$file" || because "KSERF_SERF=$KSERF_SERF is not a program" || unavailable serf "Set it to a serf binary, or unset it" || return 1
-    say "serf: from KSERF_SERF, $file"
   elif ! open_cache; then
     return 1
   elif cached serf "$cache/serf-$SERF-$platform" serf build_serf; then
     file=$cache/serf-$SERF-$platform/serf
-  elif source_allowed download && cached serf-debian "$cache/serf-debian-$platform" serf unpack_serf ''; then
-    file=$cache/serf-debian-$platform/serf
-    say "serf $SERF: unavailable ($why): using Debian's package"
-  elif [[ -z ${KSERF_BINARIES_FROM:-} ]] && file=$(type -P serf) && serf_runs "$file"; then
-    say "serf $SERF: unavailable ($why): using $file from the PATH, whose version is unknown"
   else
     unavailable "serf $SERF" "$(go_advice), or set KSERF_SERF to a serf binary" || return 1
   fi
   echo "serf=$(absolute "$file")"
 }
 
-build_serf() { go_build "serf $SERF" serf '' "$work/out/serf" github.com/hashicorp/serf/cmd/serf && serf_runs "$work/out/serf"; }
+build_serf() { go_build "serf $SERF" serf "$work/out/serf" github.com/hashicorp/serf/cmd/serf && serf_runs "$work/out/serf"; }
 
 # serf releases report an older version (0.11.0 prints 0.10.2-dev), so this checks only that the program is serf.
 serf_runs() { runs "$1" "Agent Protocol" version; }

@@ -1,4 +1,4 @@
-# Part of fetch: the control plane and the node programs. Prebuilt binaries are preferred, because compiling takes many minutes.
+# Part of fetch: the control plane and the node programs, from the official downloads or conda-forge.
 # shellcheck shell=bash disable=SC2154 # the variables are defined in fetch
 
 readonly CONTROL_PLANE=(etcd kube-apiserver kubectl kube-controller-manager kube-scheduler)
@@ -14,11 +14,10 @@ kubernetes() {
     fi
     [[ -z ${KSERF_KUBERNETES:-} ]] || runs "$home/kube-apiserver" "v$KSERF_KUBERNETES." --version ||
       unavailable kubernetes "Unset KUBEBUILDER_ASSETS or KSERF_KUBERNETES" || return 1
-    say "kubernetes: from KUBEBUILDER_ASSETS, $home"
   else
     open_cache || return 1
     cached_release kubernetes get_control_plane "${CONTROL_PLANE[@]}" ||
-      unavailable kubernetes "$(kubernetes_advice), or set KUBEBUILDER_ASSETS to a directory with ${CONTROL_PLANE[*]}" || return 1
+      unavailable kubernetes "Check the network connection and https_proxy, install micromamba, or set KUBEBUILDER_ASSETS to a directory with ${CONTROL_PLANE[*]}" || return 1
   fi
   echo "kubernetes=$home"
 }
@@ -27,20 +26,8 @@ kubelet() {
   local home
   open_cache || return 1
   cached_release kubelet get_node_programs kubelet kube-proxy containerd runc ||
-    unavailable kubelet "It needs Linux with apt-get and libseccomp2, and one of dl.k8s.io, micromamba or Go 1.$GO_AT_LEAST or newer" || return 1
+    unavailable kubelet "It needs Linux with apt-get and libseccomp2, and either dl.k8s.io or micromamba" || return 1
   echo "kubelet=$home"
-}
-
-kubernetes_advice() {
-  if [[ -n ${KSERF_BINARIES_FROM:-} ]]; then
-    go_advice
-  elif [[ $why == *"cannot be downloaded"* ]]; then
-    echo "Check the network connection and https_proxy"
-  elif [[ -n ${KSERF_KUBERNETES:-} ]]; then
-    go_advice
-  else
-    echo "Install micromamba or Go 1.$GO_AT_LEAST or newer"
-  fi
 }
 
 # lacking DIR NAME...: prints the names that are not programs in DIR, separated by commas.
@@ -73,10 +60,7 @@ find_release() {
   shift
   for version in "$KUBERNETES" "$CONDA_KUBERNETES"; do
     home=$cache/$thing-$version-$platform
-    if [[ -z $(lacking "$home" "$@") ]]; then
-      say "$thing $version: from cache $home"
-      return 0
-    fi
+    [[ -n $(lacking "$home" "$@") ]] || return 0
     [[ -z ${KSERF_KUBERNETES:-} ]] || break # an older version must not replace the requested version
   done
   return 1
@@ -94,11 +78,9 @@ get_programs() {
   local packages=$1
   shift
   version=$KUBERNETES
-  source_allowed download && download_programs "$@" && programs_run "$ETCD" "$@" && return 0
+  download_programs "$@" && programs_run "$ETCD" "$@" && return 0
   version=$CONDA_KUBERNETES
-  source_allowed conda && from_conda_forge "$packages" "$@" && programs_run "$CONDA_ETCD" "$@" && return 0
-  version=$KUBERNETES
-  build_programs "$@" && programs_run "$ETCD" "$@"
+  from_conda_forge "$packages" "$@" && programs_run "$CONDA_ETCD" "$@"
 }
 
 # programs_run ETCD_VERSION PROGRAM...
@@ -168,20 +150,4 @@ from_conda_forge() {
   for name in "$@"; do
     cp "$work/environment/bin/$name" "$work/out/" || because "conda-forge's packages contain no $name" || return 1
   done
-}
-
-build_programs() {
-  if [[ $1 == etcd ]]; then
-    go_build "etcd $ETCD" "$ETCD_MODULE" '' "$work/out/etcd" go.etcd.io/etcd/server/v3 || return 1
-    shift
-  fi
-  go_build "$* (up to 10 minutes on 2 cores)" "$KUBERNETES_MODULE" "$(kubernetes_stamp)" "$work/out/" "${@/#/k8s.io/kubernetes/cmd/}"
-}
-
-# Prints the linker flags that set the version. Clients parse the server's version, and fail if it is not set.
-kubernetes_stamp() {
-  local stamp=k8s.io/component-base/version version=${KUBERNETES#v} minor
-  minor=${version#*.}
-  printf '%s ' "-X $stamp.gitVersion=$KUBERNETES" "-X $stamp.gitMajor=${version%%.*}" "-X $stamp.gitMinor=${minor%%.*}" \
-    "-X $stamp.gitTreeState=clean" "-X k8s.io/client-go/pkg/version.gitVersion=$KUBERNETES"
 }
