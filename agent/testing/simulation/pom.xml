@@ -18,7 +18,6 @@
       -XX:+UseSerialGC -Xmn64m -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:-DoEscapeAnalysis -XX:LoopOptsCount=5
       -XX:LoopUnrollLimit=0 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
     </test.virtual-time.options>
-    <tests.without-simulation>*PageTest,ClassNamesTest</tests.without-simulation>
   </properties>
 
   <dependencies>
@@ -42,7 +41,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <includes>${tests.without-simulation}</includes>
+              <excludes>**/*</excludes>
             </configuration>
           </execution>
           <!-- Whole clusters are simulated by ./mvnw verify, or by ./mvnw test -Dtest=NAME. -->
@@ -52,9 +51,6 @@
             <goals>
               <goal>test</goal>
             </goals>
-            <configuration>
-              <excludes>${tests.without-simulation}</excludes>
-            </configuration>
           </execution>
         </executions>
       </plugin>

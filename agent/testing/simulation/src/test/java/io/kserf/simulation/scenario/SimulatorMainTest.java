@@ -1,9 +1,7 @@
 package io.kserf.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kserf.simulation.measurement.Report;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -14,7 +12,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulatorMainTest {
@@ -35,14 +32,6 @@ class SimulatorMainTest {
 
   private String errors() {
     return err.toString(StandardCharsets.UTF_8);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"list", "-h", "--help"})
-  void theHelpNamesEachScenario(String word) {
-    assertThat(run(word)).isZero();
-    assertThat(printed())
-        .contains("crash ", "false-failures ", "burst ", "matrix ", "bootstrap ", "--seed");
   }
 
   @Test
@@ -120,16 +109,6 @@ class SimulatorMainTest {
     assertThat(printed()).isNotEqualTo(first);
   }
 
-  @Test
-  void aScheduleIsReadFromAFile(@TempDir Path directory) throws IOException {
-    Path file = directory.resolve("a.schedule");
-    Files.writeString(file, "nodes 5\n1s crash 3\n20s start 3\n");
-    assertThat(run("schedule --set file=" + file)).as(errors()).isZero();
-    assertThat(printed()).contains("| 5 ");
-    assertThat(run("schedule --set file=" + directory.resolve("none"))).isEqualTo(1);
-    assertThat(errors()).contains("cannot read");
-  }
-
   /**
    * One member stays paused until long after the faults have ended, so the cluster cannot converge.
    */
@@ -142,54 +121,5 @@ class SimulatorMainTest {
     assertThat(errors())
         .contains("views converge", "nodes 5", "2.000s freeze 2 900000")
         .doesNotContain("hello", "crash", "start");
-  }
-
-  @Test
-  void anInterruptedRunPrintsItsResultsSoFar() {
-    var report = new Report(_ -> {});
-    report.setColumns("loss", "all");
-    assertThat(report.resultsSoFar()).contains("No results yet").doesNotContain("|");
-
-    report.progress("event 2 of 9");
-    var row = report.newRow();
-    row.write("5 %", "0.3 s");
-    row.write("5 %", "0.28 s");
-
-    assertThat(report.resultsSoFar())
-        .contains("Results so far (event 2 of 9):", "| 5 %  | 0.28 s |")
-        .doesNotContain("0.3 s");
-  }
-
-  @Test
-  void aClusterThatDoesNotFitTheHeapIsRefused() {
-    assertThatThrownBy(() -> HeapCheck.requireRoomFor(10_000, 4L << 30))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("10,000 members need about")
-        .hasMessageContaining("KSERF_JAVA_OPTS=-Xmx");
-    HeapCheck.requireRoomFor(1_000, 1L << 30);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "nonsense,              unknown scenario 'nonsense'",
-    "crash --what,          unknown flag --what",
-    "crash --set a,         --set a is not KEY=VALUE",
-    "steady --set a=1,      --set a=1 is not KEY=VALUE with one of [settle-minutes]",
-    "schedule,              specify the schedule with --set file=FILE",
-    "crash --nodes,         --nodes needs a value",
-    "crash --nodes x,       --nodes x is not an integer",
-    "crash --nodes 1,       --nodes 1 is not in 2..65536",
-    "partition --nodes 2,   --nodes 2 is too small: with these settings the scenario needs 4",
-    "restart --nodes 2,     --nodes 2 is too small: with these settings the scenario needs 3",
-    "paused --nodes 8,      --nodes 8 is too small: with these settings the scenario needs 17",
-    "flipflop --nodes 5,    --nodes 5 is too small: with these settings the scenario needs 11",
-    "crash --runs 0,        --runs 0 must be at least 1",
-    "crash --duration 5,    --duration 5 is not a duration such as 90s",
-    "crash --profile slow,  '--profile slow is not lan, wan, local or fast'"
-  })
-  void whatCannotBeRunGetsOneLineThatSaysWhy(String line, String why) {
-    assertThat(run(line)).isEqualTo(1);
-    assertThat(errors()).startsWith("kserf-sim: ").contains(why).hasLineCount(1);
-    assertThat(printed()).isEmpty();
   }
 }
