@@ -68,8 +68,8 @@ final class ReferencePage {
 
         ## From Java
 
-        The module `crds` (`io.kserf:kserf-crds`) has these types, with a builder for each, and `KserfClient` for one namespace's
-        resources. It needs no more than the API of fabric8's Kubernetes client.
+        The module `crds` (`io.kserf:kserf-crds`) has these types, with a builder for each.
+        It needs no more than the API of fabric8's Kubernetes client.
 
         ```java
         %s

@@ -15,8 +15,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FilterWatchListDeletable;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.readiness.Readiness;
-import io.kserf.api.v1alpha1.KserfClient;
 import io.kserf.api.v1alpha1.cluster.MemberCounts;
+import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
@@ -41,7 +41,6 @@ final class Fleet implements AutoCloseable {
   final Cluster cluster;
   final Times times = new Times();
   final KubernetesClient api;
-  final KserfClient kserf;
   final Program kubectl;
   private final Program helm;
 
@@ -53,7 +52,6 @@ final class Fleet implements AutoCloseable {
     // A watch whose API server has died must be back before the changes that the tests time.
     config.setWatchReconnectInterval(100);
     api = new KubernetesClientBuilder().withConfig(config).build();
-    kserf = KserfClient.in(NAMESPACE, api);
   }
 
   /** Starts the cluster, and installs nothing. */
@@ -98,7 +96,8 @@ final class Fleet implements AutoCloseable {
   }
 
   SerfClusterStatus status() {
-    return Optional.ofNullable(kserf.clusters().withName("fleet").get())
+    return Optional.ofNullable(
+            api.resources(SerfCluster.class).inNamespace(NAMESPACE).withName("fleet").get())
         .map(found -> found.getStatus())
         .orElse(SerfClusterStatus.empty());
   }

@@ -2,6 +2,7 @@ package io.kserf.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kserf.api.v1alpha1.messages.SerfQuery;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +59,14 @@ final class OutsiderIT {
   }
 
   private List<String> responses(String query) {
-    var status = fleet.kserf.queries().withName(query).get().getStatus();
+    var status =
+        fleet
+            .api
+            .resources(SerfQuery.class)
+            .inNamespace(Fleet.NAMESPACE)
+            .withName(query)
+            .get()
+            .getStatus();
     return status == null
         ? List.of()
         : status.responses().stream().map(SerfQueryStatus.Response::from).toList();

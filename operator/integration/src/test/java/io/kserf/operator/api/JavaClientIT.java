@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.KserfClient;
 import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.MemberSelectorBuilder;
 import io.kserf.api.v1alpha1.messages.SerfQuery;
@@ -53,7 +52,7 @@ class JavaClientIT {
             .timeout("5s")
             .ttlAfterFinished("1h")
             .build());
-    var queries = KserfClient.in(namespace, client).queries();
+    var queries = client.resources(SerfQuery.class).inNamespace(namespace);
     var asked = queries.resource(query).create();
     return queries
         .withName(asked.getMetadata().getName())
