@@ -23,5 +23,9 @@
       <artifactId>selenium-chrome-driver</artifactId>
       <version>4.55.0</version>
     </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kserf.binaries.FetchedBinary;
+import io.kserf.binaries.ProcessResult;
 import io.kserf.binaries.Repository;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,14 +30,9 @@ class AlertsTest {
     Files.writeString(folder.resolve("rules.yaml"), rules.toString());
     Files.copy(CASES, folder.resolve("cases.yaml"));
 
-    var process =
-        new ProcessBuilder(promtool, "test", "rules", "cases.yaml")
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .start();
-    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-    assertThat(process.waitFor()).as(output).isZero();
+    var command =
+        new ProcessBuilder(promtool, "test", "rules", "cases.yaml").directory(folder.toFile());
+    ProcessResult.run(command).orFail();
   }
 
   @Test

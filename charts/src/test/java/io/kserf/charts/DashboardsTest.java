@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kserf.binaries.GoProgram;
+import io.kserf.binaries.ProcessResult;
 import io.kserf.binaries.Repository;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,16 +18,12 @@ class DashboardsTest {
 
   @Test
   void grafanasOwnLibraryFindsNoMistake() throws Exception {
-    var process =
+    var command =
         new ProcessBuilder(
                 GoProgram.buildOrSkip("charts").toString(), "clusters.json", "healing.json")
-            .directory(FOLDER.toFile())
-            .redirectErrorStream(true)
-            .start();
-    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            .directory(FOLDER.toFile());
 
-    assertThat(output).isEmpty();
-    assertThat(process.waitFor()).isZero();
+    assertThat(ProcessResult.run(command).orFail()).isEmpty();
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.kserf.charts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.GoProgram;
+import io.kserf.binaries.LocalApiServer;
 import io.kserf.binaries.Repository;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -18,7 +19,7 @@ class OtherToolsIT {
 
   @Test
   void toolsTakeTheirSamples() {
-    try (var cluster = new ChartApiServer(folder)) {
+    try (var cluster = new LocalApiServer(folder)) {
       cluster.kubectl("create", "namespace", "capi");
       assertAccepted(
           "NodeHealthCheck",
@@ -33,7 +34,7 @@ class OtherToolsIT {
     }
   }
 
-  private static void assertAccepted(String kind, ChartApiServer cluster, Path definition) {
+  private static void assertAccepted(String kind, LocalApiServer cluster, Path definition) {
     cluster.kubectl("create", "-f", definition.toString());
     cluster.kubectl("wait", "--for=condition=Established", "-f", definition.toString());
 

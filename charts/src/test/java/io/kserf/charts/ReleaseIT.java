@@ -10,6 +10,8 @@ import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.InstallCommand;
 import com.marcnuri.helm.UpgradeCommand;
 import io.kserf.binaries.FetchedBinary;
+import io.kserf.binaries.LocalApiServer;
+import io.kserf.binaries.ProcessResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,11 +38,11 @@ class ReleaseIT {
   private static final Duration SOON = Duration.ofMinutes(2);
 
   @TempDir private static Path folder;
-  private static ChartApiServer cluster;
+  private static LocalApiServer cluster;
 
   @BeforeAll
   static void aClusterWithARestrictedNamespace() {
-    cluster = new ChartApiServer(folder);
+    cluster = new LocalApiServer(folder);
     cluster.kubectl("create", "namespace", HOME);
     cluster.kubectl("create", "namespace", "clusters");
     cluster.kubectl("label", "namespace", HOME, "pod-security.kubernetes.io/enforce=restricted");
@@ -264,14 +266,14 @@ class ReleaseIT {
     command.addAll(List.of("--namespace=" + HOME, "--kubeconfig=" + cluster.kubeconfig()));
     return CompletableFuture.supplyAsync(
         () -> {
-          var result = ChartApiServer.execute("", command);
+          var result = ProcessResult.run(new ProcessBuilder(command));
           assertThat(result.exit()).as(result.text()).isZero();
           return result.text();
         },
         Thread::startVirtualThread);
   }
 
-  private static ChartApiServer.Result create(ObjectNode pod) {
+  private static ProcessResult create(ObjectNode pod) {
     return cluster.run(pod.toString(), "create", "--dry-run=server", "-f", "-");
   }
 

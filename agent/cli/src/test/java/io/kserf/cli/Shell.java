@@ -1,9 +1,9 @@
 package io.kserf.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.FetchedBinary;
+import io.kserf.binaries.ProcessResult;
 import io.kserf.daemon.ProgramFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,17 +38,11 @@ record Shell(String program, Path folder) {
   }
 
   /** Runs the script, and returns all lines that it prints. */
-  List<String> run(String script) throws IOException, InterruptedException {
+  List<String> run(String script) {
     // Includes standard error, as no output is expected there.
-    var builder =
-        new ProcessBuilder(program, "-c", script)
-            .directory(folder.toFile())
-            .redirectErrorStream(true);
+    var builder = new ProcessBuilder(program, "-c", script).directory(folder.toFile());
     builder.environment().merge("PATH", folder.toString(), (path, own) -> own + ":" + path);
-    Process process = builder.start();
-    process.getOutputStream().close();
-    String out = new String(process.getInputStream().readAllBytes(), UTF_8);
-    process.waitFor();
+    String out = ProcessResult.run(builder).text();
     assertThat(folder.resolve("pwned")).doesNotExist();
     return out.lines().toList();
   }

@@ -1,8 +1,5 @@
 package io.kserf.binaries;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -71,20 +68,12 @@ public enum FetchedBinary {
    */
   public Optional<Path> find() {
     var fetch = Repository.path("deploy/binaries/fetch").toString();
-    try {
-      // The script's progress and errors go to the test's output.
-      Process process =
-          new ProcessBuilder(fetch, word).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-      process.getOutputStream().close();
-      var answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return process.waitFor() == 0
-          ? Optional.of(Path.of(answer.strip().substring(word.length() + 1)))
-          : Optional.empty();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot run " + fetch, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while " + fetch + " ran", e);
-    }
+    // The script's progress and errors go to the build's output.
+    var result =
+        ProcessResult.run(
+            new ProcessBuilder(fetch, word).redirectError(ProcessBuilder.Redirect.INHERIT));
+    return result.exit() == 0
+        ? Optional.of(Path.of(result.text().strip().substring(word.length() + 1)))
+        : Optional.empty();
   }
 }

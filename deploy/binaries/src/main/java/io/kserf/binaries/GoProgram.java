@@ -1,7 +1,6 @@
 package io.kserf.binaries;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /** Provides tests with programs and files that are distributed only as Go modules. */
@@ -55,7 +54,7 @@ public final class GoProgram {
   }
 
   private static String run(String... words) {
-    var command = new ProcessBuilder(words).redirectErrorStream(true);
+    var command = new ProcessBuilder(words);
     command.environment().put("GO111MODULE", "on");
     command.environment().put("GOWORK", "off");
     command.environment().put("GOTOOLCHAIN", "local");
@@ -63,19 +62,14 @@ public final class GoProgram {
     command.environment().put("GOFLAGS", "-mod=readonly -buildvcs=false");
     var text = String.join(" ", words);
     try {
-      var process = command.start();
-      process.getOutputStream().close();
-      var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (process.waitFor() != 0) {
+      var result = ProcessResult.run(command);
+      if (result.exit() != 0) {
         throw MissingPrerequisite.skipOrFail(
-            "%s failed (is Go 1.26 or newer installed?): %s".formatted(text, output));
+            "%s failed (is Go 1.26 or newer installed?): %s".formatted(text, result.text()));
       }
-      return output;
-    } catch (IOException e) {
+      return result.text();
+    } catch (UncheckedIOException e) {
       throw MissingPrerequisite.skipOrFail("Go is needed for " + text + ": " + e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while running " + text, e);
     }
   }
 }

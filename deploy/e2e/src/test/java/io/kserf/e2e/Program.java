@@ -3,9 +3,7 @@ package io.kserf.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.FetchedBinary;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.kserf.binaries.ProcessResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,17 +24,8 @@ record Program(Path file, Path kubeconfig) {
     var command = Stream.concat(Stream.of(file.toString()), words.stream()).toList();
     var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().put("KUBECONFIG", kubeconfig.toString());
-    try {
-      var process = builder.start();
-      process.getOutputStream().close();
-      var answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(process.waitFor()).as("%s: %s", command, answer).isZero();
-      return answer.strip();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted at " + command, e);
-    }
+    var result = ProcessResult.run(builder);
+    assertThat(result.exit()).as("%s: %s", command, result.text()).isZero();
+    return result.text().strip();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.binaries.FreePorts;
+import io.kserf.binaries.ProcessResult;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -78,7 +79,8 @@ class ImagesIT {
 
   /** The size of the image as a registry stores it. */
   private static long compressedSize(Path archive) throws IOException, InterruptedException {
-    return Long.parseLong(ShellCommand.run("sh", "-c", "gzip <\"$0\" | wc -c", archive).strip());
+    return Long.parseLong(
+        ProcessResult.run("sh", "-c", "gzip <\"$0\" | wc -c", archive).orFail().strip());
   }
 
   @Test

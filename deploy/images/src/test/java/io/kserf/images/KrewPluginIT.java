@@ -3,6 +3,7 @@ package io.kserf.images;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.binaries.GoProgram;
+import io.kserf.binaries.ProcessResult;
 import io.kserf.binaries.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,19 +26,22 @@ class KrewPluginIT {
         Files.writeString(folder.resolve("executable"), "#!/bin/sh\nprintf '%s|' \"$@\"\n");
     var manifest = folder.resolve("kserf.yaml");
 
-    ShellCommand.run(SCRIPT, "0.1.0", "https://example.com", folder, "linux-arm64=" + executable);
-    ShellCommand.run(validator, "-skip-install", "-manifest", manifest);
-    ShellCommand.run(
-        "env",
-        "KREW_ROOT=" + folder,
-        "KREW_OS=linux",
-        "KREW_ARCH=arm64",
-        krew,
-        "install",
-        "--manifest=" + manifest,
-        "--archive=" + folder.resolve("kubectl-kserf-linux-arm64.tar.gz"));
+    ProcessResult.run(SCRIPT, "0.1.0", "https://example.com", folder, "linux-arm64=" + executable)
+        .orFail();
+    ProcessResult.run(validator, "-skip-install", "-manifest", manifest).orFail();
+    ProcessResult.run(
+            "env",
+            "KREW_ROOT=" + folder,
+            "KREW_OS=linux",
+            "KREW_ARCH=arm64",
+            krew,
+            "install",
+            "--manifest=" + manifest,
+            "--archive=" + folder.resolve("kubectl-kserf-linux-arm64.tar.gz"))
+        .orFail();
 
-    assertThat(ShellCommand.run(folder.resolve("bin/kubectl-kserf"), "event", "two words"))
+    assertThat(
+            ProcessResult.run(folder.resolve("bin/kubectl-kserf"), "event", "two words").orFail())
         .isEqualTo("kubectl|event|two words|");
   }
 }

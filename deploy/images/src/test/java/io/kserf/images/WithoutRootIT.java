@@ -3,6 +3,7 @@ package io.kserf.images;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kserf.binaries.ProcessResult;
 import io.kserf.binaries.Repository;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,8 @@ class WithoutRootIT {
     var script = Files.readString(Repository.path("deploy/images/run-in-rootfs"));
 
     var output =
-        ShellCommand.run("sh", "-c", AS_NOBODY + "sh -c \"$0\" sh / /tmp echo inside", script);
+        ProcessResult.run("sh", "-c", AS_NOBODY + "sh -c \"$0\" sh / /tmp echo inside", script)
+            .orFail();
 
     assertThat(output).isEqualTo("inside\n");
   }

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.binaries.FetchedBinary;
 import io.kserf.binaries.FreePorts;
+import io.kserf.binaries.LoggedProcess;
 import io.kserf.binaries.Repository;
-import io.kserf.operator.kube.LoggedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

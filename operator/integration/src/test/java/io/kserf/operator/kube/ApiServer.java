@@ -12,23 +12,18 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.kserf.binaries.ApiServerFlags;
-import io.kserf.binaries.FetchedBinary;
-import io.kserf.binaries.FreePorts;
+import io.kserf.binaries.LocalApiServer;
 import io.kserf.binaries.Repository;
 import io.kserf.operator.apiserver.ApiConnections;
-import io.kserf.operator.certificates.OperatorTestAuthority;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.ConsoleHandler;
@@ -42,10 +37,6 @@ import org.jspecify.annotations.Nullable;
  * controller and no kubelet: a test makes nodes and pods itself.
  */
 public final class ApiServer implements AutoCloseable {
-  private static final String ADMIN_TOKEN = "admin-of-a-test";
-  private static final String OPERATOR_TOKEN = "operator-of-a-test";
-  private static final String OPERATOR = "system:serviceaccount:kserf-system:kserf-operator";
-
   /**
    * All clients share this instance, because a client's own Vert.x would keep running after the
    * client is closed.
@@ -56,9 +47,6 @@ public final class ApiServer implements AutoCloseable {
 
   /** This is also shared, because preparing the deserializers for Kubernetes objects is slow. */
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
-
-  /** Less frequent garbage collection saves Go programs a quarter of their CPU time. */
-  private static final String GOGC = "400";
 
   /** A strong reference, so that its level stays set. */
   private static final Logger ROOT_LOGGER = Logger.getLogger("");
@@ -76,32 +64,24 @@ public final class ApiServer implements AutoCloseable {
     Awaitility.setDefaultPollInterval((count, _) -> Duration.ofMillis(Math.min(100L * count, 800)));
   }
 
-  private final Path binaries;
   private final Path folder;
-  private final int etcdPort = FreePorts.free();
-  private final int port = FreePorts.free();
-  private final LoggedProcess etcd;
-  private LoggedProcess apiServer;
+  private final LocalApiServer server;
   private @Nullable KubernetesClient client;
 
-  private ApiServer(Path binaries, Path folder) {
-    this.binaries = binaries;
+  private ApiServer(Path folder) {
     this.folder = folder;
-    writeFiles();
-    this.etcd = startEtcd();
-    this.apiServer = startApiServer();
+    this.server = new LocalApiServer(folder);
   }
 
   /** Ready to use. Skips or fails the calling test where the binaries are missing. */
   public static ApiServer start() {
     try {
-      var binaries = FetchedBinary.KUBERNETES.orSkip();
-      var server = new ApiServer(binaries, Files.createTempDirectory("kserf-api-server-"));
+      var server = new ApiServer(Files.createTempDirectory("kserf-api-server-"));
       try {
-        server.awaitReady();
+        server.writeOperatorKubeconfig();
         server.applyManifests();
         return server;
-      } catch (RuntimeException | Error e) {
+      } catch (IOException | RuntimeException | Error e) {
         server.close();
         throw e;
       }
@@ -120,7 +100,7 @@ public final class ApiServer implements AutoCloseable {
 
   /** Another client, which the caller closes. */
   public KubernetesClient newClient() {
-    var config = Config.fromKubeconfig(read(adminKubeconfig()));
+    var config = Config.fromKubeconfig(read(server.kubeconfig()));
     // The default is 10 s, in which a busy machine may not even make the first connection.
     config.setConnectionTimeout(60_000);
     config.setRequestTimeout(60_000);
@@ -143,7 +123,7 @@ public final class ApiServer implements AutoCloseable {
 
   /** A new proxy in front of this server. */
   public FaultyProxy newProxy() {
-    return FaultyProxy.before(port);
+    return FaultyProxy.before(server.port());
   }
 
   /** As {@link #newOperatorClient}, through a proxy. */
@@ -196,7 +176,8 @@ public final class ApiServer implements AutoCloseable {
   public Path operatorKubeconfig(FaultyProxy through) {
     try {
       return Files.writeString(
-          folder.resolve("through-proxy.kubeconfig"), kubeconfig(through.url(), OPERATOR_TOKEN));
+          folder.resolve("through-proxy.kubeconfig"),
+          LocalApiServer.operatorKubeconfig(through.url()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -204,19 +185,19 @@ public final class ApiServer implements AutoCloseable {
 
   /** The file with the server's certificate and its CA. */
   public Path certificate() {
-    return folder.resolve("certs/apiserver.crt");
+    return server.certificate();
   }
 
   /** Output and errors of a kubectl that succeeds. */
   public String kubectl(String... args) {
-    var result = run("", args);
+    var result = server.run("", args);
     assertThat(result.exit()).as("kubectl %s%n%s", String.join(" ", args), result.text()).isZero();
     return result.text();
   }
 
   /** Output of a kubectl that may fail: then it is empty. */
   public Optional<String> tryKubectl(String... args) {
-    var result = run("", args);
+    var result = server.run("", args);
     return result.exit() == 0 ? Optional.of(result.text()) : Optional.empty();
   }
 
@@ -235,7 +216,7 @@ public final class ApiServer implements AutoCloseable {
 
   /** kubectl's message for a change that the API server rejects. */
   public String refusalOfChange(String manifest) {
-    var result = run(manifest, "apply", "--dry-run=server", "-f", "-");
+    var result = server.run(manifest, "apply", "--dry-run=server", "-f", "-");
     assertThat(result.exit()).as(result.text()).isNotZero();
     return result.text();
   }
@@ -254,7 +235,8 @@ public final class ApiServer implements AutoCloseable {
 
   /** The kind of an object that the API server would accept from {@code kubectl apply}. */
   public String appliedKind(String manifest) {
-    var result = run(manifest, "apply", "--dry-run=server", "-o", "jsonpath={.kind}", "-f", "-");
+    var result =
+        server.run(manifest, "apply", "--dry-run=server", "-o", "jsonpath={.kind}", "-f", "-");
     assertThat(result.exit()).as(result.text()).isZero();
     return result.text();
   }
@@ -265,18 +247,17 @@ public final class ApiServer implements AutoCloseable {
   public void apply(String manifest, String... options) {
     var args = new ArrayList<>(List.of("apply", "-f", "-"));
     args.addAll(List.of(options));
-    var result = run(manifest, args.toArray(String[]::new));
+    var result = server.run(manifest, args.toArray(String[]::new));
     assertThat(result.exit()).as(result.text()).isZero();
   }
 
   public void kill() {
-    apiServer.kill();
+    server.kill();
   }
 
   /** After {@link #kill}. */
   public void startAgain() {
-    apiServer = startApiServer();
-    awaitReady();
+    server.startAgain();
   }
 
   @Override
@@ -284,8 +265,7 @@ public final class ApiServer implements AutoCloseable {
     if (client != null) {
       client.close();
     }
-    apiServer.close();
-    etcd.close();
+    server.close();
     delete();
   }
 
@@ -295,40 +275,8 @@ public final class ApiServer implements AutoCloseable {
    * @return output and errors; empty if a command failed
    */
   public Optional<String> tryScript(String script, Path workingFolder) {
-    var shell = new ProcessBuilder("bash", "-ec", script).directory(workingFolder.toFile());
-    shell.environment().put("KUBECONFIG", adminKubeconfig().toString());
-    shell.environment().merge("PATH", binaries.toString(), (path, ours) -> ours + ":" + path);
-    var result = run("", shell);
+    var result = server.runScript(script, workingFolder);
     return result.exit() == 0 ? Optional.of(result.text()) : Optional.empty();
-  }
-
-  private record Result(int exit, String text) {}
-
-  private Result run(String input, String... args) {
-    var command =
-        new ArrayList<>(
-            List.of(
-                binaries.resolve("kubectl").toString(),
-                "--kubeconfig",
-                adminKubeconfig().toString()));
-    command.addAll(List.of(args));
-    return run(input, new ProcessBuilder(command));
-  }
-
-  private static Result run(String input, ProcessBuilder command) {
-    try {
-      var process = command.redirectErrorStream(true).start();
-      try (var stdin = process.getOutputStream()) {
-        stdin.write(input.getBytes(StandardCharsets.UTF_8));
-      }
-      var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return new Result(process.waitFor(), text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted while a command ran", e);
-    }
   }
 
   /**
@@ -374,96 +322,8 @@ public final class ApiServer implements AutoCloseable {
         .until(() -> tryKubectl("get", kinds, "--all-namespaces").isPresent());
   }
 
-  private void awaitReady() {
-    await("the API server is ready")
-        .atMost(Duration.ofMinutes(2))
-        .ignoreExceptionsInstanceOf(KubernetesClientException.class)
-        .until(
-            () -> {
-              assertThat(apiServer.isAlive()).as(apiServer::output).isTrue();
-              return isReady();
-            });
-  }
-
-  private boolean isReady() {
-    var config = Config.fromKubeconfig(read(adminKubeconfig()));
-    config.setRequestRetryBackoffLimit(0);
-    try (var once = builder(config).build()) {
-      return "ok".equals(once.raw("/readyz"));
-    }
-  }
-
-  private LoggedProcess startEtcd() {
-    var url = "http://127.0.0.1:" + etcdPort;
-    var peer = "http://127.0.0.1:" + FreePorts.free();
-    return LoggedProcess.start(
-        folder.resolve("etcd.log"),
-        // One thread is enough, and uses less CPU time.
-        Map.of("GOMAXPROCS", "1", "GOGC", GOGC),
-        List.of(
-            binaries.resolve("etcd").toString(),
-            "--data-dir=" + folder.resolve("etcd"),
-            "--listen-client-urls=" + url,
-            "--advertise-client-urls=" + url,
-            "--listen-peer-urls=" + peer,
-            "--initial-advertise-peer-urls=" + peer,
-            "--initial-cluster=default=" + peer,
-            "--unsafe-no-fsync"));
-  }
-
-  private LoggedProcess startApiServer() {
-    return LoggedProcess.start(
-        folder.resolve("kube-apiserver.log"),
-        Map.of("GOGC", GOGC),
-        ApiServerFlags.appendedTo(
-            binaries,
-            binaries.resolve("kube-apiserver").toString(),
-            "--etcd-servers=http://127.0.0.1:" + etcdPort,
-            "--bind-address=127.0.0.1",
-            "--advertise-address=127.0.0.1",
-            "--secure-port=" + port,
-            "--service-cluster-ip-range=10.0.0.0/22,fd00:10::/112",
-            "--authorization-mode=RBAC",
-            "--token-auth-file=" + folder.resolve("tokens.csv"),
-            "--service-account-issuer=https://kubernetes.default.svc",
-            "--service-account-key-file=" + folder.resolve("sa.crt"),
-            "--service-account-signing-key-file=" + folder.resolve("sa.key"),
-            "--endpoint-reconciler-type=none",
-            "--enable-priority-and-fairness=false",
-            "--cert-dir=" + folder.resolve("certs")));
-  }
-
-  private Path adminKubeconfig() {
-    return folder.resolve("admin.kubeconfig");
-  }
-
-  private void writeFiles() {
-    try {
-      Files.writeString(
-          folder.resolve("tokens.csv"),
-          "%s,admin,admin,\"system:masters\"%n%s,%s,operator,\"system:serviceaccounts\"%n"
-              .formatted(ADMIN_TOKEN, OPERATOR_TOKEN, OPERATOR));
-      var url = "https://127.0.0.1:" + port;
-      Files.writeString(adminKubeconfig(), kubeconfig(url, ADMIN_TOKEN));
-      Files.writeString(operatorKubeconfig(), kubeconfig(url, OPERATOR_TOKEN));
-      var signer = new OperatorTestAuthority().issue("service-accounts", false);
-      Files.writeString(folder.resolve("sa.crt"), signer.get("tls.crt"));
-      Files.writeString(folder.resolve("sa.key"), signer.get("tls.key"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static String kubeconfig(String url, String token) {
-    return """
-        apiVersion: v1
-        kind: Config
-        clusters: [{name: test, cluster: {server: "%s", insecure-skip-tls-verify: true}}]
-        users: [{name: test, user: {token: %s}}]
-        contexts: [{name: test, context: {cluster: test, user: test}}]
-        current-context: test
-        """
-        .formatted(url, token);
+  private void writeOperatorKubeconfig() throws IOException {
+    Files.writeString(operatorKubeconfig(), LocalApiServer.operatorKubeconfig(server.url()));
   }
 
   private static String read(Path file) {

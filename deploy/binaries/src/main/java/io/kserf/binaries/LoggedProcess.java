@@ -1,4 +1,4 @@
-package io.kserf.operator.kube;
+package io.kserf.binaries;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
