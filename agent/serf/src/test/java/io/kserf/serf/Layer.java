@@ -20,6 +20,7 @@ import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.serf.snapshot.SnapshotRecorder;
 import io.kserf.serf.wire.Tags;
 import io.kserf.swim.Address;
+import io.kserf.swim.ManualTime;
 import io.kserf.swim.table.Identity;
 import io.kserf.swim.table.Member;
 import io.kserf.swim.table.MemberState;
@@ -32,7 +33,7 @@ import java.util.SplittableRandom;
 public final class Layer {
   public static final String SELF = "self";
 
-  public final VirtualTimers timers = new VirtualTimers();
+  public final ManualTime timers = new ManualTime();
   public final Observations seen = new Observations();
   public final SerfContext context;
   public final SnapshotRecorder recorder;

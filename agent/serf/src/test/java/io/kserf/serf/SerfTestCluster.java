@@ -5,6 +5,7 @@ import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.serf.snapshot.Snapshot;
 import io.kserf.swim.Address;
 import io.kserf.swim.Keyring;
+import io.kserf.swim.ManualTime;
 import io.kserf.swim.SwimConfig;
 import io.kserf.swim.SwimException;
 import io.kserf.swim.membership.JoinTarget;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class SerfTestCluster {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
-  public final VirtualTimers timers = new VirtualTimers();
+  public final ManualTime timers = new ManualTime();
   private final Map<Address, Peer> reachable = new LinkedHashMap<>();
   private int started;
 

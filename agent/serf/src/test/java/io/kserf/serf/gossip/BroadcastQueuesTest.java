@@ -3,10 +3,10 @@ package io.kserf.serf.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.serf.Observations;
-import io.kserf.serf.VirtualTimers;
 import io.kserf.serf.runtime.SerfContext;
 import io.kserf.serf.runtime.SerfEngineConfig;
 import io.kserf.serf.wire.JoinIntent;
+import io.kserf.swim.ManualTime;
 import io.kserf.swim.runtime.TransmitRound;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class BroadcastQueuesTest {
-  private final VirtualTimers timers = new VirtualTimers();
+  private final ManualTime timers = new ManualTime();
   private final Observations seen = new Observations();
   private final SerfContext context =
       new SerfContext(

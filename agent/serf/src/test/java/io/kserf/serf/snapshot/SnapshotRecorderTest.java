@@ -10,12 +10,12 @@ import io.kserf.serf.MemberStatus;
 import io.kserf.serf.MemoryStore;
 import io.kserf.serf.Observations;
 import io.kserf.serf.SerfMember;
-import io.kserf.serf.VirtualTimers;
 import io.kserf.serf.gossip.LamportClock;
 import io.kserf.serf.membership.MemberRecord;
 import io.kserf.serf.membership.SerfMemberTable;
 import io.kserf.serf.runtime.SerfContext;
 import io.kserf.serf.runtime.SerfEngineConfig;
+import io.kserf.swim.ManualTime;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ class SnapshotRecorderTest {
   private static final Duration REPAIR = SnapshotRecorder.REPAIR_INTERVAL;
   private static final long BOUND = SnapshotRecorder.MIN_COMPACTION_BYTES;
 
-  private VirtualTimers timers = new VirtualTimers();
+  private ManualTime timers = new ManualTime();
   private final Observations seen = new Observations();
   private final LamportClock clock = new LamportClock();
   private final MemoryStore store = new MemoryStore();
@@ -43,7 +43,7 @@ class SnapshotRecorderTest {
 
   /** Starts a new process, without the timers of the previous one. */
   private void start(Snapshot snapshot) {
-    timers = new VirtualTimers();
+    timers = new ManualTime();
     table = new SerfMemberTable(SerfMemberTable.MAX_MEMBERS, () -> {});
     var context =
         new SerfContext(
