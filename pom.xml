@@ -359,6 +359,9 @@
         <version>3.11.0</version>
         <configuration>
           <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+            </includes>
             <googleJavaFormat>
               <version>1.35.0</version>
             </googleJavaFormat>
@@ -376,6 +379,37 @@
   </build>
 
   <profiles>
+    <!--
+      The generators of CRDs, roles and reference pages are in src/generator/java. They are compiled with the tests, which compare their
+      output with the committed files, so neither they nor their libraries are released.
+    -->
+    <profile>
+      <id>generators</id>
+      <activation>
+        <file>
+          <exists>src/generator/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>src/generator/java</sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!--
       Publishes the libraries on Maven Central, signed with the key in MAVEN_GPG_KEY:
       ./mvnw -Pcentral -pl agent/swim,agent/serf,agent/rpc,agent/node,... deploy -DskipTests [-Dcentral.skip=true]
