@@ -27,7 +27,7 @@
     <connection>scm:git:https://github.com/kserf/kserf.git</connection>
   </scm>
 
-  <!-- Maven builds two modules at a time, in this order, so modules that others depend on come first. -->
+  <!-- Maven builds one module per CPU at a time, in this order, so modules that others depend on come first. -->
   <modules>
     <module>deploy/binaries</module>
     <module>agent/swim</module>
@@ -78,7 +78,12 @@
     <dependency-plugin.version>3.9.0</dependency-plugin.version>
     <flatten.mode>resolveCiFriendliesOnly</flatten.mode>
 
-    <!-- Quarkus adds the options that its modules' tests need. -->
+    <!-- The tests' output goes to target/*-reports, and the build prints one result for each module instead of each class. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
+    <failsafe.printSummary>false</failsafe.printSummary>
+
+    <!-- Quarkus and JaCoCo add the options that they need. -->
     <argLine/>
     <!-- Test JVMs are short-lived and spend most of their time loading and compiling classes. -->
     <test.jvm.options>
@@ -298,6 +303,7 @@
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.7.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <goals>
@@ -379,6 +385,30 @@
   </build>
 
   <profiles>
+    <!-- Reports which code of each module its own tests run, in target/site/jacoco: ./mvnw -Pcoverage verify -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <configuration>
+              <includes>io/kserf/**</includes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!--
       The generators of CRDs, roles and reference pages are in src/generator/java. They are compiled with the tests, which compare their
       output with the committed files, so neither they nor their libraries are released.

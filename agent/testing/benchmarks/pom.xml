@@ -64,15 +64,13 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The tests print their measurements. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- AgentFootprintIT measures the heap. -->
           <reuseForks>false</reuseForks>
           <!-- Softly reachable objects count as garbage: how long they stay depends on the time. -->
-          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SoftRefLRUPolicyMSPerMB=0 --sun-misc-unsafe-memory-access=allow</argLine>
+          <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SoftRefLRUPolicyMSPerMB=0 --sun-misc-unsafe-memory-access=allow</argLine>
           <systemPropertyVariables>
             <!-- Tests do not use the measurements, so a run need not wait for other runs of JMH. -->
             <jmh.ignoreLock>true</jmh.ignoreLock>

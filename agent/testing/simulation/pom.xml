@@ -35,7 +35,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.virtual-time.options}</argLine>
+          <argLine>@{argLine} ${test.virtual-time.options}</argLine>
         </configuration>
         <executions>
           <execution>

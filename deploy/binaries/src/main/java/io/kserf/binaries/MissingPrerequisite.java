@@ -1,9 +1,20 @@
 package io.kserf.binaries;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Assumptions;
 
 /** Skips or fails a test that needs something that this machine lacks. */
 public final class MissingPrerequisite {
+  /** Maven redirects {@code System.err} to a file, but shows the process's standard error. */
+  private static final PrintStream CONSOLE =
+      new PrintStream(new FileOutputStream(FileDescriptor.err), true);
+
+  private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
   private MissingPrerequisite() {}
 
   /**
@@ -27,7 +38,9 @@ public final class MissingPrerequisite {
    * @return never returns normally
    */
   public static AssertionError skip(String what) {
-    System.err.println("==> SKIPPED: " + what);
+    if (REPORTED.add(what)) {
+      CONSOLE.println("==> SKIPPED: " + what);
+    }
     return Assumptions.abort(what);
   }
 }

@@ -1,6 +1,9 @@
 package io.kserf.node.storage;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +22,9 @@ public final class SmallDisk implements AutoCloseable {
     if (!run("mount", "-t", "tmpfs", "-o", "size=64k", "none", folder.toString())) {
       Files.delete(folder);
       String why = "a disk that can be filled needs root, to mount a tmpfs";
-      System.err.println("==> SKIPPED, " + why);
+      // Maven redirects System.err to a file, but shows the process's standard error.
+      new PrintStream(new FileOutputStream(FileDescriptor.err), true)
+          .println("==> SKIPPED: " + why);
       Assumptions.abort(why);
     }
   }
