@@ -54,7 +54,7 @@
       <groupId>io.quarkiverse.operatorsdk</groupId>
       <artifactId>quarkus-operator-sdk</artifactId>
       <exclusions>
-        <!-- This artifact is missing from the registries, and the build does not generate a chart. -->
+        <!-- The build does not generate a chart. -->
         <exclusion>
           <groupId>io.quarkiverse.operatorsdk</groupId>
           <artifactId>quarkus-operator-sdk-helm</artifactId>
