@@ -91,10 +91,7 @@
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings --enable-native-access=ALL-UNNAMED
     </test.jvm.options>
     <!-- Agents that tests start are short-lived too, so they compile less. agent/bin/kserf-bench clears this property. -->
-    <test.agent.options>
-      -XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000
-      -XX:Tier0InvokeNotifyFreqLog=7 -XX:-AOTReplayTraining
-    </test.agent.options>
+    <test.agent.options>-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining</test.agent.options>
 
     <!-- Where tests find the launcher, the binaries script and the manifests. -->
     <kserf.root>${maven.multiModuleProjectDirectory}</kserf.root>
