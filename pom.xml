@@ -29,7 +29,7 @@
 
   <!-- Maven builds one module per CPU at a time, in this order, so modules that others depend on come first. -->
   <modules>
-    <module>deploy/binaries</module>
+    <module>testing/binaries</module>
     <module>agent/swim</module>
     <module>agent/serf</module>
     <module>agent/rpc</module>
@@ -553,8 +553,8 @@
     </profile>
     <!--
       Tests the images of this build on a real cluster whose nodes lose power and links, and skips all other tests:
-      ./mvnw -Pe2e -pl deploy/e2e -am verify [-De2e=k3s] [-De2e=kubeconfig]
-      This needs Linux and root, or an existing cluster: see deploy/e2e/README.md.
+      ./mvnw -Pe2e -pl testing/e2e -am verify [-De2e=k3s] [-De2e=kubeconfig]
+      This needs Linux and root, or an existing cluster: see testing/e2e/README.md.
     -->
     <profile>
       <id>e2e</id>
@@ -564,7 +564,7 @@
       </properties>
       <modules>
         <module>deploy/images</module>
-        <module>deploy/e2e</module>
+        <module>testing/e2e</module>
       </modules>
     </profile>
   </profiles>

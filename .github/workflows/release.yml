@@ -31,7 +31,7 @@ jobs:
           java-version: "25"
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: deploy/binaries/release-tools/go.mod
+          go-version-file: testing/binaries/release-tools/go.mod
           cache: false
       # The e2e profile skips the tests of other modules. The test job runs them, and some need programs that arm64 lacks.
       - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/images -am verify -Dimages.native=true -Dimages.fence-agents=true
@@ -68,7 +68,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: deploy/binaries/release-tools/go.mod
+          go-version-file: testing/binaries/release-tools/go.mod
           cache: false
       - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1

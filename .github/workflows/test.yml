@@ -19,8 +19,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: deploy/binaries/release-tools/go.mod
-          cache-dependency-path: deploy/binaries/*/go.sum
+          go-version-file: testing/binaries/release-tools/go.mod
+          cache-dependency-path: testing/binaries/*/go.sum
       # The tests with network namespaces and kubelets need root.
       - run: sudo --preserve-env env "PATH=$PATH" .ci/run
         env:
@@ -36,15 +36,15 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: deploy/binaries/release-tools/go.mod
-          cache-dependency-path: deploy/binaries/*/go.sum
+          go-version-file: testing/binaries/release-tools/go.mod
+          cache-dependency-path: testing/binaries/*/go.sum
       - uses: graalvm/setup-graalvm@0def53c0fd8534bc13416c9469f5be45265824fd # v1.6.3
         with:
           distribution: graalvm-community
           java-version: "25"
       - run: sudo apt-get update && sudo apt-get install --yes zlib1g-dev
       - run: sudo --preserve-env env "PATH=$PATH" .ci/native
-      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/e2e -am verify
+      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl testing/e2e -am verify
         env:
           CI: "true"
 
@@ -57,9 +57,9 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: deploy/binaries/release-tools/go.mod
-          cache-dependency-path: deploy/binaries/*/go.sum
-      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e,kubernetes-1.37 -pl deploy/e2e -am verify
+          go-version-file: testing/binaries/release-tools/go.mod
+          cache-dependency-path: testing/binaries/*/go.sum
+      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e,kubernetes-1.37 -pl testing/e2e -am verify
         env:
           CI: "true"
 
@@ -72,9 +72,9 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: deploy/binaries/release-tools/go.mod
-          cache-dependency-path: deploy/binaries/*/go.sum
-      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl deploy/e2e -am verify -De2e=k3s
+          go-version-file: testing/binaries/release-tools/go.mod
+          cache-dependency-path: testing/binaries/*/go.sum
+      - run: sudo --preserve-env env "PATH=$PATH" ./mvnw -B -ntp -Pe2e -pl testing/e2e -am verify -De2e=k3s
         env:
           CI: "true"
 
@@ -97,6 +97,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: deploy/binaries/release-tools/go.mod
-          cache-dependency-path: deploy/binaries/*/go.sum
+          go-version-file: testing/binaries/release-tools/go.mod
+          cache-dependency-path: testing/binaries/*/go.sum
       - run: go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Uses a fake kubectl. The tests in deploy/e2e use a real kubectl and a real kubelet. */
+/** Uses a fake kubectl. The tests in testing/e2e use a real kubectl and a real kubelet. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
 class KubectlCommandTest {

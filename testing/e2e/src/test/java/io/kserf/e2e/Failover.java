@@ -1,0 +1,247 @@
+package io.kserf.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.kserf.api.v1alpha1.healing.HealingOutcome;
+import io.kserf.api.v1alpha1.healing.SerfFence;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
+import io.kserf.binaries.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The StatefulSets of failover.yaml, a simulated BMC for each node, and the sample policy that
+ * fences.
+ */
+final class Failover implements AutoCloseable {
+  private static final Path RESOURCES = Repository.path("testing/e2e/failover.yaml");
+  private static final String POLICY = "serfhealingpolicy/failover";
+  private static final String WITHOUT_DISK = "pod ready elsewhere";
+  private static final String WITH_DISK = "pod with a disk ready elsewhere";
+
+  private static final String FINALIZED_POD =
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: finalized, finalizers: [example.org/keep]}
+      spec:
+        nodeName: %s
+        containers: [{name: wait, image: "localhost/kserf-e2e:1", imagePullPolicy: Never, args: [wait, 1h]}]
+      """;
+
+  /** The time from a power cut until each of the two pods is ready on another node. */
+  record Seconds(double withoutDisk, double withDisk) {}
+
+  private final Fleet fleet;
+  private final Path directory;
+  private final Path disk;
+  private final Bmcs bmcs;
+
+  Failover(Fleet fleet, Path directory) throws IOException {
+    this.fleet = fleet;
+    this.directory = directory;
+    disk = fleet.cluster.disk("database");
+    fleet.kubectl("delete", "serfhealingpolicies,serfhealings", "--all");
+    bmcs = new Bmcs(fleet, directory);
+    useSample();
+  }
+
+  /** Returns when both pods are ready on the node. */
+  private void placePodsOn(String node) throws IOException {
+    var resources = directory.resolve("failover.yaml");
+    Files.writeString(resources, Files.readString(RESOURCES).replace("NODE]", node + "]"));
+    fleet.kubectl("apply", "-f", resources.toString());
+    for (var name : List.of("statefulset/database", "statefulset/diskless")) {
+      fleet.kubectl("rollout", "status", "--timeout=2m", name);
+    }
+    fleet.times.until(
+        "both pods are on " + node + ", which uses the disk",
+        () ->
+            fleet.isSettled()
+                && isReadyOn("diskless-0", node::equals)
+                && isReadyOn("database-0", node::equals)
+                && usesDisk(node));
+  }
+
+  /**
+   * Applies the sample, and waits for the preflight check. All nodes are control plane nodes here.
+   */
+  void useSample() {
+    fleet.apply("failover.yaml");
+    fleet.kubectl(
+        "patch",
+        POLICY,
+        "--type=json",
+        "--patch=[{op: add, path: /spec/steps/1/fence/allowControlPlane, value: true}]");
+    fleet.patch(POLICY, "spec: {mode: Enforce, recovery: {stableFor: 5s}, limits: {cooldown: 0s}}");
+    fleet.kubectl("wait", "--for=condition=FencingReady", "--timeout=2m", POLICY);
+  }
+
+  /** Replaces the steps by a Job that succeeds at once, and releases no Leases. */
+  void useJob() {
+    fleet.patch(
+        POLICY,
+        """
+        spec: {steps: [{after: 0s, fence: {allowControlPlane: true, leases: [], methods: [{job: {template: {spec: {restartPolicy: Never, containers: [\
+        {name: power, image: "localhost/kserf-e2e:1", imagePullPolicy: Never, args: [wait, 0s]}]}}}}]}}]}\
+        """);
+  }
+
+  /** Cuts the power of a node that runs both pods and leads everything, and boots it in the end. */
+  Seconds cutPower(String label) throws IOException {
+    var node = fleet.nodeOfLeadingOperator();
+    placePodsOn(node);
+    fleet.cluster.moveLeadersTo(node);
+    fleet.times.note("leaders before the cut of " + node, fleet.leaders().toString());
+    var cut = Instant.now();
+    var loss = fleet.times.after("power cut, " + label);
+    fleet.cluster.cutPower(node);
+    loss.expect(WITHOUT_DISK, () -> isReadyOn("diskless-0", Predicate.not(node::equals)));
+    awaitFailover(loss, node);
+    fleet.cluster.boot(node);
+    awaitReturn(node, cut);
+    return new Seconds(loss.seconds(WITHOUT_DISK), loss.seconds(WITH_DISK));
+  }
+
+  /**
+   * Disconnects the database's node, which keeps writing to its disk until it is fenced. Its BMC
+   * refuses one request, and one of its pods has a finalizer.
+   */
+  void unplug() throws IOException {
+    var node = pod("database-0").getSpec().getNodeName();
+    fleet.api.resourceList(FINALIZED_POD.formatted(node)).inNamespace(Fleet.NAMESPACE).create();
+    fleet.kubectl("wait", "--for=condition=Ready", "--timeout=2m", "pod/finalized");
+    var cut = Instant.now();
+    var loss = fleet.times.after("link lost, the machine keeps writing");
+    fleet.cluster.unplug(node);
+    bmcs.refuseOnce(node);
+    awaitFailover(loss, node);
+    awaitReturn(node, cut);
+    assertThat(bmcs.log()).containsSubsequence(node + " Refused", node + " ForceOff", node + " On");
+    fleet.patch("pod/finalized", "metadata: {finalizers: null}");
+
+    // Each line has a number, a node and a time. A second writer would repeat or skip numbers.
+    var lines =
+        Files.readAllLines(disk.resolve("lines")).stream().map(line -> line.split(" ")).toList();
+    assertThat(IntStream.range(0, lines.size()))
+        .as("the disk never had two writers")
+        .allMatch(i -> lines.get(i)[0].equals(Integer.toString(i + 1)));
+    var lastWrite = lines.stream().filter(line -> line[1].equals(node)).toList().getLast();
+    assertThat(Instant.parse(lastWrite[2]))
+        .as("the machine kept writing")
+        .isAfter(cut.plusSeconds(5));
+  }
+
+  /** Drains a node and shuts it down, as for a repair. The fence must leave it off. */
+  void drainAndShutDown() throws IOException {
+    var node =
+        fleet.nodes().stream()
+            .filter(name -> !name.equals(fleet.nodeOfLeadingOperator()))
+            .findFirst()
+            .orElseThrow();
+    var before = bmcs.log();
+    var start = Instant.now();
+    fleet.patch(POLICY, "spec: {evidence: {rebootTimeout: 1s}}");
+    fleet.kubectl(
+        "drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--force", "--timeout=3m");
+    fleet.cluster.command("node", "shutdown", node);
+    fleet.times.until(
+        "the fence has released the drained node",
+        () -> fences().anyMatch(it -> it.phase() == SerfFenceStatus.Phase.RELEASED));
+    assertThat(bmcs.log()).isEqualTo(before);
+
+    fleet.cluster.boot(node);
+    fleet.kubectl("uncordon", node);
+    awaitReturn(node, start);
+    assertThat(bmcs.log()).isEqualTo(before);
+  }
+
+  private Stream<SerfFenceStatus> fences() {
+    return fleet.api.resources(SerfFence.class).list().getItems().stream()
+        .map(SerfFence::statusOrEmpty);
+  }
+
+  private void awaitFailover(Times.Race loss, String node) {
+    loss.expect("SerfCluster: Failed", () -> fleet.isUnhealthy(node))
+        .expect("machine off, pods released", () -> isOutOfService(node))
+        .expect(WITH_DISK, () -> isReadyOn("database-0", Predicate.not(node::equals)))
+        .await();
+  }
+
+  private void awaitReturn(String node, Instant cut) {
+    fleet.times.until(
+        "the node is Ready and gets pods again",
+        () ->
+            !usesDisk(node)
+                && !isOutOfService(node)
+                && !fleet.isTainted(node)
+                && healing(node).outcome() == HealingOutcome.RECOVERED);
+    fleet.times.until(
+        "the fence has ended",
+        () -> fences().allMatch(it -> it.phase() == SerfFenceStatus.Phase.DONE));
+    assertThat(fences().map(it -> it.condition("Ready").orElseThrow().message()))
+        .as("the machine has rebooted")
+        .containsExactly("the node is back");
+    fleet.kubectl(
+        "delete", "serffences", "--all"); // Otherwise the third fence of a node would be refused.
+    fleet.awaitRecovery(node, cut);
+  }
+
+  private SerfHealingStatus healing(String node) {
+    return fleet
+        .api
+        .resources(SerfHealing.class)
+        .withField("spec.node.name", node)
+        .list()
+        .getItems()
+        .stream()
+        .max(Comparator.comparing(healing -> healing.getSpec().startTime()))
+        .orElseThrow()
+        .getStatus();
+  }
+
+  private Pod pod(String name) {
+    return fleet.api.pods().inNamespace(Fleet.NAMESPACE).withName(name).get();
+  }
+
+  private boolean isReadyOn(String name, Predicate<String> node) {
+    var pod = pod(name);
+    return pod != null
+        && !pod.isMarkedForDeletion()
+        && Readiness.isPodReady(pod)
+        && node.test(pod.getSpec().getNodeName());
+  }
+
+  private boolean usesDisk(String node) {
+    return !node(node).getStatus().getVolumesInUse().isEmpty();
+  }
+
+  private boolean isOutOfService(String node) {
+    return node(node).getSpec().getTaints().stream()
+        .anyMatch(taint -> taint.getKey().equals("node.kubernetes.io/out-of-service"));
+  }
+
+  private Node node(String name) {
+    return fleet.api.nodes().withName(name).get();
+  }
+
+  /** The volume is deleted only after its claim, and the claim only after the pod. */
+  @Override
+  public void close() {
+    bmcs.close();
+    fleet.kubectl("delete", "--ignore-not-found", "--wait=false", "-f", RESOURCES.toString());
+    fleet.kubectl("delete", "--ignore-not-found", "--wait=false", POLICY, "pvc/data-database-0");
+  }
+}

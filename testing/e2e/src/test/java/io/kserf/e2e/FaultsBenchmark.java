@@ -1,0 +1,97 @@
+package io.kserf.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kserf.binaries.Repository;
+import io.kserf.e2e.Scoreboard.Cell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Measures what applications lose under each {@link NodeFault}, with Kubernetes alone and with a
+ * sample policy, and fails if Kserf does harm. Run it with {@code kserf-bench faults}.
+ */
+final class FaultsBenchmark {
+  private static final Path RESULTS = Repository.path("testing/e2e").resolve("target/faults");
+  private static final Path RUNS_FILE = RESULTS.resolve("faults.csv");
+  private static final String SAMPLE =
+      System.getProperty("faults.sample", "serfhealingpolicy.yaml");
+  private static final int RUNS = Integer.getInteger("faults.runs", 1);
+
+  /** The nodes that fail run no control plane and no operator. The other benchmarks cover those. */
+  private static final Drill.Nodes NODES = new Drill.Nodes("node-5", "node-4", "node-1", "node-3");
+
+  private static final String OPERATOR_PLACEMENT =
+      "--set-string=operator.nodeSelector.node-role\\.kubernetes\\.io/control-plane=";
+
+  @Test
+  void noWorkloadLosesMoreWithKserf(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    var faults = selected(NodeFault.values(), "faults.only");
+    var workloads = selected(Workload.values(), "faults.workloads");
+    assertThat(Repository.path("deploy/samples").resolve(SAMPLE)).as("-Dfaults.sample").exists();
+    var board =
+        Boolean.getBoolean("faults.append") && Files.exists(RUNS_FILE)
+            ? Scoreboard.fromCsv(Files.readString(RUNS_FILE))
+            : new Scoreboard();
+    try (var fleet = Fleet.withoutKserf(5)) {
+      fleet.installKserf(OPERATOR_PLACEMENT);
+      try (var bmcs = new Bmcs(fleet, directory);
+          var drill = new Drill(fleet, NODES, workloads)) {
+        for (var fault : faults) {
+          var before = bmcs.log();
+          for (int run = 0; run < RUNS; run++) {
+            measure(drill, fault, board);
+          }
+          assertThat(bmcs.log())
+              .as("no machine is switched after: " + fault.description)
+              .isEqualTo(before);
+        }
+
+        for (var fault : faults) {
+          while (board.cells(fault).stream()
+              .anyMatch(cell -> cell.needsAnotherRun() && workloads.contains(cell.workload()))) {
+            measure(drill, fault, board);
+          }
+        }
+      }
+    }
+    System.out.printf(
+        "%nKubernetes alone → with %s (ratio), as medians. The files are in %s.%n%n",
+        SAMPLE, RESULTS);
+    System.out.print(Scoreboard.HEADER + Scoreboard.rows(board.cells()));
+    assertThat(board.cells().stream().filter(Cell::isWorse).map(Cell::row))
+        .as("cells that are worse with Kserf")
+        .isEmpty();
+  }
+
+  private static void measure(Drill drill, NodeFault fault, Scoreboard board)
+      throws IOException, InterruptedException {
+    for (var sample : List.of(Optional.<String>empty(), Optional.of(SAMPLE))) {
+      System.out.printf(
+          "%tT %s: %s%n", LocalTime.now(), fault.description, sample.orElse("Kubernetes alone"));
+      board.add(fault, sample.isPresent(), drill.measure(sample, fault));
+    }
+    System.out.print(Scoreboard.rows(board.cells(fault)));
+    Files.createDirectories(RESULTS);
+    Files.writeString(RUNS_FILE, board.toCsv());
+    Files.writeString(
+        RESULTS.resolve("faults.md"), Scoreboard.HEADER + Scoreboard.rows(board.cells()));
+    Files.writeString(RESULTS.resolve("faults.svg"), ScoreboardChart.of(board.cells()));
+  }
+
+  /** The values that a system property names, separated by commas; all if it is not set. */
+  private static <T> List<T> selected(T[] all, String property) {
+    var names = System.getProperty(property);
+    return names == null
+        ? List.of(all)
+        : Stream.of(names.split(",", -1)).map(name -> Scoreboard.named(all, name)).toList();
+  }
+}

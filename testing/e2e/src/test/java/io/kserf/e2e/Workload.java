@@ -1,0 +1,38 @@
+package io.kserf.e2e;
+
+import java.util.Locale;
+
+/**
+ * The columns of the scoreboard: a Service, and a client that sends it ten requests per second and
+ * waits up to 10 s for each. Every Service has a pod on the failing node.
+ * testing/e2e/workloads.yaml and testing/e2e/database define the servers.
+ */
+enum Workload {
+  REPLICAS("several replicas", "http", "replicas"),
+  SINGLE("one replica", "http", "single"),
+  /** The client runs on the failing node, so it sends nothing while that node is off or paused. */
+  LOCAL("node-local Service", "http", "local"),
+  DNS("DNS", "dns", "kubernetes"),
+  KEPT("kept connections", "kept-http", "replicas"),
+  DATABASE("database writes", "postgres", "db-rw");
+
+  final String description;
+
+  /** The kind of request, for {@code helper call}. */
+  final String kind;
+
+  /** The name of the Service in the namespace {@code default}. */
+  final String service;
+
+  Workload(String description, String kind, String service) {
+    this.description = description;
+    this.kind = kind;
+    this.service = service;
+  }
+
+  /** The name in options and result files. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}
