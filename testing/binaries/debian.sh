@@ -69,12 +69,12 @@ old_serf() {
   echo "serf-$OLD_SERF=$cache/serf-$OLD_SERF-$platform/serf"
 }
 
-# unpack_serf VERSION: the package must have the version VERSION.x.
+# unpack_serf VERSION: the package must have the version VERSION.x, unless VERSION is empty.
 unpack_serf() {
   local version
   unpack_packages serf || return 1
   version=$(dpkg-deb -f "$work/deb"/serf_*.deb Version) || return 1
-  [[ $version == "$1".* ]] || because "Debian's package serf has version $version, not $1" || return 1
+  [[ -z $1 || $version == "$1".* ]] || because "Debian's package serf has version $version, not $1" || return 1
   extract bin/serf && serf_runs "$work/out/serf"
 }
 

@@ -17,7 +17,7 @@ kubernetes() {
   else
     open_cache || return 1
     cached_release kubernetes get_control_plane "${CONTROL_PLANE[@]}" ||
-      unavailable kubernetes "Check the network connection and https_proxy, install micromamba, or set KUBEBUILDER_ASSETS to a directory with ${CONTROL_PLANE[*]}" || return 1
+      unavailable kubernetes "Check the network connection and https_proxy, or set KUBEBUILDER_ASSETS to a directory with ${CONTROL_PLANE[*]}" || return 1
   fi
   echo "kubernetes=$home"
 }
