@@ -78,9 +78,8 @@
     <dependency-plugin.version>3.9.0</dependency-plugin.version>
     <flatten.mode>resolveCiFriendliesOnly</flatten.mode>
 
-    <!-- The tests' output goes to target/*-reports, and the build prints one result for each module instead of each class. -->
+    <!-- The tests' output goes to target/*-reports. Tests that pass print nothing; .mvn/jvm.config sets the log levels of the plugins. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.printSummary>false</surefire.printSummary>
     <failsafe.printSummary>false</failsafe.printSummary>
 
     <!-- Quarkus and JaCoCo add the options that they need. -->
