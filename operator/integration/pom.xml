@@ -18,8 +18,6 @@
       operators live longer, and the same tests take more CPU time.
     -->
     <it.parallel>6</it.parallel>
-    <!-- These tests take longest, so each class reports its progress. -->
-    <failsafe.printSummary>true</failsafe.printSummary>
   </properties>
 
   <dependencies>

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Assumptions;
 /** Skips or fails a test that needs something that this machine lacks. */
 public final class MissingPrerequisite {
   /** Maven redirects {@code System.err} to a file, but shows the process's standard error. */
-  private static final PrintStream CONSOLE =
+  static final PrintStream CONSOLE =
       new PrintStream(new FileOutputStream(FileDescriptor.err), true);
 
   private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
