@@ -4,7 +4,7 @@
 #   docker build --target operator-jvm --tag ghcr.io/kserf/kserf-operator:VERSION .
 #
 # Releases use the targets agent-native and operator-native, which take longer to build. The target fence-agents is for the
-# fence method agent.
+# fence method fenceAgent.
 
 # A JDK 25 on Debian or Ubuntu. The images get their Java runtime and their libc from it.
 ARG JDK_IMAGE=docker.io/library/eclipse-temurin:25-jdk-noble

@@ -65,6 +65,7 @@ nav:
       - concepts/comparison.md
   - Reference:
       - reference/custom-resources.md
+      - reference/versions.md
       - reference/agent.md
       - reference/images.md
       - reference/troubleshooting.md

@@ -71,7 +71,7 @@ annotations:
       spec:
         clusterRef: {name: fleet}
         name: load
-        target:
+        memberSelector:
           tags: {role: node}
         timeout: 10s
         ttlAfterFinished: 1h
@@ -82,7 +82,7 @@ annotations:
         namespace: shop
       spec:
         clusterRef: {namespace: kserf-system, name: fleet}
-        events: ["user:config-update", "query:state", "member-failed"]
+        events: [{type: User, name: config-update}, {type: Query, name: state}, {type: MemberFailed}]
         podSelector:
           matchLabels: {app: web}
         http: {port: http, path: /events}
@@ -93,7 +93,7 @@ annotations:
         namespace: kserf-system
       spec:
         clusterRef: {name: fleet}
-        selector:
+        memberSelector:
           tags: {role: web}
         ports:
           - {name: http, port: 80, portFromTag: http_port}

@@ -95,7 +95,7 @@ networkPolicy:
   agentPorts: [7373, 9748]
   # The NetworkPolicy peers that may read the operator's metrics. If empty, all may.
   metricsFrom: []
-  # Extra egress rules, for example for webhooks, BMCs, and the members of a SerfCluster with `spec.external`.
+  # Extra egress rules, for example for webhooks, BMCs, and the members of a SerfCluster with `spec.spectate`.
   extraEgress: []
 
 uninstallCheck:

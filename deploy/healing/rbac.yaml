@@ -85,15 +85,15 @@ rules:
   - apiGroups: [batch]
     resources: [jobs]
     verbs: [get, list, create, delete]
-  # Step machine: delete the node's Machine, if Cluster API is installed.
+  # Step deleteMachine: delete the node's Machine, if Cluster API is installed.
   - apiGroups: [cluster.x-k8s.io]
     resources: [machines]
     verbs: [get, delete]
-  # Step machine: check whether these are paused.
+  # Step deleteMachine: check whether these are paused.
   - apiGroups: [cluster.x-k8s.io]
     resources: [machinesets, clusters]
     verbs: [get]
-  # Step machine after a fence: check whether volumes are still attached to the node.
+  # Step deleteMachine after a fence: check whether volumes are still attached to the node.
   - apiGroups: [storage.k8s.io]
     resources: [volumeattachments]
     verbs: [list]

@@ -17,6 +17,6 @@ spec:
   clusterRef: {name: fleet}
   name: config-update
   payloadFrom: {configMapKeyRef: {name: features, key: features.json}}
-  target:
+  memberSelector:
     tags: {role: node}
   ttlAfterFinished: 24h

@@ -8,7 +8,7 @@ metadata:
   name: consul
   namespace: kserf-system
 spec:
-  external:
+  spectate:
     seeds: ["consul.example.com:8301"]
     secretRef: {name: consul-gossip}
 ---
@@ -19,6 +19,6 @@ metadata:
   namespace: kserf-system
 spec:
   clusterRef: {name: consul}
-  selector: {nodes: [db1, db2]}
+  memberSelector: {names: [db1, db2]}
   ports:
     - {name: postgres, port: 5432}

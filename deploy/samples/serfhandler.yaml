@@ -7,7 +7,7 @@ metadata:
   namespace: shop
 spec:
   clusterRef: {namespace: kserf-system, name: fleet}
-  events: ["user:config-update", "query:state", "member-failed"]
+  events: [{type: User, name: config-update}, {type: Query, name: state}, {type: MemberFailed}]
   podSelector:
     matchLabels: {app: web}
   http: {port: http, path: /events}

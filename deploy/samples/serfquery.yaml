@@ -8,7 +8,7 @@ metadata:
 spec:
   clusterRef: {name: fleet}
   name: load
-  target:
+  memberSelector:
     tags: {role: node}
   timeout: 10s
   ttlAfterFinished: 1h

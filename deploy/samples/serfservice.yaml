@@ -7,7 +7,7 @@ metadata:
   namespace: kserf-system
 spec:
   clusterRef: {name: fleet}
-  selector:
+  memberSelector:
     tags: {role: web}
   ports:
     - {name: http, port: 80, portFromTag: http_port}

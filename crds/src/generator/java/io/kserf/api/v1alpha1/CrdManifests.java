@@ -67,14 +67,23 @@ final class CrdManifests {
 
   /** Lists whose entries have an identity: server-side apply then merges them by it. */
   private static final Map<String, List<String>> MAP_LISTS =
-      Map.of("conditions", List.of("type"), "members", List.of("name"), "ports", List.of("name"));
+      Map.of(
+          "conditions",
+          List.of("type"),
+          "members",
+          List.of("name"),
+          "ports",
+          List.of("name"),
+          "env",
+          List.of("name"),
+          "volumes",
+          List.of("mountPath"));
 
   /**
    * Unordered lists of plain values, to which each field manager can add its own. All other lists
    * are replaced as a whole, like the tolerations of a pod.
    */
-  private static final Set<String> SETS =
-      Set.of("nodes", "nodeLabelsAsTags", "external", "handlers");
+  private static final Set<String> SETS = Set.of("names", "nodeLabelsAsTags", "additional");
 
   private CrdManifests() {}
 
@@ -146,8 +155,7 @@ final class CrdManifests {
       describe(properties.get("status"), "The current state, written by the operator.");
       if (kind == SerfCluster.class) {
         // Only SerfMemberSlices have these fields of a member.
-        var listed =
-            properties.get("status").getProperties().get("memberList").getItems().getSchema();
+        var listed = properties.get("status").getProperties().get("members").getItems().getSchema();
         listed.getProperties().remove("zone");
         // Every field has a default, so an omitted spec is complete.
         properties.get("spec").setDefault(JsonNodeFactory.instance.objectNode());

@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.api.v1alpha1.cluster.Encryption;
-import io.kserf.api.v1alpha1.cluster.NodePlacement;
 import io.kserf.api.v1alpha1.cluster.Ports;
 import io.kserf.api.v1alpha1.cluster.Seeds;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
@@ -31,23 +30,23 @@ class DefaultsTest {
 
   @Test
   void emptyPartsMeanTheirDefaultsToo() {
-    var text =
-        "{\"ports\":{},\"nodes\":{},\"encryption\":{},\"seeds\":{},\"agent\":{\"resources\":{}}}";
+    var text = "{\"ports\":{},\"encryption\":{},\"seeds\":{},\"agent\":{\"resources\":{}}}";
 
     var spec = serialization.unmarshal(text, SerfClusterSpec.class);
 
     assertThat(spec.ports()).isEqualTo(Ports.DEFAULT);
-    assertThat(spec.nodes()).isEqualTo(NodePlacement.DEFAULT);
+
     assertThat(spec.encryption()).isEqualTo(Encryption.MANAGED);
     assertThat(spec.seeds()).isEqualTo(Seeds.DEFAULT);
   }
 
   @Test
   void anEmptySelectorIsKeptSinceItTakesEveryNode() {
-    var spec = serialization.unmarshal("{\"nodes\":{\"selector\":{}}}", SerfClusterSpec.class);
+    var spec =
+        serialization.unmarshal("{\"nodeSelector\":{},\"tolerations\":[]}", SerfClusterSpec.class);
 
-    assertThat(spec.nodes().selector().matchLabels()).isEmpty();
-    assertThat(serialization.asJson(spec)).contains("\"selector\":{}");
+    assertThat(spec.nodeSelector().matchLabels()).isEmpty();
+    assertThat(serialization.asJson(spec)).contains("\"nodeSelector\":{}", "\"tolerations\":[]");
   }
 
   @Test
@@ -63,8 +62,8 @@ class DefaultsTest {
   void aStatusIsWrittenAsItIsRead() {
     var text =
         """
-        {"observedGeneration":2,"members":{"alive":1,"leaving":0,"failed":0,"left":0,"total":1,"external":0},\
-        "memberList":[{"name":"b","address":"10.0.0.1:7946","status":"Failed",\
+        {"observedGeneration":2,"memberCounts":{"alive":1,"leaving":0,"failed":0,"left":0,"total":1,"external":0},\
+        "members":[{"name":"b","address":"10.0.0.1:7946","status":"Failed",\
         "lastTransitionTime":"2026-01-01T00:00:00Z","tags":{"a":"1","b":"2"}}],"reason":"R",\
         "conditions":[{"type":"Ready","status":"True","observedGeneration":2,\
         "lastTransitionTime":"2026-01-01T00:00:00Z","reason":"R","message":"m"}]}""";

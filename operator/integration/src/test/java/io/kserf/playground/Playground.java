@@ -222,7 +222,7 @@ final class Playground implements AutoCloseable {
 
   /** The number of members with this status, from the SerfCluster's; -1 while unknown. */
   int members(String status) {
-    String count = status("members", status);
+    String count = status("memberCounts", status);
     return count.isEmpty() ? -1 : Integer.parseInt(count);
   }
 

@@ -202,11 +202,11 @@ class PlaygroundIT {
 
       awaitThat("vm-1 cannot follow", () -> reason("KeyringSynced").equals("WaitingForMembers"));
       assertThat(encryption("message")).contains("cannot make vm-1 send unencrypted gossip");
-      assertThat(encryption("step")).isEqualTo("SendsEncrypted");
+      assertThat(encryption("phase")).isEqualTo("SendsEncrypted");
       assertThat(playground.members("alive")).isEqualTo(4);
       vm.leave();
     }
-    awaitThat("clear", () -> encryption("step").equals("Clear") && isSettled());
+    awaitThat("clear", () -> encryption("phase").equals("Clear") && isSettled());
     try (var vm = Machine.start(playground, "vm-1", 9, Optional.empty())) {
       awaitThat("it is alive without a key", () -> playground.members("alive") == 4);
       vm.leave();
@@ -214,9 +214,9 @@ class PlaygroundIT {
 
     encrypt("{\"mode\": \"Managed\", \"allowUnencrypted\": null}");
 
-    awaitThat("it has begun", () -> !encryption("step").equals("Clear"));
+    awaitThat("it has begun", () -> !encryption("phase").equals("Clear"));
     playground.killComponent("operator");
-    awaitThat("encrypted", () -> encryption("step").equals("Encrypted") && isSettled());
+    awaitThat("encrypted", () -> encryption("phase").equals("Encrypted") && isSettled());
     awaitThat("all hold the key", () -> reason("KeyringSynced").equals("Synced"));
     assertThat(playground.members("alive")).isEqualTo(3);
     assertThat(failures()).isEqualTo(failures);
@@ -358,7 +358,7 @@ class PlaygroundIT {
         "fleet",
         "--type=merge",
         "-p",
-        "{\"spec\": {\"agent\": {\"logLevel\": \"DEBUG\"}}}");
+        "{\"spec\": {\"agent\": {\"logLevel\": \"Debug\"}}}");
 
     awaitThat("it is under way", () -> !update().isEmpty());
     playground.killComponent("operator");
@@ -458,7 +458,7 @@ class PlaygroundIT {
   }
 
   private static boolean isSettled() {
-    return encryption("target").isEmpty();
+    return encryption("targetPhase").isEmpty();
   }
 
   private static String encryption(String field) {

@@ -68,7 +68,7 @@ final class PortChanges {
   }
 
   private Stream<String> addressesOfAliveMembers() {
-    var path = "jsonpath={.status.memberList[?(@.status=='Alive')].address}";
+    var path = "jsonpath={.status.members[?(@.status=='Alive')].address}";
     return Stream.of(playground.kubectl("get", "serfcluster", "fleet", "-o", path).split(" "));
   }
 

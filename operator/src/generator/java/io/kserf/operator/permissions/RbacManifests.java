@@ -13,6 +13,29 @@ final class RbacManifests {
   private static final String GENERATED =
       "# Generated from the operator's RbacRules: RbacManifestsTest says how.\n";
 
+  private static final String BY_THE_OPERATOR =
+      """
+      matchConditions:
+        - name: by-the-operator
+          expression: request.userInfo.username == "system:serviceaccount:kserf-system:kserf-operator"
+      """;
+
+  /** A pod template can mount any Secret, which the image or a handler could then read. */
+  private static final String TEMPLATE_POLICY =
+      admissionPolicy(
+          "kserf-pod-templates",
+          "kserf.io",
+          "CREATE, UPDATE",
+          "serfclusters",
+          """
+      validations:
+        - message: only users who may create pods in this namespace can change spec.agent while it has a podTemplate
+          expression: >-
+            !has(object.spec.agent.podTemplate)
+            || oldObject != null && object.spec.agent == oldObject.spec.agent
+            || authorizer.group("").resource("pods").namespace(request.namespace).check("create").allowed()
+      """);
+
   /**
    * Roles cannot tell the operator's objects from others, as users choose their names. If a field
    * that an expression reads is missing, the write is refused, too.
@@ -23,7 +46,8 @@ final class RbacManifests {
           "\"\", apps, cert-manager.io, discovery.k8s.io, monitoring.coreos.com",
           "CREATE, UPDATE, DELETE",
           "certificates, configmaps, daemonsets, endpointslices, podmonitors, secrets, serviceaccounts, services",
-          """
+          BY_THE_OPERATOR
+              + """
       variables:
         - name: pod
           expression: dyn(object).spec.template.spec
@@ -62,7 +86,8 @@ final class RbacManifests {
           "kserf.io",
           "CREATE, UPDATE, DELETE",
           "serfhealings, serfhealings/status, serffences, serffences/status, serfhealingpolicies/status",
-          """
+          BY_THE_OPERATOR
+              + """
       validations:
         - message: the operator may write only for the SerfClusters that it manages
           expression: >-
@@ -76,7 +101,8 @@ final class RbacManifests {
           "\"\"",
           "UPDATE",
           "pods",
-          """
+          BY_THE_OPERATOR
+              + """
       variables:
         - name: after
           expression: object.metadata.?annotations.orValue({})
@@ -114,7 +140,7 @@ final class RbacManifests {
   private static String admissionPolicy(
       String name, String groups, String operations, String resources, String rules) {
     return """
-    # Limits the operator's permissions, so that an attacker with its token cannot gain more.
+    # Limits a permission, so that its holder cannot use it to gain more.
     apiVersion: admissionregistration.k8s.io/v1
     kind: ValidatingAdmissionPolicy
     metadata:
@@ -131,9 +157,6 @@ final class RbacManifests {
             operations: [%3$s]
             scope: "*"
             resources: [%4$s]
-      matchConditions:
-        - name: by-the-operator
-          expression: request.userInfo.username == "system:serviceaccount:kserf-system:kserf-operator"
     %5$s---
     apiVersion: admissionregistration.k8s.io/v1
     kind: ValidatingAdmissionPolicyBinding
@@ -177,7 +200,8 @@ final class RbacManifests {
         aggregated(role("ClusterRole", "kserf-edit", null, RbacRules.ofEditors()), "edit"),
         WRITE_POLICY,
         HEALING_POLICY,
-        POD_POLICY);
+        POD_POLICY,
+        TEMPLATE_POLICY);
   }
 
   /** Aggregates a role to a built-in role. The admin role includes edit, and edit includes view. */

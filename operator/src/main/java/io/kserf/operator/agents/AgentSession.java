@@ -60,7 +60,7 @@ public final class AgentSession implements AutoCloseable {
     if (names.isEmpty()) {
       throw ProblemException.temporary(
           NO_MATCHING_MEMBER,
-          "agent %s sees no alive member that matches spec.target: the message is sent as soon as one matches"
+          "agent %s sees no alive member that matches spec.memberSelector: the message is sent as soon as one matches"
               .formatted(connection.agent().name()));
     }
     return names;
@@ -86,5 +86,5 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /** An event or query that an agent has accepted and gossips. */
-  public record Receipt(String sentBy, Instant sentAt, long lamportTime) {}
+  public record Receipt(String sentBy, Instant sendTime, long lamportTime) {}
 }

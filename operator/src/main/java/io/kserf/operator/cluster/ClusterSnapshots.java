@@ -55,7 +55,7 @@ final class ClusterSnapshots {
     if (agentNodes == null
         || !agentNodes.spec().equals(cluster.getSpec())
         || !before.equals(List.of(allNodes, pods))) {
-      var selected = ClusterNode.select(cluster.getSpec().nodes(), allNodes.values());
+      var selected = ClusterNode.select(cluster.getSpec(), allNodes.values());
       agentNodes = AgentNodes.of(cluster.getSpec(), selected, pods.values());
     }
     return agentNodes;

@@ -99,7 +99,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
   private final KeyringPlanExecutor keyringPlanExecutor;
 
   private final ScriptFailures scriptFailures;
-  private final ExternalClusterReconciler externalClusterReconciler;
+  private final SpectatorReconciler spectatorReconciler;
 
   public SerfClusterReconciler(
       OperatorSettings settings,
@@ -118,7 +118,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     this.keyringPlanExecutor = new KeyringPlanExecutor(events);
     this.scriptFailures = new ScriptFailures(events);
 
-    this.externalClusterReconciler = new ExternalClusterReconciler(statusWriter, clock);
+    this.spectatorReconciler = new SpectatorReconciler(statusWriter, clock);
     this.secrets = new SecretCache(clock, settings.resync());
     this.rpcTokenProvider = new RpcTokenProvider(secrets, random);
     this.certificateRotation = new CertificateRotation(secrets, random, clock);
@@ -131,10 +131,10 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     if (EventSources.isDeleted(cluster, context)) {
       snapshotSource.onResourceDeleted(cluster);
     }
-    var external = cluster.getSpec().external();
+    var external = cluster.getSpec().spectate();
     if (external != null) {
       return leadership.leads()
-          ? externalClusterReconciler.reconcile(cluster, external, snapshots.slices, context)
+          ? spectatorReconciler.reconcile(cluster, external, snapshots.slices, context)
           : Leadership.postponed();
     }
     var connections = agents.of(cluster);
@@ -386,7 +386,7 @@ public final class SerfClusterReconciler implements Reconciler<SerfCluster> {
     sources.addAll(MemberSliceStore.sources(context));
     sources.add(EventSources.nodeSource(nodes, context));
     sources.add(KeySecretPoller.source(context));
-    sources.add(externalClusterReconciler.eventSource());
+    sources.add(spectatorReconciler.eventSource());
     sources.add(snapshotSource);
     sources.add(agents);
     return sources;

@@ -6,8 +6,8 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.polling.PerResourcePollingConfigurationBuilder;
 import io.javaoperatorsdk.operator.processing.event.source.polling.PerResourcePollingEventSource;
-import io.kserf.api.v1alpha1.cluster.ExternalCluster;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.cluster.Spectate;
 import io.kserf.api.v1alpha1.common.SecretRef;
 import io.kserf.operator.kubernetes.Secrets;
 import java.time.Duration;
@@ -53,8 +53,8 @@ public final class KeySecretPoller {
   }
 
   private static Optional<SecretRef> userSecret(SerfCluster cluster) {
-    return Optional.ofNullable(cluster.getSpec().external())
-        .map(ExternalCluster::secretRef)
+    return Optional.ofNullable(cluster.getSpec().spectate())
+        .map(Spectate::secretRef)
         .or(() -> Optional.ofNullable(cluster.getSpec().encryption().secretRef()));
   }
 

@@ -122,7 +122,7 @@ public final class KeyringResolver {
       Instant now) {
     var previousStatus = Optional.ofNullable(cluster.getStatus());
     var primary = previousStatus.map(SerfClusterStatus::keys).map(Keys::primary);
-    var step = previousStatus.map(SerfClusterStatus::encryption).map(EncryptionStatus::step);
+    var step = previousStatus.map(SerfClusterStatus::encryption).map(EncryptionStatus::phase);
     if (primary.isEmpty() && cluster.getSpec().suspend()) {
       // A suspended cluster is not written to, so each call would generate a different key.
       return KeyringState.none(goal);

@@ -158,7 +158,7 @@ public record MigrationPlan(
   }
 
   private static String outsiders(Situation situation, EncryptionStage next) {
-    return "the operator cannot make %s %s: remove it from the cluster, and restart it %s the key when status.encryption.step is %s"
+    return "the operator cannot make %s %s: remove it from the cluster, and restart it %s the key when status.encryption.phase is %s"
         .formatted(
             Listing.ofFirst(LISTED_NAMES, situation.outsiders(), ", "),
             next.sendsClear() ? "send unencrypted gossip" : "encrypt its gossip",

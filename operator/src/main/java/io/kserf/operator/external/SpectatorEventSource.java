@@ -1,8 +1,8 @@
 package io.kserf.operator.external;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import io.kserf.api.v1alpha1.cluster.ExternalCluster;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.cluster.Spectate;
 import io.kserf.operator.encryption.GossipKeyring;
 import io.kserf.operator.kubernetes.PerClusterEventSource;
 import io.kserf.spectator.SpectatorConfig;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class SpectatorEventSource extends PerClusterEventSource<ClusterSpectator> {
   private static final Logger LOG = LoggerFactory.getLogger(SpectatorEventSource.class);
 
-  private record Settings(ExternalCluster target, Optional<GossipKeyring> keyring) {}
+  private record Settings(Spectate target, Optional<GossipKeyring> keyring) {}
 
   public SpectatorEventSource() {
     super(ClusterSpectator.class, "external-clusters", ClusterSpectator::close);
@@ -27,14 +27,14 @@ public final class SpectatorEventSource extends PerClusterEventSource<ClusterSpe
   /**
    * Starts to follow a cluster. The spectator restarts if the target or the keyring has changed.
    */
-  public void follow(SerfCluster cluster, ExternalCluster target, Optional<GossipKeyring> keyring) {
+  public void follow(SerfCluster cluster, Spectate target, Optional<GossipKeyring> keyring) {
     open(
         cluster,
         new Settings(target, keyring),
         id -> new ClusterSpectator(config(target, keyring), () -> trigger(id)));
   }
 
-  private static SpectatorConfig config(ExternalCluster target, Optional<GossipKeyring> keyring) {
+  private static SpectatorConfig config(Spectate target, Optional<GossipKeyring> keyring) {
     var config =
         SpectatorConfig.of(target.seeds())
             .withLabel(Objects.requireNonNullElse(target.label(), ""));

@@ -188,18 +188,18 @@ public final class ClusterHandlers {
    *
    * @param isTarget whether the message is meant for a node
    * @param scriptNodes the nodes whose agents run a script for the message
-   * @param sentAt when a previous operator sent the message; empty if it is sent now
+   * @param sendTime when a previous operator sent the message; empty if it is sent now
    * @throws ProblemException if the namespace has too many deliveries in progress
    */
   public synchronized Delivery.Plan plan(
       HandlerSync.Message message,
       Predicate<String> isTarget,
       List<String> scriptNodes,
-      Optional<Instant> sentAt) {
+      Optional<Instant> sendTime) {
     var interested =
         handlers.values().stream()
             .filter(registration -> registration.handler().wants(message))
-            .filter(registration -> sentAt.map(registration.handler()::existedAt).orElse(true))
+            .filter(registration -> sendTime.map(registration.handler()::existedAt).orElse(true))
             .toList();
     var targets = new ArrayList<Delivery.Target>();
     var notReady = new HashSet<String>();
@@ -213,7 +213,7 @@ public final class ClusterHandlers {
             .toList();
     for (var receiver : receivers) {
       var pod = receiver.pod();
-      if (sentAt.map(pod::mayHaveBeenReadyAt).orElse(pod.isReady())) {
+      if (sendTime.map(pod::mayHaveBeenReadyAt).orElse(pod.isReady())) {
         targets.add(receiver.target());
       } else {
         notReady.add(pod.uid());
@@ -473,7 +473,8 @@ public final class ClusterHandlers {
 
   private Optional<String> agentProblem(String node) {
     return agents.report(node).isEmpty()
-        ? Optional.of("node %s has no agent: check spec.nodes of the SerfCluster".formatted(node))
+        ? Optional.of(
+            "node %s has no agent: check spec.nodeSelector of the SerfCluster".formatted(node))
         : Optional.of("the agent on node %s does not answer the operator".formatted(node))
             .filter(_ -> !agentAnswers(node));
   }

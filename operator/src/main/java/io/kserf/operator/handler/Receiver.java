@@ -1,12 +1,12 @@
 package io.kserf.operator.handler;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.api.v1alpha1.common.EventFilter;
 import io.kserf.api.v1alpha1.handler.SerfHandler;
 import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.rpc.protocol.HandlerSync;
-import io.kserf.serf.event.HandlerFilter;
 import io.netty.util.NetUtil;
 import java.time.Instant;
 import java.util.Base64;
@@ -38,13 +38,10 @@ record Receiver(String id, Handler handler, SelectedPod pod) {
 
     /** A message that is not gossiped reaches only the handlers of its own namespace. */
     boolean wants(HandlerSync.Message message) {
-      var name = message.name();
+      var type = message.isQuery() ? EventFilter.Type.QUERY : EventFilter.Type.USER;
       return (message.namespace().isEmpty()
               || id.getNamespace().equals(Optional.of(message.namespace())))
-          && spec.events().stream()
-              .flatMap(filters -> HandlerFilter.parseList(filters).stream())
-              .anyMatch(
-                  it -> message.isQuery() ? it.matchesQuery(name) : it.matchesUserEvent(name));
+          && spec.events().stream().anyMatch(filter -> filter.matches(type, message.name()));
     }
 
     boolean existedAt(Instant time) {
@@ -83,7 +80,7 @@ record Receiver(String id, Handler handler, SelectedPod pod) {
         id,
         pod.path(),
         url,
-        handler.spec().events(),
+        handler.spec().events().stream().map(EventFilter::toSerfSyntax).toList(),
         Durations.parse(http.timeout()),
         pod.isReady(),
         Base64.getDecoder().decode(handler.signingKey()),

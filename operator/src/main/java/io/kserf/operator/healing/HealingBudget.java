@@ -128,7 +128,10 @@ final class HealingBudget {
 
   /** Returns the rule that holds all steps of this node, if any. */
   private Optional<Blocker> nodeBlocker(NodeHealth node) {
-    if (NodeExemption.isPaused(policy) || NodeExemption.isPaused(node.node())) {
+    if (policy.getSpec().suspend()) {
+      return blocker(BlockedBy.PAUSED, "paused by spec.suspend of the policy");
+    }
+    if (NodeExemption.isPaused(node.node())) {
       return blocker(
           BlockedBy.PAUSED, "paused by the annotation " + NodeExemption.PAUSED_ANNOTATION);
     }

@@ -8,7 +8,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec.Mode;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.HealingEffect.Archive;
 import io.kserf.operator.healing.HealingEffect.Attempt;
 import io.kserf.operator.healing.HealingEffect.FollowNodeChanges;
@@ -141,7 +141,7 @@ final class HealingController {
             .map(
                 step ->
                     NodeMarks.of(node).isHeldBy(healing, step)
-                        ? new StepStatus(step.title(), StepState.DONE, null, clock.instant(), null)
+                        ? new StepStatus(step.title(), StepPhase.DONE, null, clock.instant(), null)
                         : HealingPlanner.pending(step))
             .toList();
     var status = SerfHealingStatusBuilder.builder(SerfHealingStatus.empty()).steps(steps).build();
@@ -176,7 +176,7 @@ final class HealingController {
 
   private static boolean isAtFirstAttempt(SerfHealing healing) {
     var first = HealingPlanner.statusOf(healing).steps().getFirst();
-    return first.state() == StepState.RUNNING && first.detail() == null;
+    return first.phase() == StepPhase.RUNNING && first.message() == null;
   }
 
   /**
@@ -211,7 +211,7 @@ final class HealingController {
         new Action(Operation.UNDO, 0),
         new Unknown(),
         undone ->
-            undone.status().steps().getFirst().state() == StepState.REVERTED
+            undone.status().steps().getFirst().phase() == StepPhase.REVERTED
                 ? conclude(healing, planner(healing).yieldTo(blocker, pause))
                 : new Wait(pause));
   }

@@ -8,7 +8,6 @@ import io.kserf.operator.collections.DiffableMap;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.PolicyController.Report;
 import io.kserf.operator.healing.diagnosis.Findings;
-import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -113,7 +112,7 @@ final class HealingCore {
       }
       if (report.problem().isEmpty()
           && NodeConditions.reports(policy)
-          && !NodeExemption.isPaused(policy)) {
+          && !policy.getSpec().suspend()) {
         findings.put(policy.getMetadata().getUid(), report.result().orElseThrow().findings());
       }
     }

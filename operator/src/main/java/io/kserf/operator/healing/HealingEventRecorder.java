@@ -13,7 +13,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus.PendingNode;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.kubernetes.EventRecorder;
@@ -49,7 +49,7 @@ final class HealingEventRecorder {
     }
     for (int i = 0; i < after.steps().size(); i++) {
       if (before.steps().isEmpty()
-          || before.steps().get(i).state() != after.steps().get(i).state()) {
+          || before.steps().get(i).phase() != after.steps().get(i).phase()) {
         recordStep(healing, after.steps().get(i), client);
       }
     }
@@ -68,22 +68,22 @@ final class HealingEventRecorder {
 
   private void recordStep(SerfHealing healing, StepStatus step, KubernetesClient client) {
     var reason =
-        switch (step.state()) {
+        switch (step.phase()) {
           case PENDING, RUNNING, REVERTING -> "";
           case DONE, ALREADY_PRESENT, DRY_RUN -> "StepCompleted";
           case FAILED -> "StepFailed";
           case REVERTED -> "StepReverted";
         };
     if (!reason.isEmpty()) {
-      var state = Json.nameOf(step.state());
+      var state = Json.nameOf(step.phase());
       metrics.count(state, step.name());
       var text =
-          step.name() + ": " + state + (step.detail() == null ? "" : " (" + step.detail() + ")");
+          step.name() + ": " + state + (step.message() == null ? "" : " (" + step.message() + ")");
       record(
           healing,
           healing.getSpec().node(),
           reason,
-          step.state() == StepState.FAILED,
+          step.phase() == StepPhase.FAILED,
           text,
           client);
     }
@@ -133,7 +133,7 @@ final class HealingEventRecorder {
         if (pending.node().equals(node.name())
             && pending.blockedBy() != null
             && !before.pendingNodes().contains(pending)) {
-          recordBlocked(policy, node, pending.blockedBy(), pending.reason(), client);
+          recordBlocked(policy, node, pending.blockedBy(), pending.message(), client);
         }
       }
     }

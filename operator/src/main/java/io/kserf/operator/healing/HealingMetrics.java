@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.kubernetes.Json;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Metrics;
@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
  */
 final class HealingMetrics {
 
-  private static final Set<StepState> COUNTED =
-      EnumSet.complementOf(EnumSet.of(StepState.PENDING, StepState.RUNNING, StepState.REVERTING));
+  private static final Set<StepPhase> COUNTED =
+      EnumSet.complementOf(EnumSet.of(StepPhase.PENDING, StepPhase.RUNNING, StepPhase.REVERTING));
 
   private static final Duration[] BUCKETS =
       IntStream.of(1, 2, 3, 5, 8, 12, 20, 30, 60, 120, 300, 600)

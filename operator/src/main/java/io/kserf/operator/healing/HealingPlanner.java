@@ -11,7 +11,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec.Mode;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.conditions.Problem;
@@ -134,7 +134,7 @@ final class HealingPlanner {
 
   /** Whether any step has left its initial state. */
   static boolean hasStarted(SerfHealing healing) {
-    return statusOf(healing).steps().stream().anyMatch(step -> step.state() != StepState.PENDING);
+    return statusOf(healing).steps().stream().anyMatch(step -> step.phase() != StepPhase.PENDING);
   }
 
   private static boolean startedDuringAbsence(StepStatus step, NodeHealth node) {
@@ -195,7 +195,7 @@ final class HealingPlanner {
   private void repeatFenceOfEarlierAbsence(NodeHealth node) {
     for (int i = 0; i < steps.size(); i++) {
       var step = progress.get(i);
-      boolean hasEnded = step.state() == StepState.DONE || step.state() == StepState.FAILED;
+      boolean hasEnded = step.phase() == StepPhase.DONE || step.phase() == StepPhase.FAILED;
       if (steps.get(i).fence() != null
           && hasEnded
           && node.diagnosis() == Diagnosis.NODE_DOWN
@@ -206,13 +206,13 @@ final class HealingPlanner {
   }
 
   private Conditions afterLastStep() {
-    var failed = first(step -> step.state() == StepState.FAILED);
+    var failed = first(step -> step.phase() == StepPhase.FAILED);
     if (failed.isPresent()) {
       var step = progress.get(failed.getAsInt());
       return conditions()
           .setNotReady(
               Problem.permanent(
-                  "StepsFailed", "step %s has failed: %s".formatted(step.name(), step.detail())));
+                  "StepsFailed", "step %s has failed: %s".formatted(step.name(), step.message())));
     }
     return conditions()
         .setReady(
@@ -224,8 +224,8 @@ final class HealingPlanner {
     var step = steps.get(index);
     if (IntStream.range(0, index)
         .anyMatch(
-            i -> steps.get(i).fence() != null && progress.get(i).state() == StepState.FAILED)) {
-      return skip(index, StepState.FAILED, "skipped, because the fence has not released the node");
+            i -> steps.get(i).fence() != null && progress.get(i).phase() == StepPhase.FAILED)) {
+      return skip(index, StepPhase.FAILED, "skipped, because the fence has not released the node");
     }
     boolean isDryRun = healing.getSpec().mode() == Mode.OBSERVE;
     var waiting =
@@ -234,7 +234,7 @@ final class HealingPlanner {
       return waiting.get();
     }
     if (isDryRun) {
-      return skip(index, StepState.DRY_RUN, null);
+      return skip(index, StepPhase.DRY_RUN, null);
     }
     if (!NodeMonitor.isRecent(verdict.observedAt(), now)) {
       return waitFor(
@@ -242,8 +242,8 @@ final class HealingPlanner {
           "the evidence is outdated, and is being collected again",
           POLL_INTERVAL);
     }
-    if (progress.get(index).state() != StepState.RUNNING || hasTimedOutWhileHeld(index, verdict)) {
-      progress.set(index, new StepStatus(step.title(), StepState.RUNNING, null, now, null));
+    if (progress.get(index).phase() != StepPhase.RUNNING || hasTimedOutWhileHeld(index, verdict)) {
+      progress.set(index, new StepStatus(step.title(), StepPhase.RUNNING, null, now, null));
     }
     return act(Operation.EXECUTE, index);
   }
@@ -307,9 +307,9 @@ final class HealingPlanner {
 
   private Decision undo(Operation operation, int index) {
     var step = progress.get(index);
-    if (step.state() != StepState.REVERTING) {
+    if (step.phase() != StepPhase.REVERTING) {
       progress.set(
-          index, new StepStatus(step.name(), StepState.REVERTING, null, step.startTime(), now));
+          index, new StepStatus(step.name(), StepPhase.REVERTING, null, step.startTime(), now));
     }
     return act(operation, index);
   }
@@ -325,12 +325,12 @@ final class HealingPlanner {
     var timeout = Durations.parse(steps.get(index).timeout());
     var detail = outcome.detail();
     var state =
-        outcome instanceof StepOutcome.Completed completed ? completed.state() : step.state();
-    if (state == step.state()
+        outcome instanceof StepOutcome.Completed completed ? completed.state() : step.phase();
+    if (state == step.phase()
         && !(outcome instanceof StepOutcome.Postponed)
         && steps.get(index).fence() == null
         && elapsed.compareTo(timeout) >= 0) {
-      state = state == StepState.REVERTING ? StepState.REVERTED : StepState.FAILED;
+      state = state == StepPhase.REVERTING ? StepPhase.REVERTED : StepPhase.FAILED;
       detail = "timed out after %d s: %s".formatted(timeout.toSeconds(), detail);
     }
 
@@ -347,7 +347,7 @@ final class HealingPlanner {
     return new Decision(
         act(action.operation(), index).status(),
         Optional.empty(),
-        state != step.state()
+        state != step.phase()
             ? AT_ONCE
             : Duration.ofMillis(
                 untilTimeout.isPositive() ? Math.min(pause, untilTimeout.toMillis() + 1) : pause));
@@ -355,7 +355,7 @@ final class HealingPlanner {
 
   /** Withdraws the start of the first step, because another control plane node is being healed. */
   Decision yieldTo(Blocker blocker, Duration pause) {
-    progress.replaceAll(step -> new StepStatus(step.name(), StepState.PENDING, null, null, null));
+    progress.replaceAll(step -> new StepStatus(step.name(), StepPhase.PENDING, null, null, null));
     return new Decision(blocked(blocker).status(), Optional.empty(), pause);
   }
 
@@ -364,14 +364,14 @@ final class HealingPlanner {
     var problem =
         Problem.temporary(
             operation == Operation.EXECUTE ? "Running" : "Undoing",
-            "step " + step.name() + (step.detail() == null ? "" : ": " + step.detail()));
+            "step " + step.name() + (step.message() == null ? "" : ": " + step.message()));
     return new Decision(
         build(step.name(), conditions().setNotReady(problem)),
         Optional.of(new Action(operation, index)),
         AT_ONCE);
   }
 
-  private Decision skip(int index, StepState state, @Nullable String why) {
+  private Decision skip(int index, StepPhase state, @Nullable String why) {
     progress.set(index, new StepStatus(steps.get(index).title(), state, why, now, null));
     return new Decision(act(Operation.EXECUTE, index).status(), Optional.empty(), AT_ONCE);
   }
@@ -422,15 +422,15 @@ final class HealingPlanner {
   }
 
   static StepStatus pending(HealingStep step) {
-    return new StepStatus(step.title(), StepState.PENDING, null, null, null);
+    return new StepStatus(step.title(), StepPhase.PENDING, null, null, null);
   }
 
   private static boolean isUnderWay(StepStatus step) {
-    return step.state() == StepState.RUNNING || step.state() == StepState.REVERTING;
+    return step.phase() == StepPhase.RUNNING || step.phase() == StepPhase.REVERTING;
   }
 
   static boolean isToBeDone(StepStatus step) {
-    return switch (step.state()) {
+    return switch (step.phase()) {
       case PENDING, RUNNING, REVERTING, REVERTED -> true;
       case DONE, ALREADY_PRESENT, FAILED, DRY_RUN -> false;
     };
@@ -438,7 +438,7 @@ final class HealingPlanner {
 
   /** Includes running and failed steps, because they may have had a partial effect. */
   private static boolean isToBeUndone(StepStatus step) {
-    return switch (step.state()) {
+    return switch (step.phase()) {
       case RUNNING, DONE, FAILED, REVERTING -> true;
       case PENDING, ALREADY_PRESENT, REVERTED, DRY_RUN -> false;
     };

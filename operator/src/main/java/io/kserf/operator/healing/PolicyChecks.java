@@ -113,7 +113,7 @@ final class PolicyChecks {
   /** An agent that is evicted by the healing could never report that its node is back. */
   private static Optional<Problem> missingToleration(
       SerfHealingPolicySpec spec, SerfCluster cluster) {
-    var tolerations = cluster.getSpec().nodes().tolerations();
+    var tolerations = cluster.getSpec().tolerations();
     return spec.steps().stream()
         .flatMap(
             step ->
@@ -127,7 +127,7 @@ final class PolicyChecks {
             taint ->
                 Problem.permanent(
                     "AgentsLackToleration",
-                    "the agents of SerfCluster %s do not tolerate taint %s:%s, so a node that is back would not be detected: add it to the cluster's spec.nodes.tolerations"
+                    "the agents of SerfCluster %s do not tolerate taint %s:%s, so a node that is back would not be detected: add it to the cluster's spec.tolerations"
                         .formatted(
                             ResourceNames.nameOf(cluster), taint.key(), taint.effect().text())));
   }

@@ -20,7 +20,7 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
-import io.kserf.operator.healing.steps.DrainNotifier;
+import io.kserf.operator.healing.steps.DrainAnnouncer;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -297,7 +297,7 @@ final class PolicyController {
             spec, nodes, tracked, active.keySet(), uid -> mayGetStep(spec, active.get(uid)));
     drained =
         findings.examined().stream()
-            .filter(it -> DrainNotifier.isDrained(it.node()))
+            .filter(it -> DrainAnnouncer.isDrained(it.node()))
             .map(NodeHealth::name)
             .toList();
     return findings;
@@ -435,7 +435,7 @@ final class PolicyController {
             now,
             node.finding().evidence(),
             spec.mode(),
-            spec.drain(),
+            spec.announce(),
             spec.steps()));
     return healing;
   }

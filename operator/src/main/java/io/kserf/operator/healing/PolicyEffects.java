@@ -21,11 +21,10 @@ import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.connections.ConnectionResets;
 import io.kserf.operator.healing.diagnosis.Findings;
-import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.fence.FenceExecutor;
 import io.kserf.operator.healing.fence.FencePreflight;
-import io.kserf.operator.healing.steps.DrainNotifier;
+import io.kserf.operator.healing.steps.DrainAnnouncer;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.healing.traffic.PodReadiness;
 import io.kserf.operator.healing.traffic.PodReadinessMarker;
@@ -290,11 +289,11 @@ final class PolicyEffects implements PolicyController.Effects {
             .toList();
     if (drained.equals(known)
         || policy.getSpec().mode() == SerfHealingPolicySpec.Mode.OBSERVE
-        || NodeExemption.isPaused(policy)) {
+        || policy.getSpec().suspend()) {
       return known;
     }
     var notifier =
-        new DrainNotifier(cluster, RequestTimeout.withTimeout(client, RequestTimeout.LONGEST));
+        new DrainAnnouncer(cluster, RequestTimeout.withTimeout(client, RequestTimeout.LONGEST));
     return drainedNodes
         .get(
             List.of(known, drained, policy.getMetadata().getResourceVersion()),

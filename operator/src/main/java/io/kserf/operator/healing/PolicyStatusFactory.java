@@ -11,7 +11,6 @@ import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.healing.HealingBudget.Blocker;
 import io.kserf.operator.healing.connections.ResetReadiness;
 import io.kserf.operator.healing.diagnosis.Findings;
-import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot;
 import io.kserf.operator.healing.fence.FencePreflight;
@@ -27,8 +26,8 @@ import java.util.stream.Stream;
 final class PolicyStatusFactory {
   private static final String HEALING_ALLOWED = "HealingAllowed";
   private static final String STORM_ACTIVE = "StormActive";
-  private static final String STEPS_USABLE = "StepsUsable";
-  private static final String NODES_REPORTED = "NodesReported";
+  private static final String STEPS_READY = "StepsReady";
+  private static final String REPORTING_READY = "ReportingReady";
   private static final String FENCING_READY = "FencingReady";
   static final String CONNECTION_RESET_READY = "ConnectionResetReady";
 
@@ -57,8 +56,8 @@ final class PolicyStatusFactory {
         .setNotReady(problem)
         .setFalse(HEALING_ALLOWED, problem.reason(), problem.message())
         .setUnknown(STORM_ACTIVE, problem.reason(), problem.message())
-        .keepPrevious(STEPS_USABLE)
-        .keepPrevious(NODES_REPORTED);
+        .keepPrevious(STEPS_READY)
+        .keepPrevious(REPORTING_READY);
     Stream.of(FENCING_READY, CONNECTION_RESET_READY)
         .filter(type -> previous.condition(type).isPresent())
         .forEach(type -> conditions.setUnknown(type, problem.reason(), problem.message()));
@@ -148,16 +147,16 @@ final class PolicyStatusFactory {
     stepProblems.ifPresentOrElse(
         problems ->
             report(
-                STEPS_USABLE,
+                STEPS_READY,
                 problems,
                 "PreflightPassed",
                 "the preflight check of the steps found no problem",
                 "PreflightFailed"),
-        () -> conditions.keepPrevious(STEPS_USABLE));
+        () -> conditions.keepPrevious(STEPS_READY));
     boolean dependsOnControllerManager =
         !missingForEndpoints.isEmpty() && nodes.stream().anyMatch(NodeHealth::isControlPlane);
     report(
-        NODES_REPORTED,
+        REPORTING_READY,
         writeProblems,
         dependsOnControllerManager ? "WithoutEndpoints" : "AsExpected",
         dependsOnControllerManager
@@ -219,11 +218,8 @@ final class PolicyStatusFactory {
               "Storm",
               result.budget().summary() + ": no node is healed until fewer nodes are unhealthy"));
     }
-    if (NodeExemption.isPaused(policy)) {
-      return Optional.of(
-          Problem.temporary(
-              "Paused",
-              "annotation %s of this policy is true".formatted(NodeExemption.PAUSED_ANNOTATION)));
+    if (policy.getSpec().suspend()) {
+      return Optional.of(Problem.temporary("Paused", "spec.suspend of this policy is true"));
     }
     if (result.findings().insufficientData().isPresent()) {
       return result

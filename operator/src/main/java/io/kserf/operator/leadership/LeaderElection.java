@@ -297,9 +297,9 @@ public final class LeaderElection implements Leadership {
   }
 
   private void acquire(Lease current) {
-    var sentAt = clock.instant();
+    var sendTime = clock.instant();
     long newestBefore = newestOfOtherLeases.get();
-    var now = sentAt.truncatedTo(ChronoUnit.MICROS).atZone(ZoneOffset.UTC);
+    var now = sendTime.truncatedTo(ChronoUnit.MICROS).atZone(ZoneOffset.UTC);
     var spec =
         Objects.requireNonNullElseGet(current.getSpec(), LeaseSpec::new)
             .edit()
@@ -321,7 +321,7 @@ public final class LeaderElection implements Leadership {
     newestVersion = ResourceNames.versionOf(held);
     isRestored =
         newestVersion < newestBefore; // The Lease may not have changed since the copy was made.
-    renewedAt = isRestored ? Instant.MIN : sentAt;
+    renewedAt = isRestored ? Instant.MIN : sendTime;
     nodeOfOtherLeader = Optional.empty();
   }
 

@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 import static java.util.function.Predicate.not;
 
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
 import io.kserf.operator.agents.AgentSession;
@@ -113,10 +114,8 @@ final class EventOrder {
   private Stream<SerfEvent> repeatableBefore(SerfEvent event) {
     return othersUnfinished(event)
         .filter(other -> haveSameName(other, event) && CREATION_ORDER.compare(other, event) < 0)
-        .filter(other -> !other.getSpec().target().matchesAll())
-        .filter(
-            other ->
-                EventStatusTransitions.statusOf(other).phase() == SerfEventStatus.Phase.SENDING);
+        .filter(other -> !other.getSpec().memberSelector().matchesAll())
+        .filter(other -> EventStatusTransitions.statusOf(other).phase() == MessagePhase.SENDING);
   }
 
   /** Triggers the events that waited for this event, which no longer has to be sent. */

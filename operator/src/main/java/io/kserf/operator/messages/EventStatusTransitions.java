@@ -1,8 +1,8 @@
 package io.kserf.operator.messages;
 
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
 import io.kserf.api.v1alpha1.messages.SerfEventStatusBuilder;
 import io.kserf.operator.agents.QueryProgress;
 import io.kserf.operator.conditions.Problem;
@@ -37,14 +37,16 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
   @Override
   SerfEventStatus waiting(Problem problem) {
     // The next operator continues a delivery, and must not gossip the event again.
-    return next(previous.phase() == Phase.DELIVERING ? Phase.DELIVERING : Phase.PENDING)
+    return next(previous.phase() == MessagePhase.DELIVERING
+            ? MessagePhase.DELIVERING
+            : MessagePhase.PENDING)
         .conditions(notSent(problem))
         .build();
   }
 
   @Override
   SerfEventStatus sending() {
-    return next(Phase.SENDING)
+    return next(MessagePhase.SENDING)
         .attempts(attempts + 1)
         .conditions(notSent(Problem.temporary("Sending", "the event is being handed to an agent")))
         .build();
@@ -61,12 +63,12 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
 
   @Override
   SerfEventStatus failed(Problem problem) {
-    return next(Phase.FAILED).conditions(notSent(problem)).build();
+    return next(MessagePhase.FAILED).conditions(notSent(problem)).build();
   }
 
   @Override
   SerfEventStatus skipped() {
-    return next(Phase.SKIPPED).conditions(notSentAgain()).build();
+    return next(MessagePhase.SKIPPED).conditions(notSentAgain()).build();
   }
 
   @Override
@@ -74,7 +76,9 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
     var verdict = Verdict.of(progress.handlers());
     var phase = phaseOf(progress, verdict);
     var status =
-        next(phase).sentAt(progress.sentAt()).handlers(progress.handlers().results().orElse(null));
+        next(phase)
+            .sendTime(progress.sendTime())
+            .handlers(progress.handlers().results().orElse(null));
     progress
         .receipt()
         .ifPresent(receipt -> status.sentBy(receipt.sentBy()).lamportTime(receipt.lamportTime()));
@@ -103,17 +107,18 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
     return status.conditions(verdict.addTo(conditions)).build();
   }
 
-  private static Phase phaseOf(SentMessage.Progress progress, Verdict verdict) {
+  private static MessagePhase phaseOf(SentMessage.Progress progress, Verdict verdict) {
     if (progress.areMembersIn(QueryProgress.State.RUNNING)) {
-      return Phase.SENDING;
+      return MessagePhase.SENDING;
     }
     if (!progress.handlers().isOver()) {
-      return Phase.DELIVERING;
+      return MessagePhase.DELIVERING;
     }
     return switch (verdict.reason()) {
-      case DELIVERED -> Phase.DELIVERED;
-      case NO_HANDLER -> progress.receipt().isPresent() ? Phase.BROADCAST : Phase.FAILED;
-      default -> Phase.FAILED;
+      case DELIVERED -> MessagePhase.DELIVERED;
+      case NO_HANDLER ->
+          progress.receipt().isPresent() ? MessagePhase.BROADCAST : MessagePhase.FAILED;
+      default -> MessagePhase.FAILED;
     };
   }
 
@@ -131,7 +136,7 @@ final class EventStatusTransitions extends StatusTransitions<SerfEventStatus> {
             .formatted(status.acknowledged(), status.expected(), status.sentBy());
   }
 
-  private SerfEventStatusBuilder next(Phase phase) {
+  private SerfEventStatusBuilder next(MessagePhase phase) {
     return SerfEventStatusBuilder.builder(previous)
         .observedGeneration(generation)
         .createdVersion(createdVersion)

@@ -80,7 +80,7 @@ abstract class MessageReconciler<
       sender
           .sent(message)
           .filter(sent -> sent.receipt().isPresent())
-          .filter(sent -> clock.instant().isAfter(sent.sentAt().plus(PATIENCE_AT_LIMIT)))
+          .filter(sent -> clock.instant().isAfter(sent.sendTime().plus(PATIENCE_AT_LIMIT)))
           .ifPresent(sent -> sent.delivery().abandon());
     }
     if (isRestored(message)) {

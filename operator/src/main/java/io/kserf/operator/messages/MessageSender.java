@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
+import io.kserf.api.v1alpha1.common.EventFilter;
 import io.kserf.api.v1alpha1.common.HasConditions;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.MessageSpec;
 import io.kserf.api.v1alpha1.messages.SerfEventSpec;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
@@ -27,12 +29,11 @@ import io.kserf.operator.handler.Delivery;
 import io.kserf.operator.handler.HandlerRegistry;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.membership.ClusterView;
-import io.kserf.operator.membership.TargetMatcher;
+import io.kserf.operator.membership.MemberMatcher;
 import io.kserf.operator.watches.SerfClusterLookup;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.RpcQuery;
 import io.kserf.rpc.protocol.HandlerSync;
-import io.kserf.serf.event.HandlerFilter;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -127,7 +128,7 @@ final class MessageSender<
 
   /** The time at which an unsent message fails. */
   static Instant deadlineOf(CustomResource<? extends MessageSpec, ?> resource) {
-    return createdAt(resource).plus(Durations.parse(resource.getSpec().deadline()));
+    return createdAt(resource).plus(Durations.parse(resource.getSpec().expireAfter()));
   }
 
   static Instant createdAt(HasMetadata resource) {
@@ -161,7 +162,7 @@ final class MessageSender<
       throw new Unsendable(
           "DeadlineExceeded",
           "the deadline of %s has passed: create another %s after the cause is fixed (%s)"
-              .formatted(resource.getSpec().deadline(), resource.getKind(), why));
+              .formatted(resource.getSpec().expireAfter(), resource.getKind(), why));
     }
   }
 
@@ -226,22 +227,23 @@ final class MessageSender<
     var plan =
         handlers.plan(
             message,
-            spec.target().matchesAll() ? _ -> true : nodesOf(matcher, reports),
+            spec.memberSelector().matchesAll() ? _ -> true : nodesOf(matcher, reports),
             scriptNodes(message, cluster, reports),
-            sentBefore(resource).map(SerfEventStatus::sentAt));
+            sentBefore(resource).map(SerfEventStatus::sendTime));
     if (!isGossiped && !plan.hasReceivers() && sentBefore(resource).isEmpty()) {
       throw new ProblemException(noHandler(resource, plan));
     }
     return new Outgoing(message, plan, connections, handlers);
   }
 
-  private TargetMatcher matcherOf(P resource) {
+  private MemberMatcher matcherOf(P resource) {
     try {
-      return TargetMatcher.of(resource.getSpec().target());
+      return MemberMatcher.of(resource.getSpec().memberSelector());
     } catch (IllegalArgumentException e) {
       throw new Unsendable(
           "Malformed",
-          "spec.target: %s: create another %s".formatted(e.getMessage(), resource.getKind()));
+          "spec.memberSelector: %s: create another %s"
+              .formatted(e.getMessage(), resource.getKind()));
     }
   }
 
@@ -262,7 +264,7 @@ final class MessageSender<
     return payload;
   }
 
-  private static Predicate<String> nodesOf(TargetMatcher matcher, AgentReports reports) {
+  private static Predicate<String> nodesOf(MemberMatcher matcher, AgentReports reports) {
     var view = ClusterView.merge(reports.views());
     if (view.isUnknown()) {
       throw new NoReachableAgentException("no agent has reported the tags of the members yet");
@@ -281,16 +283,17 @@ final class MessageSender<
             && !message.isQuery()
             && !message.coalesce()
             && cluster.getSpec().agent().handlers().stream()
-                .map(script -> script.substring(0, Math.max(0, script.indexOf('='))))
-                .flatMap(filters -> HandlerFilter.parseList(filters).stream())
-                .anyMatch(filter -> filter.matchesUserEvent(message.name()));
+                .flatMap(handler -> handler.events().stream())
+                .anyMatch(filter -> filter.matches(EventFilter.Type.USER, message.name()));
     return isHandled ? reports.answeringAgents() : List.of();
   }
 
   private Problem noHandler(P resource, Delivery.Plan plan) {
     var filter =
-        (resource.getSpec() instanceof SerfQuerySpec ? "query:" : "user:")
-            + resource.getSpec().name();
+        "{type: %s, name: %s}"
+            .formatted(
+                resource.getSpec() instanceof SerfQuerySpec ? "Query" : "User",
+                resource.getSpec().name());
     return Problem.temporary(
         StatusTransitions.NO_HANDLER,
         plan.hasHandlers()
@@ -303,22 +306,24 @@ final class MessageSender<
   /** The status of an event whose delivery a previous operator has started. */
   private Optional<SerfEventStatus> sentBefore(P resource) {
     return resource.getStatus() instanceof SerfEventStatus status
-            && status.phase() == SerfEventStatus.Phase.DELIVERING
+            && status.phase() == MessagePhase.DELIVERING
         ? Optional.of(status)
         : Optional.empty();
   }
 
   private void send(P resource, Outgoing outgoing) {
     if (sentBefore(resource).orElse(null) instanceof SerfEventStatus before) {
-      var sentAt = Objects.requireNonNull(before.sentAt());
+      var sendTime = Objects.requireNonNull(before.sendTime());
       var receipt =
           Optional.ofNullable(before.lamportTime())
-              .map(time -> new AgentSession.Receipt(String.valueOf(before.sentBy()), sentAt, time));
-      deliver(resource, outgoing, sentAt, receipt, Optional.empty());
+              .map(
+                  time ->
+                      new AgentSession.Receipt(String.valueOf(before.sentBy()), sendTime, time));
+      deliver(resource, outgoing, sendTime, receipt, Optional.empty());
     } else if (!outgoing.message().namespace().isEmpty()) {
       var updated = reconciler.writeStatus(resource, transitions(resource).sending());
-      var sentAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-      deliver(updated, outgoing, sentAt, Optional.empty(), Optional.empty());
+      var sendTime = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+      deliver(updated, outgoing, sendTime, Optional.empty(), Optional.empty());
     } else {
       try (var session = outgoing.agents().openSession()) {
         gossip(resource, outgoing, session);
@@ -338,7 +343,7 @@ final class MessageSender<
               .map(RunningQuery::receipt)
               .orElseGet(
                   () -> session.broadcast(message.name(), message.payload(), message.coalesce()));
-      deliver(updated, outgoing, receipt.sentAt(), Optional.of(receipt), query);
+      deliver(updated, outgoing, receipt.sendTime(), Optional.of(receipt), query);
     } catch (RpcException e) {
       LOG.warn("{} {}: {}", updated.getKind(), ResourceNames.pathOf(updated), messageOf(e));
       var status =
@@ -356,11 +361,11 @@ final class MessageSender<
   /** The Serf query that carries a message; empty for an event without a target. */
   private static Optional<RpcQuery> queryOf(MessageSpec spec, byte[] payload) {
     boolean isEvent = spec instanceof SerfEventSpec;
-    if (isEvent && spec.target().matchesAll()) {
+    if (isEvent && spec.memberSelector().matchesAll()) {
       return Optional.empty();
     }
     // Serf's filters also match substrings, but a target must match the whole value.
-    var tags = new TreeMap<>(spec.target().tags());
+    var tags = new TreeMap<>(spec.memberSelector().tags());
     tags.replaceAll((_, expression) -> "^(?:" + expression + ")$");
     int relays =
         spec instanceof SerfQuerySpec query
@@ -369,7 +374,14 @@ final class MessageSender<
     var timeout = timeoutOf(spec).orElse(Duration.ZERO);
     return Optional.of(
         new RpcQuery(
-            spec.name(), payload, spec.target().nodes(), tags, true, relays, timeout, isEvent));
+            spec.name(),
+            payload,
+            spec.memberSelector().names(),
+            tags,
+            true,
+            relays,
+            timeout,
+            isEvent));
   }
 
   private static Optional<Duration> timeoutOf(MessageSpec spec) {
@@ -380,7 +392,7 @@ final class MessageSender<
   private void deliver(
       P resource,
       Outgoing outgoing,
-      Instant sentAt,
+      Instant sendTime,
       Optional<AgentSession.Receipt> receipt,
       Optional<RunningQuery> query) {
     var message =
@@ -389,12 +401,12 @@ final class MessageSender<
             .withLamportTime(receipt.map(AgentSession.Receipt::lamportTime).orElse(0L));
     var deadline =
         resource.getSpec() instanceof SerfQuerySpec spec
-            ? sentAt.plus(timeoutOf(spec).orElse(POD_QUERY_TIMEOUT))
+            ? sendTime.plus(timeoutOf(spec).orElse(POD_QUERY_TIMEOUT))
             : deadlineOf(resource);
     var id = ResourceID.fromResource(resource);
     var delivery =
         outgoing.handlers().start(message, outgoing.plan(), deadline, () -> reconciler.trigger(id));
-    var following = new SentMessage(sentAt, receipt, query, delivery);
+    var following = new SentMessage(sendTime, receipt, query, delivery);
     sent.put(message.uid(), following);
     LOG.info(
         "{} {}: {} {} sent {}",

@@ -1,9 +1,9 @@
 package io.kserf.operator.messages;
 
 import io.kserf.api.v1alpha1.messages.HandlerResults;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfQuery;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
-import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Phase;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Response;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatusBuilder;
 import io.kserf.operator.agents.AgentSession;
@@ -60,12 +60,12 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
 
   @Override
   SerfQueryStatus waiting(Problem problem) {
-    return next(Phase.PENDING).conditions(notSent(problem)).build();
+    return next(MessagePhase.PENDING).conditions(notSent(problem)).build();
   }
 
   @Override
   SerfQueryStatus sending() {
-    return next(Phase.ASKING)
+    return next(MessagePhase.SENDING)
         .attempts(attempts + 1)
         .conditions(notSent(Problem.temporary("Sending", "the query is being handed to an agent")))
         .build();
@@ -82,12 +82,12 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
 
   @Override
   SerfQueryStatus failed(Problem problem) {
-    return next(Phase.FAILED).conditions(notSent(problem)).build();
+    return next(MessagePhase.FAILED).conditions(notSent(problem)).build();
   }
 
   @Override
   SerfQueryStatus skipped() {
-    return next(Phase.SKIPPED).conditions(notSentAgain()).build();
+    return next(MessagePhase.SKIPPED).conditions(notSentAgain()).build();
   }
 
   @Override
@@ -96,8 +96,8 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
         progress.handlers().isOver() && !progress.areMembersIn(QueryProgress.State.RUNNING);
     var verdict = Verdict.of(progress.handlers());
     var status =
-        next(isOver ? Phase.DONE : Phase.ASKING)
-            .sentAt(progress.sentAt().truncatedTo(ChronoUnit.SECONDS))
+        next(MessagePhase.DELIVERING)
+            .sendTime(progress.sendTime().truncatedTo(ChronoUnit.SECONDS))
             .sentBy(progress.receipt().map(AgentSession.Receipt::sentBy).orElse(null))
             .handlers(progress.handlers().results().orElse(null));
     if (progress.members().orElse(null) instanceof QueryProgress members) {
@@ -115,16 +115,19 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; "));
     var conditions = conditions();
-    if (!isOver) {
-      conditions.setNotReady(Problem.temporary("Asking", message));
-    } else if (verdict.reason().equals(HANDLER_FAILED)
-        || (verdict.reason().equals(NO_HANDLER) && progress.members().isEmpty())) {
-      conditions.setNotReady(Problem.permanent(verdict.reason(), message));
-    } else {
-      conditions.setReady(reason(progress, verdict), message);
-    }
     var delivered =
         verdict.reason().equals(NO_HANDLER) ? verdictOfScripts(progress, verdict) : verdict;
+    if (!isOver) {
+      conditions.setNotReady(Problem.temporary("Delivering", message));
+    } else if (verdict.reason().equals(HANDLER_FAILED)
+        || (verdict.reason().equals(NO_HANDLER) && progress.members().isEmpty())) {
+      status.phase(MessagePhase.FAILED);
+      conditions.setNotReady(Problem.permanent(verdict.reason(), message));
+    } else {
+      status.phase(
+          delivered.reason().equals(DELIVERED) ? MessagePhase.DELIVERED : MessagePhase.BROADCAST);
+      conditions.setReady(reason(progress, verdict), message);
+    }
     return status
         .truncated(isTruncated ? true : null)
         .conditions(delivered.addTo(conditions))
@@ -205,7 +208,7 @@ final class QueryStatusTransitions extends StatusTransitions<SerfQueryStatus> {
         + Listing.ofFirst(MAX_NAMES_LISTED, unacknowledged, ", ");
   }
 
-  private SerfQueryStatusBuilder next(Phase phase) {
+  private SerfQueryStatusBuilder next(MessagePhase phase) {
     return SerfQueryStatusBuilder.builder()
         .observedGeneration(generation)
         .phase(phase)

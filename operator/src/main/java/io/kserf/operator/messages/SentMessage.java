@@ -15,13 +15,13 @@ import java.util.Optional;
  * @param delivery the delivery to pods and scripts
  */
 record SentMessage(
-    Instant sentAt,
+    Instant sendTime,
     Optional<AgentSession.Receipt> receipt,
     Optional<RunningQuery> query,
     Delivery delivery) {
   /** The responses so far. */
   record Progress(
-      Instant sentAt,
+      Instant sendTime,
       Optional<AgentSession.Receipt> receipt,
       Optional<QueryProgress> members,
       Delivery.Progress handlers) {
@@ -31,7 +31,8 @@ record SentMessage(
   }
 
   Progress progress(Instant now) {
-    return new Progress(sentAt, receipt, query.map(RunningQuery::progress), delivery.progress(now));
+    return new Progress(
+        sendTime, receipt, query.map(RunningQuery::progress), delivery.progress(now));
   }
 
   void close() {

@@ -79,7 +79,7 @@ public final class SerfEventReconciler extends MessageReconciler<SerfEvent, Serf
             sent ->
                 sent.receipt().isEmpty()
                     || sent.delivery().hasReachedAgents()
-                    || clock.instant().isAfter(sent.sentAt().plus(SPREAD_TIME)))
+                    || clock.instant().isAfter(sent.sendTime().plus(SPREAD_TIME)))
         .isPresent();
   }
 }

@@ -220,7 +220,7 @@ final class RbacRules {
       case HealingStep.Eviction _ -> healingByEviction();
 
       case HealingJob _ -> healingByJobs();
-      case HealingStep.Machine _ -> healingByMachines();
+      case HealingStep.DeleteMachine _ -> healingByMachines();
 
       case Fence fence ->
           fence.runsJobs()
@@ -342,18 +342,18 @@ final class RbacRules {
   static List<RbacRule> healingByMachines() {
     return List.of(
         RbacRule.to(
-            "Step machine: delete the node's Machine, if Cluster API is installed.",
+            "Step deleteMachine: delete the node's Machine, if Cluster API is installed.",
             "cluster.x-k8s.io",
             List.of("machines"),
             "get",
             "delete"),
         RbacRule.to(
-            "Step machine: check whether these are paused.",
+            "Step deleteMachine: check whether these are paused.",
             "cluster.x-k8s.io",
             List.of("machinesets", "clusters"),
             "get"),
         RbacRule.to(
-            "Step machine after a fence: check whether volumes are still attached to"
+            "Step deleteMachine after a fence: check whether volumes are still attached to"
                 + " the node.",
             "storage.k8s.io",
             List.of("volumeattachments"),

@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.service.EndpointPort;
 import io.kserf.api.v1alpha1.service.SerfServiceSpec;
 import io.kserf.node.address.HostPort;
 import io.kserf.operator.conditions.ProblemException;
-import io.kserf.operator.membership.TargetMatcher;
+import io.kserf.operator.membership.MemberMatcher;
 import io.kserf.operator.service.EndpointSlices.EndpointSliceKey;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -63,7 +63,7 @@ public record EndpointSelection(
 
   private static EndpointSelection select(
       SerfServiceSpec spec, Collection<ObservedMember> members, Set<String> drainedNodes) {
-    var selector = TargetMatcher.of(spec.selector());
+    var selector = MemberMatcher.of(spec.memberSelector());
     var groups =
         new TreeMap<EndpointSliceKey, SortedMap<String, MemberEndpoint>>(
             Comparator.comparing(EndpointSliceKey::label));

@@ -146,7 +146,8 @@ public final class SerfServiceReconciler extends TenantController<SerfService, S
     try {
       return EndpointSelection.of(service.getSpec(), members, drained);
     } catch (IllegalArgumentException e) {
-      throw ProblemException.permanent("SelectorMalformed", "spec.selector: " + e.getMessage());
+      throw ProblemException.permanent(
+          "SelectorMalformed", "spec.memberSelector: " + e.getMessage());
     }
   }
 

@@ -88,12 +88,12 @@ public final class SerfClusterLookup {
    * @param task what the agents are needed for, followed by the remedy
    */
   public static Optional<Problem> withoutAgents(SerfCluster cluster, String task) {
-    return cluster.getSpec().external() == null
+    return cluster.getSpec().spectate() == null
         ? Optional.empty()
         : Optional.of(
             Problem.permanent(
-                "ExternalCluster",
-                "SerfCluster %s has spec.external, so it has no agents that could %s"
+                "Spectating",
+                "SerfCluster %s has spec.spectate, so it has no agents that could %s"
                     .formatted(cluster.getMetadata().getName(), task)));
   }
 

@@ -39,7 +39,7 @@ final class KeySimulation {
   private Optional<KeyOperation> underWay = Optional.empty();
   private TreeMap<String, String> errors = new TreeMap<>();
   private int sent;
-  private Instant sentAt = NOON;
+  private Instant sendTime = NOON;
   private int answered;
   private Instant changed = NOON;
   private boolean troubled = true;
@@ -229,7 +229,7 @@ final class KeySimulation {
       next = Optional.empty();
       recipients.addAll(up());
       sent = recipients.size();
-      sentAt = now;
+      sendTime = now;
       answered = 0;
       errors = new TreeMap<>();
     }
@@ -246,7 +246,7 @@ final class KeySimulation {
               new KeyringObservation.Outcome(
                   underWay.get(),
                   new KeyOperationResult(
-                      sentAt,
+                      sendTime,
                       sent,
                       answered,
                       errors.size(),

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.common.ClusterRef;
+import io.kserf.api.v1alpha1.common.EventFilter;
 import io.kserf.api.v1alpha1.common.LabelSelector;
 import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
 import io.kserf.operator.agents.connection.AgentReport;
@@ -104,7 +105,7 @@ class ClusterHandlersTest {
     var spec =
         new SerfHandlerSpec(
             ClusterRef.named("fleet"),
-            List.of("user"),
+            List.of(new EventFilter(EventFilter.Type.USER, null)),
             List.of(),
             new LabelSelector(Map.of(), List.of()),
             new SerfHandlerSpec.Http(new IntOrString(80), "/", "10s", null));

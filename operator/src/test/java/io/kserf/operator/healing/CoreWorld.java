@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.PortProbeResult;
@@ -225,7 +225,7 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
       return StepRequest.OUTDATED;
     }
     attempts.add("%s %s %s".formatted(operation, request.step().title(), request.node()));
-    return StepOutcome.completed(executes ? StepState.DONE : StepState.REVERTED);
+    return StepOutcome.completed(executes ? StepPhase.DONE : StepPhase.REVERTED);
   }
 
   @Override

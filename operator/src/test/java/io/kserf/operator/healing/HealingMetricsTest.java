@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
@@ -34,7 +34,7 @@ class HealingMetricsTest {
     Metrics.removeRegistry(registry);
   }
 
-  private void advanceTo(StepState state) {
+  private void advanceTo(StepPhase state) {
     var status =
         SerfHealingStatusBuilder.builder()
             .steps(List.of(new StepStatus("cordon", state, null, FAILED, null)))
@@ -51,11 +51,11 @@ class HealingMetricsTest {
   void eachHealingIsTimedOnceWhenItStartsAndOnceWhenItsLastStepIsDone() {
     healing.setSpec(SerfHealingSpecBuilder.builder(healing.getSpec()).failureTime(FAILED).build());
 
-    advanceTo(StepState.RUNNING);
+    advanceTo(StepPhase.RUNNING);
     assertThat(seconds("serf.operator.confirmation")).isEqualTo(5);
     assertThat(seconds("serf.operator.healing.duration")).isZero();
 
-    List.of(StepState.DONE, StepState.DONE, StepState.REVERTING, StepState.REVERTED)
+    List.of(StepPhase.DONE, StepPhase.DONE, StepPhase.REVERTING, StepPhase.REVERTED)
         .forEach(this::advanceTo);
     assertThat(seconds("serf.operator.confirmation")).isEqualTo(5);
     assertThat(seconds("serf.operator.healing.duration")).isEqualTo(7);

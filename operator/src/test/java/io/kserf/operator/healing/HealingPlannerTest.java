@@ -9,7 +9,7 @@ import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.HealingPlanner.Diagnosed;
 import io.kserf.operator.healing.HealingPlanner.Verdict;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
@@ -73,8 +73,8 @@ class HealingPlannerTest {
         var success =
             StepOutcome.completed(
                 action.operation() == HealingPlanner.Operation.EXECUTE
-                    ? StepState.DONE
-                    : StepState.REVERTED);
+                    ? StepPhase.DONE
+                    : StepPhase.REVERTED);
         decision =
             new HealingPlanner(healing, now)
                 .after(action, Objects.requireNonNullElse(outcomes.poll(), success));
@@ -87,8 +87,8 @@ class HealingPlannerTest {
     return attempts;
   }
 
-  private List<StepState> states() {
-    return healing.getStatus().steps().stream().map(StepStatus::state).toList();
+  private List<StepPhase> states() {
+    return healing.getStatus().steps().stream().map(StepStatus::phase).toList();
   }
 
   @Test
@@ -167,7 +167,7 @@ class HealingPlannerTest {
   @Test
   void stepsAreUndoneInReverseOrderOnceTheNodeIsStable() {
     now = START.plusSeconds(30);
-    outcomes.add(StepOutcome.completed(StepState.ALREADY_PRESENT));
+    outcomes.add(StepOutcome.completed(StepPhase.ALREADY_PRESENT));
     run(downSince(START));
     var back = Healings.alive("n1", now);
 
@@ -184,7 +184,7 @@ class HealingPlannerTest {
     run(downSince(START));
     now = START.plusSeconds(100);
     outcomes.addAll(
-        List.of(StepOutcome.completed(StepState.REVERTED), new StepOutcome.Retry("refused")));
+        List.of(StepOutcome.completed(StepPhase.REVERTED), new StepOutcome.Retry("refused")));
     run(diagnosed(Healings.alive("n1", START)));
 
     assertThat(run(downSince(now))).containsExactly("EXECUTE cordon", "EXECUTE event lost");
@@ -200,8 +200,8 @@ class HealingPlannerTest {
     run(diagnosed(Healings.alive("n1", START)));
 
     assertThat(healing.getStatus().steps().getFirst())
-        .extracting(StepStatus::state, StepStatus::startTime, StepStatus::undoTime)
-        .containsExactly(StepState.REVERTING, executedAt, now);
+        .extracting(StepStatus::phase, StepStatus::startTime, StepStatus::undoTime)
+        .containsExactly(StepPhase.REVERTING, executedAt, now);
   }
 
   @Test
@@ -209,11 +209,11 @@ class HealingPlannerTest {
     use("steps: [{cordon: {}, timeout: 10s}, {event: {name: lost}}]");
     outcomes.addAll(Collections.nCopies(2, new StepOutcome.Retry("refused")));
     run(downSince(START));
-    assertThat(states()).containsExactly(StepState.RUNNING, StepState.PENDING);
+    assertThat(states()).containsExactly(StepPhase.RUNNING, StepPhase.PENDING);
 
     now = START.plusSeconds(10);
     run(downSince(START));
-    assertThat(states()).containsExactly(StepState.FAILED, StepState.DONE);
+    assertThat(states()).containsExactly(StepPhase.FAILED, StepPhase.DONE);
     assertThat(healing.getStatus().condition("Ready").orElseThrow())
         .returns(Condition.Status.FALSE, Condition::status)
         .returns("StepsFailed", Condition::reason);
@@ -239,17 +239,17 @@ class HealingPlannerTest {
     now = START.plusSeconds(600);
     run(downSince(START));
 
-    assertThat(states()).containsExactly(StepState.RUNNING, StepState.PENDING);
+    assertThat(states()).containsExactly(StepPhase.RUNNING, StepPhase.PENDING);
   }
 
   @Test
   void noStepRunsAfterAFenceThatAUserHasTakenOver() {
     use(FENCE);
     now = START.plusSeconds(60);
-    outcomes.add(StepOutcome.completed(StepState.FAILED));
+    outcomes.add(StepOutcome.completed(StepPhase.FAILED));
 
     assertThat(run(downSince(START))).containsExactly("EXECUTE fence");
-    assertThat(states()).containsOnly(StepState.FAILED);
+    assertThat(states()).containsOnly(StepPhase.FAILED);
   }
 
   @Test
@@ -277,7 +277,7 @@ class HealingPlannerTest {
     use("mode: Observe\n" + CORDON_THEN_EVICT);
 
     assertThat(run(downSince(START))).isEmpty();
-    assertThat(states()).containsExactly(StepState.DRY_RUN, StepState.PENDING, StepState.PENDING);
+    assertThat(states()).containsExactly(StepPhase.DRY_RUN, StepPhase.PENDING, StepPhase.PENDING);
   }
 
   @Test
@@ -291,10 +291,10 @@ class HealingPlannerTest {
     var blockEnd = Optional.of(START.plusSeconds(50));
     now = START.plusSeconds(55);
     run(new Diagnosed(policy.getSpec(), node, Optional.empty(), blockEnd, now));
-    assertThat(states()).containsExactly(StepState.RUNNING);
+    assertThat(states()).containsExactly(StepPhase.RUNNING);
 
     now = START.plusSeconds(65);
     run(new Diagnosed(policy.getSpec(), node, Optional.empty(), blockEnd, now));
-    assertThat(states()).containsExactly(StepState.FAILED);
+    assertThat(states()).containsExactly(StepPhase.FAILED);
   }
 }

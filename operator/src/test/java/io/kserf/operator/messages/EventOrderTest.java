@@ -84,7 +84,7 @@ class EventOrderTest {
     var first = event("first", NOON, "100");
     first.setSpec(
         SerfEventSpecBuilder.builder(first.getSpec())
-            .target(new MemberSelector(Map.of("role", "web"), List.of()))
+            .memberSelector(new MemberSelector(Map.of("role", "web"), List.of()))
             .build());
     first.setStatus(new EventStatusTransitions(first, NOON).sending());
     sent.add(first);

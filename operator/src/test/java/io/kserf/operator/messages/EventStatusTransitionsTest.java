@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.messages.HandlerResults;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventSpecBuilder;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
 import io.kserf.operator.agents.AgentSession;
 import io.kserf.operator.conditions.Problem;
 import io.kserf.operator.handler.Delivery;
@@ -25,7 +25,7 @@ class EventStatusTransitionsTest {
     var status =
         after(null).waiting(Problem.temporary("ClusterNotFound", "there is no SerfCluster x"));
 
-    assertThat(status.phase()).isEqualTo(Phase.PENDING);
+    assertThat(status.phase()).isEqualTo(MessagePhase.PENDING);
     assertThat(status.attempts()).isZero();
     assertThat(status.condition("Ready").orElseThrow().message()).contains("SerfCluster x");
   }
@@ -34,7 +34,7 @@ class EventStatusTransitionsTest {
   void anAttemptIsRecordedBeforeTheEventIsSent() {
     var status = after(null).sending();
 
-    assertThat(status.phase()).isEqualTo(Phase.SENDING);
+    assertThat(status.phase()).isEqualTo(MessagePhase.SENDING);
     assertThat(status.attempts()).isEqualTo(1);
   }
 
@@ -50,7 +50,7 @@ class EventStatusTransitionsTest {
   void aLostResponseCountsAsAnAttempt() {
     var status = after(after(null).sending()).unknownOutcome("no answer within 10 s");
 
-    assertThat(status.phase()).isEqualTo(Phase.PENDING);
+    assertThat(status.phase()).isEqualTo(MessagePhase.PENDING);
     assertThat(status.attempts()).isEqualTo(1);
     assertThat(status.condition("Ready").orElseThrow().reason()).isEqualTo("ResponseLost");
   }
@@ -59,9 +59,9 @@ class EventStatusTransitionsTest {
   void aSentEventSaysWhenAndFromWhere() {
     var status = after(after(null).sending()).progress(SENT);
 
-    assertThat(status.phase()).isEqualTo(Phase.BROADCAST);
+    assertThat(status.phase()).isEqualTo(MessagePhase.BROADCAST);
     assertThat(status.sentBy()).isEqualTo("node-1");
-    assertThat(status.sentAt()).isEqualTo(NOON);
+    assertThat(status.sendTime()).isEqualTo(NOON);
     assertThat(status.lamportTime()).isEqualTo(7);
     assertThat(status.attempts()).isEqualTo(1);
     assertThat(status.condition("Ready").orElseThrow().isTrue()).isTrue();
@@ -74,7 +74,7 @@ class EventStatusTransitionsTest {
         after(after(null).sending())
             .failed(Problem.permanent("Refused", "user event exceeds configured limit"));
 
-    assertThat(status.phase()).isEqualTo(Phase.FAILED);
+    assertThat(status.phase()).isEqualTo(MessagePhase.FAILED);
     assertThat(after(status).isOver()).isTrue();
     assertThat(status.condition("Ready").orElseThrow().message())
         .contains("user event exceeds configured limit");
@@ -102,7 +102,7 @@ class EventStatusTransitionsTest {
 
     assertThat(List.of(all, some, none))
         .extracting(SerfEventStatus::phase)
-        .containsExactly(Phase.DELIVERED, Phase.FAILED, Phase.BROADCAST);
+        .containsExactly(MessagePhase.DELIVERED, MessagePhase.FAILED, MessagePhase.BROADCAST);
     assertThat(List.of(all, some, none))
         .extracting(status -> status.condition("Delivered").orElseThrow().isTrue())
         .containsExactly(true, false, false);
@@ -118,7 +118,7 @@ class EventStatusTransitionsTest {
 
     var status = after(delivering).waiting(Problem.temporary("NoReachableAgent", ""));
 
-    assertThat(status.phase()).isEqualTo(Phase.DELIVERING);
+    assertThat(status.phase()).isEqualTo(MessagePhase.DELIVERING);
     assertThat(status.lamportTime()).isEqualTo(7);
   }
 

@@ -103,7 +103,7 @@ final class Fleet implements AutoCloseable {
   }
 
   MemberCounts members() {
-    return Optional.ofNullable(status().members()).orElse(new MemberCounts(0, 0, 0, 0, 0, 0));
+    return Optional.ofNullable(status().memberCounts()).orElse(new MemberCounts(0, 0, 0, 0, 0, 0));
   }
 
   /** Whether the agents of all nodes are alive in one cluster. */
@@ -122,7 +122,7 @@ final class Fleet implements AutoCloseable {
 
   /** Whether the cluster reports the node's member as not alive. */
   boolean isUnhealthy(String node) {
-    return status().memberList().stream()
+    return status().members().stream()
         .anyMatch(
             member -> member.name().equals(node) && member.status() != ObservedMemberStatus.ALIVE);
   }

@@ -38,7 +38,7 @@ final class LostNodeIT {
     fleet.apply("serfservice.yaml");
     fleet.patch(
         "serfservice/web",
-        "spec: {selector: {tags: {role: node}}, ports: [{name: http, port: 80}]}");
+        "spec: {memberSelector: {tags: {role: node}}, ports: [{name: http, port: 80}]}");
     fleet
         .api
         .resource(

@@ -48,7 +48,7 @@ final class Outsider implements AutoCloseable {
 
   private boolean isAlive() {
     var status = fleet.status();
-    return status.memberList().stream().anyMatch(member -> member.name().equals(NAME))
+    return status.members().stream().anyMatch(member -> member.name().equals(NAME))
         && !fleet.isUnhealthy(NAME);
   }
 

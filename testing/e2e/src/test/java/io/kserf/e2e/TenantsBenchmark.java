@@ -86,7 +86,7 @@ final class TenantsBenchmark {
                 "clusterRef",
                 cluster,
                 "events",
-                List.of("*"),
+                List.of(Map.of("type", "User")),
                 "podSelector",
                 Map.of("matchLabels", Map.of("app", "hello")),
                 "http",
@@ -206,7 +206,7 @@ final class TenantsBenchmark {
                 "clusterRef",
                 cluster,
                 "events",
-                List.of("*"),
+                List.of(Map.of("type", "User")),
                 "podSelector",
                 Map.of(),
                 "http",
@@ -219,7 +219,7 @@ final class TenantsBenchmark {
         "kserf.io/v1alpha1",
         "SerfEvent",
         "spec",
-        i -> Map.of("clusterRef", cluster, "name", "event-" + i, "deadline", "24h"));
+        i -> Map.of("clusterRef", cluster, "name", "event-" + i, "expireAfter", "24h"));
   }
 
   private static void create(

@@ -41,12 +41,12 @@ class UiKubernetesIT {
               .satisfiesExactly(
                   line ->
                       assertThat(line)
-                          .startsWith("web8 in zone c down for ")
+                          .startsWith("web8 in zone c failed for ")
                           .contains("cordoned, fencing; next: delete the Machine, due in "),
                   line ->
                       assertThat(line)
                           .isEqualTo(
-                              "web15 in zone a down for 12 min — not healed: only the agent has failed"));
+                              "web15 in zone a failed for 12 min — not healed: only the agent has failed"));
           assertThat(Browser.texts(browser, "#open > :first-child li p > span"))
               .startsWith(
                   "Last heartbeat of its kubelet",
@@ -208,7 +208,7 @@ class UiKubernetesIT {
           publish(
               cluster,
               json.replace("\"Enforce\"", "\"Observe\"")
-                  .replaceAll("\"state\": \"\\w+\"", "\"state\": \"DryRun\""));
+                  .replaceAll("\"phase\": \"\\w+\"", "\"phase\": \"DryRun\""));
           awaitFirstIncident("nothing is done: the policy only observes");
           assertThat(Browser.texts(browser, "#facts li")).containsExactly("Healing: Observe");
           assertThat(Browser.texts(browser, "#open :is(p > span, small)"))

@@ -46,7 +46,7 @@ class UiPageIT {
           awaitVerdict(browser, "667 of 1,000 members alive");
           assertThat(Browser.texts(browser, "#verdict li"))
               .as("without a time, since none is known")
-              .containsExactly("All 333 members in zone a down");
+              .containsExactly("All 333 members in zone a failed");
           assertThat(Browser.texts(browser, "#tiles small"))
               .containsExactly("333 of 333 failed", "334 alive", "333 alive");
 
@@ -79,7 +79,7 @@ class UiPageIT {
           cluster.publish();
           await().until(() -> browser.getTitle().startsWith("1 failed"));
           assertThat(Browser.texts(browser, "#verdict li"))
-              .containsExactly("web7 in zone b down for 2 min");
+              .containsExactly("web7 in zone b failed for 2 min");
           assertThat(Browser.texts(browser, "#open li > :is(p, small)"))
               .containsExactly("Unreachable", "Declared failed", "+3 min");
         });

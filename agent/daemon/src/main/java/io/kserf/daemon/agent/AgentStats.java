@@ -22,9 +22,7 @@ public final class AgentStats {
     sections.put("event_handlers", handlers(agent));
     Map<String, String> failures = agent.handlers().failures();
     failures.forEach((action, reason) -> section(sections, "handler_failures").put(action, reason));
-    if (agent.handlers().lacksShell()) {
-      section(sections, "handlers").put("shell", "missing");
-    }
+
     if (agent.podHandlers().size() > 0) {
       section(sections, "handlers").put("pods", String.valueOf(agent.podHandlers().size()));
     }

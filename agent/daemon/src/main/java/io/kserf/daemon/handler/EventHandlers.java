@@ -10,8 +10,6 @@ import io.kserf.swim.Log;
 import io.kserf.swim.Log.Level;
 import io.kserf.swim.Telemetry;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -93,12 +91,6 @@ public final class EventHandlers {
   /** The handlers whose latest run failed, with the reason. */
   public Map<String, String> failures() {
     return Map.copyOf(configured.failures);
-  }
-
-  /** Whether scripts are configured although there is no shell, as in the container image. */
-  public boolean lacksShell() {
-    return all().stream().anyMatch(handler -> handler.action() instanceof Action.Script)
-        && !Files.isExecutable(Path.of(Action.Script.SHELL));
   }
 
   boolean wants(ClusterEvent event) {

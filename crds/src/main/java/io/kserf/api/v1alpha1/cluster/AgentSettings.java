@@ -4,8 +4,10 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.kserf.api.v1alpha1.common.EventFilter;
 import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import io.kserf.api.v1alpha1.common.SecretRef;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -41,15 +43,12 @@ public record AgentSettings(
         @Default("system-node-critical")
         @Size(max = 253)
         String priorityClassName,
-    @JsonPropertyDescription("The log level of the agents. Default: INFO.") @Default("INFO")
+    @JsonPropertyDescription("The log level of the agents. Default: Info.") @Default("Info")
         LogLevel logLevel,
     @JsonPropertyDescription(
-            "Scripts that every agent runs on events, in the syntax of serf agent's"
-                + " -event-handler flag: SCRIPT or FILTER=SCRIPT, such as user:deploy=/opt/deploy.sh."
-                + " They run in the agent's container and need /bin/sh, which the stock image does"
-                + " not have: set agent.image to an image of your own, or use a SerfHandler.")
+            "Programs that every agent runs in its container on events and queries. The stock image has no shell or other programs: mount them with podTemplate.volumes.")
         @Size(max = 32)
-        List<@Size(min = 1, max = 1024) String> handlers,
+        List<Handler> handlers,
     @JsonPropertyDescription("How agents are replaced when their image or settings change.")
         @Default("{}")
         AgentUpdate update,
@@ -57,7 +56,10 @@ public record AgentSettings(
             "The issuer of the operator's and the agents' certificates. If not set, the"
                 + " operator issues them itself, with a certificate authority that is specific to"
                 + " this SerfCluster.")
-        @Nullable AgentTls tls) {
+        @Nullable AgentTls tls,
+    @JsonPropertyDescription(
+            "Additions to the pods of the agents. A change restarts the agents. While it is set, only users who may create pods in this namespace can change spec.agent.")
+        @Nullable AgentPodTemplate podTemplate) {
 
   public static final AgentSettings DEFAULT =
       new AgentSettings(
@@ -68,6 +70,7 @@ public record AgentSettings(
           LogLevel.INFO,
           List.of(),
           AgentUpdate.DEFAULT,
+          null,
           null);
 
   public AgentSettings {
@@ -77,5 +80,23 @@ public record AgentSettings(
     logLevel = Objects.requireNonNullElse(logLevel, LogLevel.INFO);
     handlers = ImmutableCopies.of(handlers);
     update = Objects.requireNonNullElse(update, AgentUpdate.DEFAULT);
+  }
+
+  /** A program that handles events, with Serf's environment variables and standard input. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Handler(
+      @JsonPropertyDescription("The events and queries for which the program runs.")
+          @Required
+          @Size(min = 1, max = 16)
+          List<EventFilter> events,
+      @JsonPropertyDescription(
+              "The program and its arguments. It gets the payload on standard input, and its output answers a query.")
+          @Required
+          @Size(min = 1, max = 32)
+          List<@Size(min = 1, max = 1024) String> command) {
+    public Handler {
+      events = ImmutableCopies.of(events);
+      command = ImmutableCopies.of(command);
+    }
   }
 }

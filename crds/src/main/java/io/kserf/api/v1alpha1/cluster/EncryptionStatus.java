@@ -15,11 +15,11 @@ public record EncryptionStatus(
             "Clear: agents have no key. AcceptsBoth: they send unencrypted gossip, and accept"
                 + " unencrypted and encrypted gossip. SendsEncrypted: they send encrypted gossip, and"
                 + " accept both. Encrypted: they send and accept encrypted gossip only.")
-        Step step,
+        Step phase,
     @JsonPropertyDescription(
             "The step at which the current change ends. All agents complete one step before the"
                 + " next one starts. Omitted if no change is in progress.")
-        @Nullable Step target,
+        @Nullable Step targetPhase,
     @JsonPropertyDescription("When this step started.") @Nullable Instant lastTransitionTime,
     @JsonPropertyDescription(
             "What the operator is waiting for. Omitted if no change is in progress.")

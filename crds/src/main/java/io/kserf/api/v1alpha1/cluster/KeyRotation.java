@@ -17,9 +17,9 @@ public record KeyRotation(
                 + " member could not install the new key, so all return to the old one.")
         Phase phase,
     @JsonPropertyDescription("When this phase started. Omitted in phase Idle.")
-        @Nullable Instant since,
+        @Nullable Instant lastTransitionTime,
     @JsonPropertyDescription("When all members last switched to a new key.")
-        @Nullable Instant lastRotated,
+        @Nullable Instant lastRotationTime,
     @JsonPropertyDescription(
             "The value of the annotation kserf.io/rotate-keys that requested the last completed rotation."
                 + " Omitted while keys change, and after a rollback.")

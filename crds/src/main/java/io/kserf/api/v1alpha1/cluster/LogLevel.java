@@ -1,10 +1,17 @@
 package io.kserf.api.v1alpha1.cluster;
 
-/** The agents' log levels, with Serf's names. */
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/** The log levels of the agents. */
 public enum LogLevel {
+  @JsonProperty("Trace")
   TRACE,
+  @JsonProperty("Debug")
   DEBUG,
+  @JsonProperty("Info")
   INFO,
-  WARN,
-  ERR
+  @JsonProperty("Warning")
+  WARNING,
+  @JsonProperty("Error")
+  ERROR
 }

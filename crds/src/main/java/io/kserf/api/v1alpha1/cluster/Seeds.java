@@ -25,9 +25,9 @@ public record Seeds(
         @ValidationRule(
             value = "self.all(seed, seed.matches('" + Seeds.ADDRESS + "'))",
             message =
-                "seeds.external takes HOST or HOST:PORT, such as 10.1.2.3:7946 or serf.example.com,"
+                "seeds.additional takes HOST or HOST:PORT, such as 10.1.2.3:7946 or serf.example.com,"
                     + " IPv6 in brackets")
-        List<@Size(min = 1, max = 259) String> external,
+        List<@Size(min = 1, max = 259) String> additional,
     @JsonPropertyDescription("How many nodes serve as seeds. Default: 5.")
         @Default("5")
         @Min(1)
@@ -42,7 +42,7 @@ public record Seeds(
   public static final Seeds DEFAULT = new Seeds(List.of(), 5);
 
   public Seeds {
-    external = ImmutableCopies.of(external);
+    additional = ImmutableCopies.of(additional);
     count = count == 0 ? 5 : count;
   }
 }

@@ -19,7 +19,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @JsonClassDescription(
     "A gossip cluster with one agent on every selected node. Its status shows the"
         + " members as most of the sampled agents see them. If you delete it, the agents"
-        + " leave gracefully. With spec.external it has no agents, and shows the members of a"
+        + " leave gracefully. With spec.spectate it has no agents, and shows the members of a"
         + " cluster that runs elsewhere.")
 @ValidationRule(
     value =
@@ -31,14 +31,20 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(
     name = "Ready",
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
-@AdditionalPrinterColumn(name = "Alive", jsonPath = ".status.members.alive", type = Type.INTEGER)
-@AdditionalPrinterColumn(name = "Failed", jsonPath = ".status.members.failed", type = Type.INTEGER)
+@AdditionalPrinterColumn(
+    name = "Alive",
+    jsonPath = ".status.memberCounts.alive",
+    type = Type.INTEGER)
+@AdditionalPrinterColumn(
+    name = "Failed",
+    jsonPath = ".status.memberCounts.failed",
+    type = Type.INTEGER)
 @AdditionalPrinterColumn(name = "Reason", jsonPath = ".status.reason")
 @AdditionalPrinterColumn(name = "Updated", jsonPath = ".status.lastUpdateTime", type = Type.DATE)
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @AdditionalPrinterColumn(
     name = "Left",
-    jsonPath = ".status.members.left",
+    jsonPath = ".status.memberCounts.left",
     type = Type.INTEGER,
     priority = 1)
 @AdditionalPrinterColumn(name = "Key", jsonPath = ".status.keys.primary", priority = 1)

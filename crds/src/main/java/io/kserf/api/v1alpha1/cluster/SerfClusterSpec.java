@@ -10,6 +10,8 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.kserf.api.v1alpha1.common.CelRules;
 import io.kserf.api.v1alpha1.common.ImmutableCopies;
+import io.kserf.api.v1alpha1.common.LabelSelector;
+import io.kserf.api.v1alpha1.common.Toleration;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -20,26 +22,26 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
-    value = "has(self.external) == has(oldSelf.external)",
+    value = "has(self.spectate) == has(oldSelf.spectate)",
     message =
-        "spec.external can be neither added nor removed: create another SerfCluster, and delete this"
+        "spec.spectate can be neither added nor removed: create another SerfCluster, and delete this"
             + " one")
 @ValidationRule(
     value =
-        "!has(self.external) || !has(self.failureTimeout) && !has(self.tags) && !has(self.nodeLabelsAsTags)"
-            + " && !has(self.packetSize) && !has(self.agent.image) && !has(self.agent.handlers) && !has(self.agent.tls)",
+        "!has(self.spectate) || !has(self.failureTimeout) && !has(self.tags) && !has(self.nodeLabelsAsTags)"
+            + " && !has(self.packetSize) && !has(self.agent.image) && !has(self.agent.handlers) && !has(self.agent.tls) && !has(self.agent.podTemplate)",
     message =
-        "a SerfCluster with spec.external has no agents: leave out spec.agent, failureTimeout, packetSize, tags and"
+        "a SerfCluster with spec.spectate has no agents: leave out spec.agent, failureTimeout, packetSize, tags and"
             + " nodeLabelsAsTags")
 @ValidationRule(
-    value = "!has(self.external) || !has(self.seeds.external)",
+    value = "!has(self.spectate) || !has(self.seeds.additional)",
     message =
-        "the members of a cluster with spec.external are listed in external.seeds: leave out spec.seeds")
+        "the members of a cluster with spec.spectate are listed in spectate.seeds: leave out spec.seeds")
 @ValidationRule(
     value =
-        "!has(self.external) || self.encryption.mode == 'Managed' && !has(self.encryption.rotation)",
+        "!has(self.spectate) || self.encryption.mode == 'Managed' && !has(self.encryption.rotation)",
     message =
-        "the keys of a cluster with spec.external come from external.secretRef: leave out"
+        "the keys of a cluster with spec.spectate come from spectate.secretRef: leave out"
             + " spec.encryption")
 @RecordBuilder
 public record SerfClusterSpec(
@@ -73,7 +75,22 @@ public record SerfClusterSpec(
                 + " different ports.")
         @Default("{}")
         Ports ports,
-    @JsonPropertyDescription("Which nodes run an agent.") @Default("{}") NodePlacement nodes,
+    @JsonPropertyDescription(
+            "Selects the nodes that run an agent. Defaults to all Linux nodes. An empty"
+                + " selector selects all nodes.")
+        @Default(
+            """
+            {"matchLabels": {"kubernetes.io/os": "linux"}}""")
+        LabelSelector nodeSelector,
+    @JsonPropertyDescription(
+            "Taints that the agents tolerate. If not set, they tolerate every taint, so"
+                + " that they keep running on a node that has a problem.")
+        @Default(
+            """
+            [{"operator": "Exists"}]""")
+        @Size(max = 32)
+        @JsonInclude(JsonInclude.Include.ALWAYS)
+        List<Toleration> tolerations,
     @JsonPropertyDescription(
             "Tags that every agent gets. Changes take effect without a restart. The operator"
                 + " removes tags that come neither from here nor from nodeLabelsAsTags. Serf's limit"
@@ -111,12 +128,14 @@ public record SerfClusterSpec(
             "Makes this SerfCluster represent a Serf, Consul or Nomad cluster that runs"
                 + " elsewhere. The operator runs no agents. It follows the cluster without joining"
                 + " it, to provide the status and SerfServices.")
-        @Nullable ExternalCluster external) {
+        @Nullable Spectate spectate) {
 
   public SerfClusterSpec {
     profile = Objects.requireNonNullElse(profile, Profile.LAN);
     ports = Objects.requireNonNullElse(ports, Ports.DEFAULT);
-    nodes = Objects.requireNonNullElse(nodes, NodePlacement.DEFAULT);
+    nodeSelector = Objects.requireNonNullElse(nodeSelector, LabelSelector.LINUX);
+    tolerations =
+        List.copyOf(Objects.requireNonNullElse(tolerations, List.of(Toleration.EVERYTHING)));
     tags = ImmutableCopies.of(tags);
     nodeLabelsAsTags = ImmutableCopies.of(nodeLabelsAsTags);
     encryption = Objects.requireNonNullElse(encryption, Encryption.MANAGED);
@@ -132,7 +151,8 @@ public record SerfClusterSpec(
         null,
         null,
         Ports.DEFAULT,
-        NodePlacement.DEFAULT,
+        LabelSelector.LINUX,
+        List.of(Toleration.EVERYTHING),
         Map.of(),
         List.of(),
         Encryption.MANAGED,

@@ -29,7 +29,7 @@ public record SerfClusterStatus(
                 + " stale.")
         @Nullable Instant lastUpdateTime,
     @JsonPropertyDescription("Number of members by status, as most of the sampled agents see them.")
-        @Nullable MemberCounts members,
+        @Nullable MemberCounts memberCounts,
     @JsonPropertyDescription("Number of agents.") @Nullable AgentCounts agents,
     @JsonPropertyDescription("Progress of the agents' update. Omitted if none is in progress.")
         @Nullable UpdateStatus update,
@@ -38,8 +38,9 @@ public record SerfClusterStatus(
                 + " not alive or are external. Failed members come first. SerfMemberSlices"
                 + " always list all members.")
         @Size(max = MAX_LISTED)
-        List<ObservedMember> memberList,
-    @JsonPropertyDescription("True if memberList omits some members.") @Nullable Boolean truncated,
+        List<ObservedMember> members,
+    @JsonPropertyDescription("True if members omits some members.")
+        @Nullable Boolean membersTruncated,
     @JsonPropertyDescription("Addresses that agents join when they start.") @Size(max = 82)
         List<String> seeds,
     @JsonPropertyDescription(
@@ -52,8 +53,8 @@ public record SerfClusterStatus(
                 + " Disabled.")
         @Nullable EncryptionStatus encryption,
     @JsonPropertyDescription(
-            "Ready: most agents are alive in the cluster, or with spec.external a member"
-                + " answers. Converged: all sampled agents, or with spec.external all members, see"
+            "Ready: most agents are alive in the cluster, or with spec.spectate a member"
+                + " answers. Converged: all sampled agents, or with spec.spectate all members, see"
                 + " the same cluster. KeyringSynced: all members have the keys and encrypt with the"
                 + " primary one. Degraded: there is a problem, which the message describes."
                 + HasConditions.PROGRESS)
@@ -65,7 +66,7 @@ public record SerfClusterStatus(
   public static final int MAX_LISTED = 50;
 
   public SerfClusterStatus {
-    memberList = ImmutableCopies.of(memberList);
+    members = ImmutableCopies.of(members);
     seeds = ImmutableCopies.of(seeds);
     conditions = ImmutableCopies.of(conditions);
   }

@@ -34,17 +34,17 @@ public record MemberSelector(
             "Names of the selected members. In events and queries the list counts towards"
                 + " the size limit: use a tag instead of many names.")
         @Size(max = 32)
-        List<@Size(min = 1, max = 128) String> nodes) {
+        List<@Size(min = 1, max = 128) String> names) {
 
   public static final MemberSelector ALL = new MemberSelector(Map.of(), List.of());
 
   public MemberSelector {
     tags = ImmutableCopies.of(tags);
-    nodes = ImmutableCopies.of(nodes);
+    names = ImmutableCopies.of(names);
   }
 
   /** Whether all members are selected. */
   public boolean matchesAll() {
-    return tags.isEmpty() && nodes.isEmpty();
+    return tags.isEmpty() && names.isEmpty();
   }
 }

@@ -10,6 +10,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.kserf.api.v1alpha1.common.CelRules;
 import io.kserf.api.v1alpha1.common.ClusterRef;
+import io.kserf.api.v1alpha1.common.EventFilter;
 import io.kserf.api.v1alpha1.common.ImmutableCopies;
 import io.kserf.api.v1alpha1.common.LabelSelector;
 import io.kserf.api.v1alpha1.common.SecretRef;
@@ -28,15 +29,8 @@ import org.jspecify.annotations.Nullable;
 public record SerfHandlerSpec(
     @JsonPropertyDescription("The cluster whose events are delivered.") @Required
         ClusterRef clusterRef,
-    @JsonPropertyDescription(
-            "The events to deliver, in Serf's filter syntax: user, user:NAME, query, query:NAME, member-join, member-leave, member-failed, member-update, member-reap, or * for all.")
-        @Size(min = 1, max = 16)
-        @ValidationRule(
-            value =
-                "self.all(filter, filter.matches('^([*]|(user|query)(:[^,]+)?|member-(join|leave|failed|update|reap))$'))",
-            message =
-                "each element of events is one of user, user:NAME, query, query:NAME, member-join, member-leave, member-failed, member-update, member-reap and *")
-        List<@Size(max = 128) String> events,
+    @JsonPropertyDescription("The events and queries to deliver.") @Size(min = 1, max = 16)
+        List<EventFilter> events,
     @JsonPropertyDescription(
             "The names of ConfigMaps in this namespace that the pods mount as volumes. When one changes, the operator makes the kubelets refresh the volumes, and then calls the pods. Kubernetes does not report when a file has arrived, so the call is repeated at growing intervals.")
         @Size(min = 1, max = 4)
@@ -87,7 +81,7 @@ public record SerfHandlerSpec(
               message = "http.timeout takes a duration such as 10s or 2m, more than 0s, at most 5m")
           String timeout,
       @JsonPropertyDescription(
-              "A Secret in this namespace whose key hmac, of at least 32 bytes, signs every request as the Standard Webhooks specification defines. Requests are not signed if it is not set.")
+              "A Secret in this namespace whose key hmac, of 32 to 512 bytes, signs every request as the Standard Webhooks specification defines. Requests are not signed if it is not set.")
           @Nullable SecretRef signingSecretRef) {
 
     public Http {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /** The rule that prevents the healing of a node that is down. */
 public enum BlockedBy {
-  /** The annotation {@code kserf.io/paused} of the node or the policy. */
+  /** The annotation {@code kserf.io/paused} of the node, or {@code spec.suspend} of the policy. */
   @JsonProperty("Paused")
   PAUSED,
 

@@ -24,9 +24,9 @@ public record Fence(
         @Size(max = 4)
         List<Choice> methods,
     @JsonPropertyDescription(
-            "The Leases that are released if the node held them, as NAMESPACE/NAME, so that new leaders are elected at once. Default: those of kube-controller-manager and kube-scheduler.")
+            "The Leases that are released if the node held them, so that new leaders are elected at once. Default: those of kube-controller-manager and kube-scheduler.")
         @Size(max = 32)
-        List<@Size(max = 317) @Pattern("^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$") String> leases,
+        List<LeaseRef> leases,
     @JsonPropertyDescription(
             "A Job or webhook that runs while the machine is off, before its pods are released. If it fails or times out, the pods are released anyway.")
         @Nullable Hook beforeRelease,
@@ -39,7 +39,9 @@ public record Fence(
     // With a default in the CRD, every kubectl apply would report a change of the list of steps.
     leases =
         leases == null
-            ? List.of("kube-system/kube-controller-manager", "kube-system/kube-scheduler")
+            ? List.of(
+                new LeaseRef("kube-system", "kube-controller-manager"),
+                new LeaseRef("kube-system", "kube-scheduler"))
             : List.copyOf(leases);
     allowControlPlane = Objects.requireNonNullElse(allowControlPlane, false);
   }
@@ -47,7 +49,7 @@ public record Fence(
   /** Whether a method or the hook runs a Job. */
   public boolean runsJobs() {
     return (beforeRelease != null && beforeRelease.job() != null)
-        || methods.stream().anyMatch(choice -> choice.job() != null || choice.agent() != null);
+        || methods.stream().anyMatch(choice -> choice.job() != null || choice.fenceAgent() != null);
   }
 
   @Override
@@ -59,7 +61,7 @@ public record Fence(
   public sealed interface Method permits Device, HealingJob, HealingWebhook {}
 
   /** A method that can also read the power state and turn the machine on. */
-  public sealed interface Device extends Method permits Redfish, Agent {
+  public sealed interface Device extends Method permits Redfish, FenceAgent {
     NodeSecretRef secretRef();
   }
 
@@ -81,16 +83,16 @@ public record Fence(
   @JsonIgnoreProperties(ignoreUnknown = true)
   @ValidationRule(
       value =
-          "[has(self.redfish), has(self.agent), has(self.job), has(self.webhook)].filter(given, given).size() == 1",
+          "[has(self.redfish), has(self.fenceAgent), has(self.job), has(self.webhook)].filter(given, given).size() == 1",
       message =
-          "a method of a fence is exactly one of redfish, agent, job and webhook: use a separate entry for each")
+          "a method of a fence is exactly one of redfish, fenceAgent, job and webhook: use a separate entry for each")
   public record Choice(
       @JsonPropertyDescription(
               "The operator itself turns the machine off through its BMC, and waits until the BMC reports PowerState Off.")
           @Nullable Redfish redfish,
       @JsonPropertyDescription(
               "A Job runs one of the ClusterLabs fence agents, for IPMI, power distribution units, hypervisors or clouds.")
-          @Nullable Agent agent,
+          @Nullable FenceAgent fenceAgent,
       @JsonPropertyDescription(
               "A Job of your own, which must succeed only if the machine is off, and must not start to act after the Unix time in KSERF_NOT_AFTER.")
           @Nullable HealingJob job,
@@ -100,7 +102,7 @@ public record Fence(
     /** Returns the field that is set. */
     @JsonIgnore
     public Method method() {
-      return Stream.<@Nullable Method>of(redfish, agent, job, webhook)
+      return Stream.<@Nullable Method>of(redfish, fenceAgent, job, webhook)
           .flatMap(Stream::ofNullable)
           .findFirst()
           .orElseThrow(() -> new IllegalStateException("admission accepted an empty method"));
@@ -119,7 +121,7 @@ public record Fence(
   /** A fence agent of the ClusterLabs project. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Agent(
+  public record FenceAgent(
       @JsonPropertyDescription("The name of the fence agent, such as fence_ipmilan.")
           @Required
           @Size(max = 64)
@@ -139,7 +141,7 @@ public record Fence(
           @Size(min = 1, max = 8)
           Map<String, String> nodeSelector)
       implements Device {
-    public Agent {
+    public FenceAgent {
       nodeSelector = ImmutableCopies.of(nodeSelector);
     }
   }
@@ -164,4 +166,18 @@ public record Fence(
       return name.replace("$(KSERF_NODE)", node);
     }
   }
+
+  /** A Lease of a leader election. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record LeaseRef(
+      @JsonPropertyDescription("The namespace of the Lease.")
+          @Required
+          @Size(max = 63)
+          @Pattern("^[a-z0-9][-a-z0-9]*$")
+          String namespace,
+      @JsonPropertyDescription("The name of the Lease.")
+          @Required
+          @Size(max = 253)
+          @Pattern("^[a-z0-9][-a-z0-9.]*$")
+          String name) {}
 }

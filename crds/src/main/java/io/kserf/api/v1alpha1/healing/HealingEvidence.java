@@ -1,7 +1,6 @@
 package io.kserf.api.v1alpha1.healing;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -30,12 +29,6 @@ public record HealingEvidence(
         @Max(4)
         Integer minObservers,
     @JsonPropertyDescription(
-            "NotTrue: the node's condition Ready must be False or Unknown, which"
-                + " Kubernetes sets about 50 s after the kubelet has failed. Ignore: the"
-                + " condition does not matter. Default: Ignore.")
-        @Default("Ignore")
-        Ready nodeReady,
-    @JsonPropertyDescription(
             "A TCP port of the node, by default the kubelet's. Other agents must get no answer from it, not even a"
                 + " refused connection. If it is 0, or has never answered before, the node's Lease"
                 + " must be overdue instead. Default: 10250.")
@@ -60,22 +53,13 @@ public record HealingEvidence(
   private static final int KUBELET_PORT = 10250;
 
   public static final HealingEvidence DEFAULT =
-      new HealingEvidence(2, Ready.IGNORE, KUBELET_PORT, List.of(), "5m");
+      new HealingEvidence(2, KUBELET_PORT, List.of(), "5m");
 
   public HealingEvidence {
     minObservers = Objects.requireNonNullElse(minObservers, 2);
 
-    nodeReady = Objects.requireNonNullElse(nodeReady, Ready.IGNORE);
     probePort = Objects.requireNonNullElse(probePort, KUBELET_PORT);
     addressTags = addressTags == null ? List.of() : List.copyOf(addressTags);
     rebootTimeout = Objects.requireNonNullElse(rebootTimeout, "5m");
-  }
-
-  /** What the node's condition Ready must show. */
-  public enum Ready {
-    @JsonProperty("NotTrue")
-    NOT_TRUE,
-    @JsonProperty("Ignore")
-    IGNORE
   }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
     value =
         "[has(self.taint), has(self.cordon), has(self.event),"
             + " has(self.evict), has(self.job),"
-            + " has(self.webhook), has(self.fence),  has(self.machine)]"
+            + " has(self.webhook), has(self.fence),  has(self.deleteMachine)]"
             + ".filter(given, given).size() == 1",
     message =
         "a step does exactly one thing, such as cordon or taint: use a separate step for each action")
@@ -39,7 +39,7 @@ public record HealingStep(
         @Nullable NodeTaint taint,
     @JsonPropertyDescription(
             "Makes the node unschedulable, as kubectl cordon does. Before that, the"
-                + " cluster gets the user event drain, see spec.drain. Some operators move a healthy database away from a cordoned node, so prefer a taint.")
+                + " cluster gets the user event drain, see spec.announce. Some operators move a healthy database away from a cordoned node, so prefer a taint.")
         @Nullable Cordon cordon,
     @JsonPropertyDescription("Sends a user event to the cluster, with a SerfEvent.")
         @Nullable UserEventStep event,
@@ -61,7 +61,7 @@ public record HealingStep(
         @Nullable Fence fence,
     @JsonPropertyDescription(
             "Deletes the node's Machine of Cluster API, if a MachineSet will replace it.")
-        @Nullable Machine machine,
+        @Nullable DeleteMachine deleteMachine,
     @JsonPropertyDescription(
             "How long the operator tries the step. After that the step has failed, and the next one starts. A fence has no time limit: its timeout applies to each Job or webhook, and to the effect of a request to a BMC. Default: 2m.")
         @Size(max = 18)
@@ -90,14 +90,15 @@ public record HealingStep(
       case HealingWebhook webhook -> step.webhook(webhook).build();
       case Fence fence -> step.fence(fence).build();
 
-      case Machine machine -> step.machine(machine).build();
+      case DeleteMachine machine -> step.deleteMachine(machine).build();
     };
   }
 
   /** Returns the action field that is set. */
   @JsonIgnore
   public Action action() {
-    return Stream.<@Nullable Action>of(taint, cordon, event, evict, job, webhook, fence, machine)
+    return Stream.<@Nullable Action>of(
+            taint, cordon, event, evict, job, webhook, fence, deleteMachine)
         .flatMap(Stream::ofNullable)
         .findFirst()
         .orElseThrow(
@@ -115,7 +116,7 @@ public record HealingStep(
   public boolean isIrreversible() {
     return switch (action()) {
       case NodeTaint added -> added.effect() == Toleration.Effect.NO_EXECUTE;
-      case Eviction _, Fence _, Machine _ -> true;
+      case Eviction _, Fence _, DeleteMachine _ -> true;
       case Cordon _, UserEventStep _, HealingJob _, HealingWebhook _ -> false;
     };
   }
@@ -129,7 +130,7 @@ public record HealingStep(
           HealingJob,
           HealingWebhook,
           Fence,
-          Machine {
+          DeleteMachine {
     /** See {@link HealingStep#title()}. */
     String title();
   }
@@ -217,10 +218,10 @@ public record HealingStep(
 
   /** Replaces a node's Machine. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Machine() implements Action {
+  public record DeleteMachine() implements Action {
     @Override
     public String title() {
-      return "machine";
+      return "deleteMachine";
     }
   }
 }

@@ -47,7 +47,7 @@ public record SerfFenceStatus(
         @Nullable Integer provenBy,
     @JsonPropertyDescription("When beforeRelease started.") @Nullable Instant hookStartTime,
     @JsonPropertyDescription("The result of beforeRelease, once it has ended.")
-        @Nullable String hookResult,
+        @Nullable String hookMessage,
     @JsonPropertyDescription("When the Leases, pods and volumes had been released.")
         @Nullable Instant releaseTime,
     @JsonPropertyDescription("When the node was first seen to be back.")
@@ -150,7 +150,7 @@ public record SerfFenceStatus(
       @JsonPropertyDescription(
               "The resourceVersion of the Secret with which these attempts have failed.")
           @Nullable String secretVersion,
-      @JsonPropertyDescription("The last problem of the method.") @Nullable String lastError) {
+      @JsonPropertyDescription("The last problem of the method.") @Nullable String message) {
     /** Whether this method may have turned the machine off. */
     public boolean turnedOff() {
       return offRequests > 0;

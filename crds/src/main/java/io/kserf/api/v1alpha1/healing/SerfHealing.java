@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 /** The healing of one node. */
 @Group("kserf.io")
 @Version("v1alpha1")
-@ShortNames("sh")
+@ShortNames("sheal")
 @JsonClassDescription(
     "The healing of one node. The operator creates it for a SerfHealingPolicy when the node is down, runs its steps, and undoes them when the node is back. If you delete it, its steps are undone. Finished SerfHealings are the history of the policy.")
 @AdditionalPrinterColumn(name = "Node", jsonPath = ".spec.node.name")

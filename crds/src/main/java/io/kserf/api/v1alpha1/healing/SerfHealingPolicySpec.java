@@ -31,7 +31,7 @@ import java.util.Objects;
             + SerfHealingPolicySpec.IRREVERSIBLE
             + ").indexOf(true))",
     message =
-        "a step that cannot be undone (a NoExecute taint, evict, fence, machine) needs after, unless an earlier step has it: set it to longer than your nodes can pause or disconnect, such as after: 30s")
+        "a step that cannot be undone (a NoExecute taint, evict, fence, deleteMachine) needs after, unless an earlier step has it: set it to longer than your nodes can pause or disconnect, such as after: 30s")
 @ValidationRule(
     value =
         "!self.steps.exists(step, has(step.evict)) || (self.steps.exists(step, "
@@ -66,7 +66,7 @@ public record SerfHealingPolicySpec(
                 + " selected node is cordoned, by this policy or by a user. When the node is"
                 + " schedulable again, the cluster gets undrain.")
         @Default("{}")
-        HealingDrain drain,
+        HealingAnnouncement announce,
     @JsonPropertyDescription("How traffic is kept away from a node that is unreachable.")
         @Default("{}")
         HealingTraffic traffic,
@@ -83,11 +83,15 @@ public record SerfHealingPolicySpec(
             "Observe: the operator only records what it would do, and needs no permissions to change nodes or pods. It still"
                 + " undoes steps that ran in mode Enforce. Enforce: the operator runs the steps. Default: Observe.")
         @Default("Observe")
-        Mode mode) {
+        Mode mode,
+    @JsonPropertyDescription(
+            "If true, no step starts, continues or is undone, and no traffic is changed. A machine that a fence has turned off is still turned on. Default: false.")
+        @Default("false")
+        boolean suspend) {
 
   /** {@link HealingStep#isIrreversible} as a CEL expression. */
   static final String IRREVERSIBLE =
-      "has(step.evict) || has(step.fence) || has(step.machine) || (has(step.taint) && has(step.taint.effect) && step.taint.effect == 'NoExecute')";
+      "has(step.evict) || has(step.fence) || has(step.deleteMachine) || (has(step.taint) && has(step.taint.effect) && step.taint.effect == 'NoExecute')";
 
   /** A CEL expression for a step that keeps new pods off the node. */
   static final String KEEPS_PODS_AWAY =
@@ -98,7 +102,7 @@ public record SerfHealingPolicySpec(
     evidence = Objects.requireNonNullElse(evidence, HealingEvidence.DEFAULT);
     limits = Objects.requireNonNullElse(limits, HealingLimits.DEFAULT);
     recovery = Objects.requireNonNullElse(recovery, HealingRecovery.DEFAULT);
-    drain = Objects.requireNonNullElse(drain, HealingDrain.DEFAULT);
+    announce = Objects.requireNonNullElse(announce, HealingAnnouncement.DEFAULT);
     traffic = Objects.requireNonNullElse(traffic, HealingTraffic.DEFAULT);
     nodeCondition = Objects.requireNonNullElse(nodeCondition, new NodeCondition(true));
     steps = ImmutableCopies.of(steps);

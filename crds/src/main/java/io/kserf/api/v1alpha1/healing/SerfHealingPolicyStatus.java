@@ -37,8 +37,8 @@ public record SerfHealingPolicyStatus(
     @JsonPropertyDescription(
             "Ready: the policy is active. HealingAllowed: a node that is down would be"
                 + " healed. StormActive: more nodes are unhealthy than limits.maxUnhealthy"
-                + " allows, so no healing starts or continues. StepsUsable: a preflight check of"
-                + " the steps found no problem. NodesReported: the condition of nodes and the"
+                + " allows, so no healing starts or continues. StepsReady: a preflight check of"
+                + " the steps found no problem. ReportingReady: the condition of nodes and the"
                 + " readiness of their pods could be written. FencingReady: the power state of every healthy node could be read, and is On. ConnectionResetReady: every node can reset connections."
                 + HasConditions.PROGRESS)
         @Size(max = 16)
@@ -81,7 +81,7 @@ public record SerfHealingPolicyStatus(
           @Nullable BlockedBy blockedBy,
       @JsonPropertyDescription(
               "The evidence for the diagnosis, or the limit that was reached, as of lastTransitionTime.")
-          String reason,
+          String message,
       @JsonPropertyDescription("When diagnosis or blockedBy last changed.")
           Instant lastTransitionTime) {}
 }

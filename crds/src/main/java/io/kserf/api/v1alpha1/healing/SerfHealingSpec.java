@@ -55,7 +55,8 @@ public record SerfHealingSpec(
             "The mode of the policy. In mode Observe, the steps are only recorded.")
         @Required
         SerfHealingPolicySpec.Mode mode,
-    @JsonPropertyDescription("A copy of the policy's spec.drain.") @Required HealingDrain drain,
+    @JsonPropertyDescription("A copy of the policy's spec.announce.") @Required
+        HealingAnnouncement announce,
     @JsonPropertyDescription("A copy of the policy's steps.") @Required @Size(max = 8)
         List<HealingStep> steps) {
 

@@ -55,9 +55,9 @@ public record SerfHealingStatus(
       @JsonPropertyDescription("The step in a few words.") String name,
       @JsonPropertyDescription(
               "Pending: not started yet. Running: in progress until it succeeds or its timeout is over. Done: succeeded. AlreadyPresent: its effect existed before, and stays. Failed: not done in time. Reverting: being undone. Reverted: undone. DryRun: not done, because the policy only observes.")
-          StepState state,
+          StepPhase phase,
       @JsonPropertyDescription("The result of the step, or what it waits for.")
-          @Nullable String detail,
+          @Nullable String message,
       @JsonPropertyDescription("When the step started.") @Nullable Instant startTime,
       @JsonPropertyDescription("When the operator started to undo the step.")
           @Nullable Instant undoTime) {

@@ -24,9 +24,9 @@ public sealed interface MessageSpec permits SerfEventSpec, SerfQuerySpec {
 
   /** A CEL term that adds the minimum size of a query's filters. */
   String FILTER_SIZE =
-      " + (has(self.target) && has(self.target.nodes) ? self.target.nodes.map(node, bytes(node).size() + 1).sum() : 0)"
-          + " + (has(self.target) && has(self.target.tags) ? self.target.tags.map(tag, bytes(tag).size() +"
-          + " bytes(self.target.tags[tag]).size()).sum() : 0)";
+      " + (has(self.memberSelector) && has(self.memberSelector.names) ? self.memberSelector.names.map(node, bytes(node).size() + 1).sum() : 0)"
+          + " + (has(self.memberSelector) && has(self.memberSelector.tags) ? self.memberSelector.tags.map(tag, bytes(tag).size() +"
+          + " bytes(self.memberSelector.tags[tag]).size()).sum() : 0)";
 
   /** A CEL rule that allows at most one form of payload. */
   String ONE_PAYLOAD =
@@ -49,7 +49,7 @@ public sealed interface MessageSpec permits SerfEventSpec, SerfQuerySpec {
           + " && duration(self) > duration('0s') && duration(self) <= duration('24h')";
 
   String DEADLINE_ADVICE =
-      "deadline takes a duration such as 30s, 5m or 1h, more than 0s, at most 24h";
+      "expireAfter takes a duration such as 30s, 5m or 1h, more than 0s, at most 24h";
 
   ClusterRef clusterRef();
 
@@ -62,10 +62,10 @@ public sealed interface MessageSpec permits SerfEventSpec, SerfQuerySpec {
   @Nullable PayloadFrom payloadFrom();
 
   /** The members that get the message. */
-  MemberSelector target();
+  MemberSelector memberSelector();
 
   /** How long after its creation the message may be sent, as a duration in Go's notation. */
-  String deadline();
+  String expireAfter();
 
   /** How long the object is kept after it has finished; null to keep it. */
   @Nullable String ttlAfterFinished();

@@ -26,16 +26,17 @@ import org.jspecify.annotations.Nullable;
         "name and payload may have 512 bytes together: shorten the payload, or send a version or"
             + " a URL instead")
 @ValidationRule(
-    value = "!has(self.target) || " + MessageSpec.SIZE + MessageSpec.FILTER_SIZE + " <= 1024",
+    value =
+        "!has(self.memberSelector) || " + MessageSpec.SIZE + MessageSpec.FILTER_SIZE + " <= 1024",
     message =
-        "an event with its target may have 1024 bytes, since it travels as a query: name members by"
+        "an event with its memberSelector may have 1024 bytes, since it travels as a query: name members by"
             + " a tag and not one by one")
 @ValidationRule(
     value =
-        "!self.name.startsWith('_serf_') || !has(self.target)"
-            + " || (!has(self.target.tags) && !has(self.target.nodes))",
+        "!self.name.startsWith('_serf_') || !has(self.memberSelector)"
+            + " || (!has(self.memberSelector.tags) && !has(self.memberSelector.names))",
     message =
-        "an event with a target travels as a query, and names that begin with _serf_ are Serf's own:"
+        "an event with a memberSelector travels as a query, and names that begin with _serf_ are Serf's own:"
             + " choose another name")
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
@@ -59,11 +60,11 @@ public record SerfEventSpec(
         @Nullable PayloadFrom payloadFrom,
     @JsonPropertyDescription(
             "Which members, and the pods on their nodes, get the event. If empty, all members"
-                + " get it. An event with a target is sent as a query: each matching member"
+                + " get it. An event with a memberSelector is sent as a query: each matching member"
                 + " acknowledges it, and gets it again if it does not. Members that run HashiCorp's"
                 + " serf see a query of this name.")
         @Default("{}")
-        MemberSelector target,
+        MemberSelector memberSelector,
     @JsonPropertyDescription(
             "Whether handlers may skip this event if a newer event of the same name arrives within seconds. Default: false.")
         @Default("false")
@@ -73,7 +74,7 @@ public record SerfEventSpec(
         @Default(MessageSpec.DEFAULT_DEADLINE)
         @Size(max = 16)
         @ValidationRule(value = MessageSpec.IS_DEADLINE, message = MessageSpec.DEADLINE_ADVICE)
-        String deadline,
+        String expireAfter,
     @JsonPropertyDescription(
             "How long to keep this object after the event was sent or has failed, such as 30s,"
                 + " 10m or 1h30m. If not set, the object is kept. Do not set it if Flux or Argo CD"
@@ -86,8 +87,8 @@ public record SerfEventSpec(
     implements MessageSpec {
 
   public SerfEventSpec {
-    target = Objects.requireNonNullElse(target, MemberSelector.ALL);
-    deadline = Objects.requireNonNullElse(deadline, MessageSpec.DEFAULT_DEADLINE);
+    memberSelector = Objects.requireNonNullElse(memberSelector, MemberSelector.ALL);
+    expireAfter = Objects.requireNonNullElse(expireAfter, MessageSpec.DEFAULT_DEADLINE);
     coalesce = Objects.requireNonNullElse(coalesce, false);
   }
 }

@@ -2,7 +2,6 @@ package io.kserf.api.v1alpha1.messages;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.kserf.api.v1alpha1.common.Condition;
@@ -24,9 +23,7 @@ public record SerfEventStatus(
             "The resource version at which the operator first saw the event. It orders"
                 + " events that were created in the same second.")
         @Nullable String createdVersion,
-    @JsonPropertyDescription(
-            "Pending: waiting to be sent, see the Ready condition. Sending: handed to an agent, which has not confirmed it yet. Delivering: sent, and some pods or scripts have not handled it yet. Delivered: all pods and scripts have accepted it. Broadcast: gossiped, and no SerfHandler or script is registered for it. Failed: not sent, or not accepted by all pods and scripts. Skipped: restored from a backup, and not sent again.")
-        @Nullable Phase phase,
+    @JsonPropertyDescription(MessagePhase.DESCRIPTION) @Nullable MessagePhase phase,
     @JsonPropertyDescription(
             "How many times the operator has sent the event to an agent. It sends the"
                 + " event again if the agent's answer was lost; handlers may then get it more"
@@ -35,15 +32,15 @@ public record SerfEventStatus(
     @JsonPropertyDescription("The event's Lamport time, if the agent reported it.")
         @Nullable Long lamportTime,
     @JsonPropertyDescription("The member that the event was sent from.") @Nullable String sentBy,
-    @JsonPropertyDescription("When that member accepted the event.") @Nullable Instant sentAt,
+    @JsonPropertyDescription("When that member accepted the event.") @Nullable Instant sendTime,
     @JsonPropertyDescription(
-            "With a target: how many alive members matched it when the event was sent, as"
+            "With a memberSelector: how many alive members matched it when the event was sent, as"
                 + " the sending member saw it.")
         @Nullable Integer expected,
-    @JsonPropertyDescription("With a target: how many members have acknowledged the event.")
+    @JsonPropertyDescription("With a memberSelector: how many members have acknowledged the event.")
         @Nullable Integer acknowledged,
     @JsonPropertyDescription(
-            "With a target: up to 50 members that have not acknowledged the event.")
+            "With a memberSelector: up to 50 members that have not acknowledged the event.")
         @Size(max = SerfEventStatus.MAX_NAMES)
         List<String> unacknowledged,
     @JsonPropertyDescription(
@@ -66,27 +63,5 @@ public record SerfEventStatus(
 
   public static SerfEventStatus empty() {
     return SerfEventStatusBuilder.builder().build();
-  }
-
-  public enum Phase {
-    @JsonProperty("Pending")
-    PENDING,
-    @JsonProperty("Sending")
-    SENDING,
-    @JsonProperty("Delivering")
-    DELIVERING,
-    @JsonProperty("Delivered")
-    DELIVERED,
-    @JsonProperty("Broadcast")
-    BROADCAST,
-    @JsonProperty("Failed")
-    FAILED,
-    @JsonProperty("Skipped")
-    SKIPPED;
-
-    /** Whether the operator has finished with the event. */
-    public boolean isFinal() {
-      return this == DELIVERED || this == BROADCAST || this == FAILED || this == SKIPPED;
-    }
   }
 }

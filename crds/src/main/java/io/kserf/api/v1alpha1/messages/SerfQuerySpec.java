@@ -56,7 +56,7 @@ public record SerfQuerySpec(
     @JsonPropertyDescription(
             "Which members, and the pods on their nodes, get the query. If empty, all members get it.")
         @Default("{}")
-        MemberSelector target,
+        MemberSelector memberSelector,
     @JsonPropertyDescription(
             "How long to wait for responses, such as 5s or 2m, at most 1h. If not set, members"
                 + " have Serf's default timeout, which is a few seconds and depends on the cluster"
@@ -80,7 +80,7 @@ public record SerfQuerySpec(
         @Default(MessageSpec.DEFAULT_DEADLINE)
         @Size(max = 16)
         @ValidationRule(value = MessageSpec.IS_DEADLINE, message = MessageSpec.DEADLINE_ADVICE)
-        String deadline,
+        String expireAfter,
     @JsonPropertyDescription(
             "How long to keep this object after the query has finished, such as 30s, 10m or"
                 + " 1h30m. If not set, the object is kept. Do not set it if Flux or Argo CD applies"
@@ -93,8 +93,8 @@ public record SerfQuerySpec(
     implements MessageSpec {
 
   public SerfQuerySpec {
-    target = Objects.requireNonNullElse(target, MemberSelector.ALL);
-    deadline = Objects.requireNonNullElse(deadline, MessageSpec.DEFAULT_DEADLINE);
+    memberSelector = Objects.requireNonNullElse(memberSelector, MemberSelector.ALL);
+    expireAfter = Objects.requireNonNullElse(expireAfter, MessageSpec.DEFAULT_DEADLINE);
     relayFactor = Objects.requireNonNullElse(relayFactor, 0);
   }
 }

@@ -2,7 +2,6 @@ package io.kserf.api.v1alpha1.messages;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.kserf.api.v1alpha1.common.Condition;
@@ -20,19 +19,14 @@ import org.jspecify.annotations.Nullable;
 public record SerfQueryStatus(
     @JsonPropertyDescription("The generation of the spec that this status reflects.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription(
-            "Pending: waiting to be sent, see the Ready condition. Asking: sent, and responses"
-                + " may still arrive. Done: all members and pods have responded, or the timeout has"
-                + " passed. Failed: the query was refused or is malformed, or its responses were lost"
-                + " too often. Skipped: restored from a backup, and not sent again.")
-        @Nullable Phase phase,
+    @JsonPropertyDescription(MessagePhase.DESCRIPTION) @Nullable MessagePhase phase,
     @JsonPropertyDescription(
             "How many times the operator has sent the query to an agent. It sends the"
                 + " query again if the agent or the operator stopped before the end; handlers"
                 + " may then get it more than once.")
         @Nullable Integer attempts,
     @JsonPropertyDescription("The member that the query was sent from.") @Nullable String sentBy,
-    @JsonPropertyDescription("When the query was sent.") @Nullable Instant sentAt,
+    @JsonPropertyDescription("When the query was sent.") @Nullable Instant sendTime,
     @JsonPropertyDescription(
             "How many alive members matched the target when the query was sent, as the"
                 + " sending member saw it.")
@@ -81,22 +75,4 @@ public record SerfQueryStatus(
           @Nullable String payloadBase64,
       @JsonPropertyDescription("True if the response was longer than 1024 bytes and was truncated.")
           @Nullable Boolean truncated) {}
-
-  public enum Phase {
-    @JsonProperty("Pending")
-    PENDING,
-    @JsonProperty("Asking")
-    ASKING,
-    @JsonProperty("Done")
-    DONE,
-    @JsonProperty("Failed")
-    FAILED,
-    @JsonProperty("Skipped")
-    SKIPPED;
-
-    /** Whether the operator has finished with the query. */
-    public boolean isFinal() {
-      return this == DONE || this == FAILED || this == SKIPPED;
-    }
-  }
 }

@@ -29,7 +29,7 @@ public record SerfServiceSpec(
     @JsonPropertyDescription(
             "Which members are endpoints while they are alive. If empty, all members are selected.")
         @Default("{}")
-        MemberSelector selector,
+        MemberSelector memberSelector,
     @JsonPropertyDescription(
             "The name of the Service in this namespace. Defaults to the name of this object. If"
                 + " the Service does not exist, the operator creates it. An existing Service must"
@@ -58,7 +58,7 @@ public record SerfServiceSpec(
         List<EndpointPort> ports) {
 
   public SerfServiceSpec {
-    selector = Objects.requireNonNullElse(selector, MemberSelector.ALL);
+    memberSelector = Objects.requireNonNullElse(memberSelector, MemberSelector.ALL);
     ports = ImmutableCopies.of(ports);
   }
 }

@@ -57,7 +57,7 @@ class AdmissionIT {
         .contains("gossip: 9747", "rpc: 7373", "http: 9746")
         .contains("profile: LAN", "mode: Managed", "count: 5", "suspend: false")
         .contains("kubernetes.io/os: linux", "operator: Exists")
-        .contains("priorityClassName: system-node-critical", "memory: 256Mi", "logLevel: INFO");
+        .contains("priorityClassName: system-node-critical", "memory: 256Mi", "logLevel: Info");
   }
 
   @ParameterizedTest(name = "{0}")
@@ -184,20 +184,20 @@ class AdmissionIT {
     apply("one", service("ports: [{name: http, port: 8080}]"));
     assertThat(ports()).isEqualTo("http=8080 https=443 ");
 
-    apply("one", service("selector: {}"));
+    apply("one", service("memberSelector: {}"));
     assertThat(ports()).isEqualTo("https=443 ");
   }
 
   @Test
   void appliersOfDifferentNamesAndSeedsDoNotTakeThemFromEachOther() {
-    apply("one", service("ports: [{name: http, port: 80}], selector: {nodes: [a, b]}"));
-    apply("two", service("ports: [{name: http, port: 80}], selector: {nodes: [c]}"));
-    assertThat(field("ssvc", "{.spec.selector.nodes}")).isEqualTo("[\"a\",\"b\",\"c\"]");
+    apply("one", service("ports: [{name: http, port: 80}], memberSelector: {names: [a, b]}"));
+    apply("two", service("ports: [{name: http, port: 80}], memberSelector: {names: [c]}"));
+    assertThat(field("ssvc", "{.spec.memberSelector.names}")).isEqualTo("[\"a\",\"b\",\"c\"]");
 
-    apply("one", shared("{seeds: {external: [a]}, nodeLabelsAsTags: [rack]}"));
-    apply("two", shared("{seeds: {external: [b]}, nodeLabelsAsTags: [zone]}"));
+    apply("one", shared("{seeds: {additional: [a]}, nodeLabelsAsTags: [rack]}"));
+    apply("two", shared("{seeds: {additional: [b]}, nodeLabelsAsTags: [zone]}"));
     apply("one", shared("{nodeLabelsAsTags: [rack]}"));
-    assertThat(field("serf", "{.spec.seeds.external}")).isEqualTo("[\"b\"]");
+    assertThat(field("serf", "{.spec.seeds.additional}")).isEqualTo("[\"b\"]");
     assertThat(field("serf", "{.spec.nodeLabelsAsTags}")).isEqualTo("[\"rack\",\"zone\"]");
   }
 

@@ -74,7 +74,7 @@ class HelmIT {
         apiVersion: kserf.io/v1alpha1
         kind: SerfCluster
         metadata: {name: %s}
-        spec: {nodes: {selector: %s}}
+        spec: {nodeSelector: %s}
         """
             .formatted(cluster, fixture.fakeNodes.selector()));
   }

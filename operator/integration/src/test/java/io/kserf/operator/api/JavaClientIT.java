@@ -7,9 +7,9 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.common.ClusterRef;
 import io.kserf.api.v1alpha1.common.MemberSelectorBuilder;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfQuery;
 import io.kserf.api.v1alpha1.messages.SerfQuerySpecBuilder;
-import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Phase;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Response;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -48,7 +48,7 @@ class JavaClientIT {
         SerfQuerySpecBuilder.builder()
             .clusterRef(ClusterRef.named("fleet"))
             .name("load")
-            .target(MemberSelectorBuilder.builder().tags(Map.of("role", "web")).build())
+            .memberSelector(MemberSelectorBuilder.builder().tags(Map.of("role", "web")).build())
             .timeout("5s")
             .ttlAfterFinished("1h")
             .build());
@@ -57,7 +57,7 @@ class JavaClientIT {
     return queries
         .withName(asked.getMetadata().getName())
         .waitUntilCondition(
-            now -> now.getStatus() != null && now.getStatus().phase() == Phase.DONE,
+            now -> now.getStatus() != null && now.getStatus().phase() == MessagePhase.DELIVERED,
             30,
             TimeUnit.SECONDS)
         .getStatus()

@@ -3,8 +3,7 @@ package io.kserf.operator.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.messages.SerfEventStatus;
-import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -33,15 +32,15 @@ class KubectlIT {
     fixture.create(
         "SerfEvent", "waiting", "name: other, payloadFrom: {configMapKeyRef: {name: m, key: k}}");
     fixture.create("SerfService", "web", "ports: [{name: http, port: 80}]");
-    fixture.awaitEvent("sent", now -> now.phase() == SerfEventStatus.Phase.BROADCAST);
-    fixture.awaitEvent("waiting", now -> now.phase() == SerfEventStatus.Phase.PENDING);
+    fixture.awaitEvent("sent", now -> now.phase() == MessagePhase.BROADCAST);
+    fixture.awaitEvent("waiting", now -> now.phase() == MessagePhase.PENDING);
 
     assertThat(names("sev", "status.phase=Broadcast")).isEqualTo("serfevent.kserf.io/sent");
     assertThat(names("sev", "status.phase!=Broadcast,spec.name=other"))
         .isEqualTo("serfevent.kserf.io/waiting");
     assertThat(names("ssvc", "spec.clusterRef.name=fleet")).isEqualTo("serfservice.kserf.io/web");
     assertThat(names("ssvc", "spec.clusterRef.name=other")).isEmpty();
-    assertThat(names("sq", "status.phase=Done")).isEmpty();
+    assertThat(names("sq", "status.phase=Delivered")).isEmpty();
   }
 
   @Test
@@ -51,8 +50,8 @@ class KubectlIT {
     agent.answers(
         new RpcQueryRecord.Ack("web1"),
         new RpcQueryRecord.Response("web1", "one\ntwo".getBytes(UTF_8)));
-    fixture.query("asked", ", target: {tags: {role: web}}, timeout: 5s");
-    fixture.awaitQuery("asked", now -> now.phase() == SerfQueryStatus.Phase.DONE);
+    fixture.query("asked", ", memberSelector: {tags: {role: web}}, timeout: 5s");
+    fixture.awaitQuery("asked", now -> now.phase() == MessagePhase.DELIVERED);
     var asked = kubectl("get", "sq", "asked", "-o", "yaml");
 
     fixture.api.apply(
@@ -60,7 +59,7 @@ class KubectlIT {
             .replace("name: asked", "name: again")
             .replaceAll("(?m)^ *(uid|resourceVersion): .*\n", ""));
 
-    var again = fixture.awaitQuery("again", now -> now.phase() == SerfQueryStatus.Phase.DONE);
+    var again = fixture.awaitQuery("again", now -> now.phase() == MessagePhase.DELIVERED);
     assertThat(again.attempts()).isEqualTo(1);
     assertThat(again.responses()).hasSize(1);
     assertThat(agent.requests(RpcRequest.Query.class)).hasSize(2);
@@ -76,7 +75,7 @@ class KubectlIT {
         new RpcQueryRecord.Response("web1", "load 0.42\nusers 3\n".getBytes(UTF_8)),
         new RpcQueryRecord.Response("web2", new byte[] {(byte) 0xff, 0}));
     fixture.query("asked", "");
-    fixture.awaitQuery("asked", now -> now.phase() == SerfQueryStatus.Phase.DONE);
+    fixture.awaitQuery("asked", now -> now.phase() == MessagePhase.DELIVERED);
 
     assertThat(kubectl("get", "sq", "asked", "-o", "yaml"))
         .contains("from: web1", "load 0.42\n", "users 3\n")

@@ -30,17 +30,17 @@ final class Manifests {
       SerfCluster {encryption: {rotation: {interval: 59m}}}         | rotation.interval takes a duration of at least 1h, such as 24h or 720h
       SerfCluster {encryption: {rotation: {interval: 30d}}}         | rotation.interval takes a duration of at least 1h
       SerfCluster {encryption: {mode: Secret, secretRef: {name: k}, rotation: {interval: 24h}}} | rotation requires mode Managed
-      SerfCluster {seeds: {external: ['http://vm:7946']}}        | seeds.external takes HOST or HOST:PORT
-      SerfCluster {seeds: {external: ['vm:79460']}}              | seeds.external takes HOST or HOST:PORT
-      SerfCluster {seeds: {external: [vm, vm]}}                  | Duplicate value
-      SerfCluster {nodes: {tolerations: [{operator: Equal}]}}    | must say operator: Exists
-      SerfCluster {nodes: {tolerations: [{key: a, operator: Exists, value: b}]}} | leave value out, or use operator: Equal
-      SerfCluster {nodes: {tolerations: [{key: a, effect: NoSchedule, tolerationSeconds: 5}]}} | requires effect: NoExecute
-      SerfCluster {nodes: {selector: {matchExpressions: [{key: zone, operator: In}]}}} | operators In and NotIn need values
-      SerfCluster {nodes: {selector: {matchLabels: {'my rack': a}}}} | this label is not valid: keys are like topology.kubernetes.io/zone
-      SerfCluster {nodes: {selector: {matchLabels: {rack: 'a b'}}}} | values have letters, digits
-      SerfCluster {nodes: {selector: {matchExpressions: [{key: rack, operator: In, values: ['a b']}]}}} | this label is not valid
-      SerfCluster {nodes: {tolerations: [{key: 'my taint', operator: Exists}]}} | nodes have no such taint
+      SerfCluster {seeds: {additional: ['http://vm:7946']}}        | seeds.additional takes HOST or HOST:PORT
+      SerfCluster {seeds: {additional: ['vm:79460']}}              | seeds.additional takes HOST or HOST:PORT
+      SerfCluster {seeds: {additional: [vm, vm]}}                  | Duplicate value
+      SerfCluster {tolerations: [{operator: Equal}]}    | must say operator: Exists
+      SerfCluster {tolerations: [{key: a, operator: Exists, value: b}]} | leave value out, or use operator: Equal
+      SerfCluster {tolerations: [{key: a, effect: NoSchedule, tolerationSeconds: 5}]} | requires effect: NoExecute
+      SerfCluster {nodeSelector: {matchExpressions: [{key: zone, operator: In}]}} | operators In and NotIn need values
+      SerfCluster {nodeSelector: {matchLabels: {'my rack': a}}} | this label is not valid: keys are like topology.kubernetes.io/zone
+      SerfCluster {nodeSelector: {matchLabels: {rack: 'a b'}}} | values have letters, digits
+      SerfCluster {nodeSelector: {matchExpressions: [{key: rack, operator: In, values: ['a b']}]}} | this label is not valid
+      SerfCluster {tolerations: [{key: 'my taint', operator: Exists}]} | nodes have no such taint
       SerfCluster {agent: {image: 'agent:1 '}}                   | agent.image must not contain spaces
       SerfCluster {tags: {role: %u}}                             | under 500 bytes together
       SerfCluster {agent: {resources: {limits: {memory: lots}}}} | resources are Kubernetes quantities
@@ -55,32 +55,32 @@ final class Manifests {
       SerfCluster {agent: {tls: {issuerRef: {name: ''}}}}        | spec.agent.tls.issuerRef.name
       SerfCluster {tags: {'': x}}                                | the name of a tag has 1 to 128 characters
       SerfCluster {tags: {role: %s}}                             | tags are too large
-      SerfCluster {external: {}}                                 | spec.external.seeds
-      SerfCluster {external: {seeds: ['http://consul:8301']}}    | external.seeds takes HOST or HOST:PORT
+      SerfCluster {spectate: {}}                                 | spec.spectate.seeds
+      SerfCluster {spectate: {seeds: ['http://consul:8301']}}    | spectate.seeds takes HOST or HOST:PORT
       SerfCluster {failureTimeout: 0s}                           | failureTimeout takes a duration
-      SerfCluster {external: {seeds: [consul]}, tags: {role: a}} | has no agents: leave out spec.agent, failureTimeout, packetSize, tags and nodeLabelsAsTags
-      SerfCluster {external: {seeds: [consul]}, seeds: {external: [vm]}} | are listed in external.seeds
-      SerfCluster {external: {seeds: [consul]}, encryption: {mode: Secret, secretRef: {name: k}}} | come from external.secretRef
-      SerfCluster/inside {} => {external: {seeds: [consul]}}     | create another SerfCluster
-      SerfCluster/outside {external: {seeds: [consul]}} => {}    | create another SerfCluster
+      SerfCluster {spectate: {seeds: [consul]}, tags: {role: a}} | has no agents: leave out spec.agent, failureTimeout, packetSize, tags and nodeLabelsAsTags
+      SerfCluster {spectate: {seeds: [consul]}, seeds: {additional: [vm]}} | are listed in spectate.seeds
+      SerfCluster {spectate: {seeds: [consul]}, encryption: {mode: Secret, secretRef: {name: k}}} | come from spectate.secretRef
+      SerfCluster/inside {} => {spectate: {seeds: [consul]}}     | create another SerfCluster
+      SerfCluster/outside {spectate: {seeds: [consul]}} => {}    | create another SerfCluster
       SerfCluster {rotation: {interval: 720h}}                      | unknown field
       SerfCluster {profile: FAST}                                | supported values
       SerfEvent {name: x}                                        | clusterRef
       SerfEvent {clusterRef: {name: f}}                          | spec.name
       SerfEvent {clusterRef: {name: f}, name: x, payload: a, payloadBase64: YWE=} | exclude each other
       SerfEvent {clusterRef: {name: f}, name: x, payload: a, payloadFrom: {configMapKeyRef: {name: c, key: k}}} | exclude each other
-      SerfEvent {clusterRef: {name: f}, name: _serf_x, target: {nodes: [a]}} | are Serf's own: choose another name
+      SerfEvent {clusterRef: {name: f}, name: _serf_x, memberSelector: {names: [a]}} | are Serf's own: choose another name
       SerfEvent {clusterRef: {name: f}, name: x, payloadFrom: {}} | needs one of configMapKeyRef and secretKeyRef
       SerfEvent {clusterRef: {name: f}, name: x, payloadFrom: {configMapKeyRef: {name: c, key: k}, secretKeyRef: {name: c, key: k}}} | and not both
-      SerfEvent {clusterRef: {name: f}, name: x, target: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
+      SerfEvent {clusterRef: {name: f}, name: x, memberSelector: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
       SerfEvent {clusterRef: {name: f}, name: x, payloadBase64: '%%'} | payloadBase64 must be base64
       SerfEvent {clusterRef: {name: f}, name: x, ttlAfterFinished: 5d} | takes a duration such as 30s, 10m or 1h30m
       SerfEvent {clusterRef: {name: f}, name: x, ttlAfterFinished: ''} | takes a duration such as 30s, 10m or 1h30m
-      SerfEvent {clusterRef: {name: f}, name: x, target: {tags: {a: '(b{1000}){1000}'}}} | take no repetition counts
-      SerfEvent {clusterRef: {name: f}, name: x, target: {zone: a}} | unknown field
-      SerfEvent {clusterRef: {name: f}, name: x, target: {nodes: [a, a]}} | Duplicate value
+      SerfEvent {clusterRef: {name: f}, name: x, memberSelector: {tags: {a: '(b{1000}){1000}'}}} | take no repetition counts
+      SerfEvent {clusterRef: {name: f}, name: x, memberSelector: {zone: a}} | unknown field
+      SerfEvent {clusterRef: {name: f}, name: x, memberSelector: {names: [a, a]}} | Duplicate value
       SerfEvent {clusterRef: {name: f}, name: x, payload: %s}    | 512 bytes together: shorten the payload
-      SerfEvent {clusterRef: {name: f}, name: x, target: {nodes: %n}} | 1024 bytes, since it travels as a query
+      SerfEvent {clusterRef: {name: f}, name: x, memberSelector: {names: %n}} | 1024 bytes, since it travels as a query
       SerfEvent/sent {clusterRef: {name: f}, name: x, payload: a} => {clusterRef: {name: f}, name: x, payload: b} | create another SerfEvent
       SerfQuery {name: x}                                        | clusterRef
       SerfQuery {clusterRef: {name: f}, name: _serf_install-key} | are Serf's own: choose another name
@@ -91,10 +91,10 @@ final class Manifests {
       SerfQuery {clusterRef: {name: f}, name: x, payloadBase64: a} | payloadBase64 must be base64
       SerfQuery {clusterRef: {name: f}, name: x, payloadFrom: {}} | needs one of configMapKeyRef and secretKeyRef
       SerfQuery {clusterRef: {name: f}, name: x, ttlAfterFinished: 5d} | takes a duration such as 30s, 10m or 1h30m
-      SerfQuery {clusterRef: {name: f}, name: x, target: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
-      SerfQuery {clusterRef: {name: f}, name: x, target: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
-      SerfQuery {clusterRef: {name: f}, name: x, target: {nodes: %n}} | name members by a tag and not one by one
-      SerfQuery/asked {clusterRef: {name: f}, name: x, target: {tags: {env: prod}}} => {clusterRef: {name: f}, name: x, target: {tags: {env: test}}} | create a copy to send it again
+      SerfQuery {clusterRef: {name: f}, name: x, memberSelector: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
+      SerfQuery {clusterRef: {name: f}, name: x, memberSelector: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
+      SerfQuery {clusterRef: {name: f}, name: x, memberSelector: {names: %n}} | name members by a tag and not one by one
+      SerfQuery/asked {clusterRef: {name: f}, name: x, memberSelector: {tags: {env: prod}}} => {clusterRef: {name: f}, name: x, memberSelector: {tags: {env: test}}} | create a copy to send it again
       SerfFence/running {%f, after: 30s} => {%f, after: 0s} | annotate it with kserf.io/taken-over=true
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {webhook: {url: 'http://example.org', secretRef: {name: s}}}}}]} | webhook.url takes https
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {job: {template: {spec: {containers: [{name: a, image: a}]}}}}}}]} | needs restartPolicy
@@ -106,7 +106,7 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: node.kubernetes.io/x, effect: NoExecute}}]} | are Kubernetes' own
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, value: 'a b', effect: NoExecute}}]} | taint.value takes letters, digits
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}, timeout: 0s}]} | timeout takes a duration such as 30s or 5m, from 1s
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], drain: {delay: 1h}} | drain.delay takes a duration such as 1s or 30s
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], announce: {delay: 1h}} | announce.delay takes a duration such as 1s or 30s
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {payload: x}}]} | steps[0].event.name
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: ''}}]} | at least 1
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{evict: {}}, {cordon: {}}]} | needs a step cordon before it
@@ -128,16 +128,16 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {minObservers: 0}} | greater than or equal to 1
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {probePort: -1}} | greater than or equal to 0
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{taint: {key: a, effect: NoExecute}}]} | a step that cannot be undone
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{machine: {}}, {after: 1m, cordon: {}}]} | needs after, unless an earlier step has it
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{deleteMachine: {}}, {after: 1m, cordon: {}}]} | needs after, unless an earlier step has it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: soon, cordon: {}}]} | after takes a duration
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {}}, {fence: {}}]} | at most one fence
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {beforeRelease: {}}}]} | either a job or a webhook
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{agent: {name: fence_a, secretRef: {name: $(KSERF_NODE)}}}]}}]} | nodeSelector: Required value
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{}]}}]} | exactly one of redfish, agent, job and webhook
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{fenceAgent: {name: fence_a, secretRef: {name: $(KSERF_NODE)}}}]}}]} | nodeSelector: Required value
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{}]}}]} | exactly one of redfish, fenceAgent, job and webhook
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{redfish: {secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{agent: {name: fence_ipmilan, nodeSelector: {a: b}, secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{agent: {name: /bin/sh, nodeSelector: {a: b}, secretRef: {name: $(KSERF_NODE)}}}]}}]} | ^fence_
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {leases: [no-namespace]}}]} | should match
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{fenceAgent: {name: fence_ipmilan, nodeSelector: {a: b}, secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{fenceAgent: {name: /bin/sh, nodeSelector: {a: b}, secretRef: {name: $(KSERF_NODE)}}}]}}]} | ^fence_
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {leases: [{namespace: a, name: b/c}]}}]} | should match
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{webhook: {url: 'http://example.org', secretRef: {name: s}}}]}}]} | webhook.url takes https
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{job: {template: {spec: {containers: [{name: a, image: a}]}}}}]}}]} | needs restartPolicy
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, evidence: {addressTags: [storage], probePort: 0}} | no node could ever be healed
@@ -152,26 +152,38 @@ final class Manifests {
       SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {app: 'a b'}}}} | this label is not valid
       SerfCluster {allowedNamespaces: {from: Selector, selector: {matchExpressions: [{key: app, operator: In}]}}} | operators In and NotIn need values
       SerfCluster {allowedNamespaces: {from: Selector, selector: {matchExpressions: [{key: 'a b', operator: Exists}]}}} | this label is not valid
-      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}, podSelector: {matchLabels: {app: 'a b'}}} | this label is not valid
-      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}, podSelector: {matchExpressions: [{key: app, operator: In}]}} | operators In and NotIn need values
-      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}, podSelector: {matchExpressions: [{key: 'a b', operator: Exists}]}} | this label is not valid
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], http: {port: 80}, podSelector: {matchLabels: {app: 'a b'}}} | this label is not valid
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], http: {port: 80}, podSelector: {matchExpressions: [{key: app, operator: In}]}} | operators In and NotIn need values
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], http: {port: 80}, podSelector: {matchExpressions: [{key: 'a b', operator: Exists}]}} | this label is not valid
       SerfQuery {clusterRef: {name: f, namespace: a/b}, name: x} | takes the name of a namespace
       SerfService {clusterRef: {name: f, namespace: a/b}, ports: [{name: a, port: 80}]} | takes the name of a namespace
-      SerfHandler {clusterRef: {name: f, namespace: a/b}, events: [user], podSelector: {}, http: {port: 80}} | takes the name of a namespace
+      SerfHandler {clusterRef: {name: f, namespace: a/b}, events: [{type: User}], podSelector: {}, http: {port: 80}} | takes the name of a namespace
       SerfEvent {clusterRef: {name: f, namespace: a/b}, name: x} | takes the name of a namespace
-      SerfEvent {clusterRef: {name: f}, name: x, deadline: 720h} | deadline takes a duration
-      SerfQuery {clusterRef: {name: f}, name: x, deadline: 0s}   | deadline takes a duration
-      SerfHandler {clusterRef: {name: f}, events: [user], http: {port: 80}} | spec.podSelector
+      SerfEvent {clusterRef: {name: f}, name: x, expireAfter: 720h} | expireAfter takes a duration
+      SerfQuery {clusterRef: {name: f}, name: x, expireAfter: 0s}   | expireAfter takes a duration
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], http: {port: 80}} | spec.podSelector
       SerfHandler {clusterRef: {name: f}, podSelector: {}, http: {port: 80}} | needs events, configMaps or both
       SerfHandler {clusterRef: {name: f}, configMaps: [shop/web], podSelector: {}, http: {port: 80}} | is the name of a ConfigMap
+      SerfCluster {nodes: {selector: {}}} | unknown field "spec.nodes"
+      SerfCluster {external: {seeds: [a]}, seeds: {external: [a]}} | unknown field "spec.external", unknown field "spec.seeds.external"
+      SerfCluster {agent: {logLevel: INFO}} | Unsupported value
+      SerfEvent {clusterRef: {name: f}, name: x, deadline: 1m, target: {}} | unknown field "spec.deadline", unknown field "spec.target"
+      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}], selector: {}} | unknown field "spec.selector"
+      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 80}} | must be of type object
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, drain: {}, steps: [{after: 1m, machine: {}}]} | unknown field "spec.drain", unknown field "spec.steps[0].machine"
+      SerfCluster {agent: {handlers: [{events: [{type: MemberJoin, name: a}], command: [a]}]}} | only the types User and Query
+      SerfCluster {agent: {podTemplate: {env: [{name: KSERF_HOST_IP, value: a}]}}} | the operator sets
+      SerfCluster {agent: {podTemplate: {volumes: [{mountPath: /a}]}}} | exactly one of configMapName and secretName
+      SerfCluster {agent: {podTemplate: {volumes: [{mountPath: /etc/kserf/rpc, secretName: a}]}}} | hides none of
+      SerfCluster {agent: {podTemplate: {volumes: [{mountPath: /a, hostPath: {path: /}}]}}} | unknown field
       SerfHandler {clusterRef: {name: f}, events: [], podSelector: {}, http: {port: 80}} | at least 1
-      SerfHandler {clusterRef: {name: f}, events: [config-update], podSelector: {}, http: {port: 80}} | each element of events is one of
-      SerfHandler {clusterRef: {name: f}, events: ['user:a,query'], podSelector: {}, http: {port: 80}} | each element of events is one of
-      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 0}} | http.port takes a number from 1 to 65535
-      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: '8080'}} | write a number without quotes
-      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 80, path: reload}} | http.path starts with a slash
-      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 80, path: '/a b'}} | must be percent-encoded
-      SerfHandler {clusterRef: {name: f}, events: [user], podSelector: {}, http: {port: 80, timeout: 1h}} | http.timeout takes a duration
+      SerfHandler {clusterRef: {name: f}, events: [{type: MemberJoin, name: a}], podSelector: {}, http: {port: 80}} | only the types User and Query
+      SerfHandler {clusterRef: {name: f}, events: [{type: User, name: 'a,query'}], podSelector: {}, http: {port: 80}} | should match
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], podSelector: {}, http: {port: 0}} | http.port takes a number from 1 to 65535
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], podSelector: {}, http: {port: '8080'}} | write a number without quotes
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], podSelector: {}, http: {port: 80, path: reload}} | http.path starts with a slash
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], podSelector: {}, http: {port: 80, path: '/a b'}} | must be percent-encoded
+      SerfHandler {clusterRef: {name: f}, events: [{type: User}], podSelector: {}, http: {port: 80, timeout: 1h}} | http.timeout takes a duration
       SerfService {clusterRef: {name: f}}                        | spec.ports
       SerfService {clusterRef: {name: f}, ports: []}             | at least 1
       SerfService {clusterRef: {name: f}, ports: [{name: http}]} | spec.ports[0].port
@@ -180,8 +192,8 @@ final class Manifests {
       SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}, {name: a, port: 81}]} | Duplicate value
       SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}, {name: b, port: 80}]} | need different numbers or protocols
       SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}], serviceName: 1st} | starting with a letter
-      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}], selector: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
-      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}], selector: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
+      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}], memberSelector: {tags: {'': b}}} | the name of a tag has 1 to 128 characters
+      SerfService {clusterRef: {name: f}, ports: [{name: a, port: 80}], memberSelector: {tags: {a: 'b{2}'}}} | write aaa or a+ instead of a{3}
       SerfService/1st {clusterRef: {name: f}, ports: [{name: a, port: 80}]} | or set spec.serviceName
       SerfService/a23456789-123456789-123456789-123456789-123456789-123456789-123456789 {clusterRef: {name: f}, ports: [{name: a, port: 80}], serviceName: web} | at most 63 characters
       SerfService/moved {clusterRef: {name: f}, ports: [{name: a, port: 80}], serviceName: a} => {clusterRef: {name: f}, ports: [{name: a, port: 80}], serviceName: b} | spec.serviceName cannot change
@@ -193,42 +205,43 @@ final class Manifests {
       SerfCluster {encryption: {mode: Secret, secretRef: {name: keys}}}
       SerfCluster {encryption: {mode: Managed, rotation: {interval: 1h30m}}}
       SerfCluster {encryption: {rotation: {interval: 1.5h}}, agent: {update: {timeout: 90000ms}}}
-      SerfCluster {seeds: {external: ['10.1.2.3:7946', 10.1.2.3, vm.example.com, '[fd00::1]:7946']}}
-      SerfCluster {external: {seeds: ['consul.example.com:8301', '[fd00::1]'], secretRef: {name: keys}, label: blue}}
-      SerfCluster {nodes: {selector: {}, tolerations: []}}
-      SerfCluster {nodes: {selector: {matchExpressions: [{key: zone, operator: In, values: [a]}, {key: b, operator: Exists}]}}}
-      SerfCluster {nodes: {tolerations: [{key: a, value: b}, {operator: Exists, effect: NoExecute, tolerationSeconds: 60}]}}
-      SerfCluster {agent: {resources: {requests: {cpu: 1, memory: 128Mi}}, handlers: ['user:deploy=/opt/deploy.sh']}}
+      SerfCluster {seeds: {additional: ['10.1.2.3:7946', 10.1.2.3, vm.example.com, '[fd00::1]:7946']}}
+      SerfCluster {spectate: {seeds: ['consul.example.com:8301', '[fd00::1]'], secretRef: {name: keys}, label: blue}}
+      SerfCluster {nodeSelector: {}, tolerations: []}
+      SerfCluster {nodeSelector: {matchExpressions: [{key: zone, operator: In, values: [a]}, {key: b, operator: Exists}]}}
+      SerfCluster {tolerations: [{key: a, value: b}, {operator: Exists, effect: NoExecute, tolerationSeconds: 60}]}
+      SerfCluster {agent: {resources: {requests: {cpu: 1, memory: 128Mi}}, handlers: [{events: [{type: User, name: deploy}], command: [/opt/deploy]}]}}
       SerfCluster {agent: {resources: {requests: {cpu: 1, memory: 128Mi}, limits: {cpu: 1, memory: 1Gi}}}}
       SerfCluster {agent: {image: 'registry.example.com:5000/agent:1.0', update: {maxUnavailable: 3, timeout: 90s}}}
-      SerfCluster {nodes: {selector: {matchLabels: {topology.kubernetes.io/zone: a-1, empty: ''}}}}
+      SerfCluster {nodeSelector: {matchLabels: {topology.kubernetes.io/zone: a-1, empty: ''}}}
       SerfCluster {agent: {update: {maxUnavailable: 25%}}}
       SerfCluster {agent: {tls: {issuerRef: {name: corporate, kind: ClusterIssuer}}}}
       SerfCluster {profile: Fast, failureTimeout: 2s}
       SerfCluster {allowedNamespaces: {from: Selector, selector: {matchLabels: {team: shop}, matchExpressions: [{key: a, operator: Exists}]}}}
-      SerfEvent {clusterRef: {name: f, namespace: ns}, name: x, deadline: 30s}
-      SerfQuery {clusterRef: {name: f, namespace: ns}, name: x, deadline: 24h}
+      SerfEvent {clusterRef: {name: f, namespace: ns}, name: x, expireAfter: 30s}
+      SerfQuery {clusterRef: {name: f, namespace: ns}, name: x, expireAfter: 24h}
       SerfService {clusterRef: {name: f, namespace: ns}, ports: [{name: a, port: 80}]}
-      SerfHandler {clusterRef: {name: f, namespace: ns}, events: ['*', 'query:a b', member-failed], configMaps: [web], podSelector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: Exists}]}, http: {port: http, path: '/-/reload?a=%20b'}}
+      SerfCluster {agent: {podTemplate: {env: [{name: A, value: b}], volumes: [{mountPath: /opt/handlers, configMapName: a}]}}}
+      SerfHandler {clusterRef: {name: f, namespace: ns}, events: [{type: User}, {type: Query, name: a b}, {type: MemberFailed}], configMaps: [web], podSelector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: Exists}]}, http: {port: http, path: '/-/reload?a=%20b'}}
       SerfCluster {tags: {role: db}, nodeLabelsAsTags: [topology.kubernetes.io/zone]}
       SerfEvent {clusterRef: {name: f}, name: x, payload: a, ttlAfterFinished: 1h30m}
-      SerfEvent {clusterRef: {name: f}, name: x, payloadBase64: YWE=, target: {tags: {env: 'prod|test'}, nodes: [a, b]}}
+      SerfEvent {clusterRef: {name: f}, name: x, payloadBase64: YWE=, memberSelector: {tags: {env: 'prod|test'}, names: [a, b]}}
       SerfEvent {clusterRef: {name: f}, name: x, payloadFrom: {secretKeyRef: {name: c, key: k}}, coalesce: false}
       SerfQuery {clusterRef: {name: f}, name: x, payload: a, timeout: 90s, relayFactor: 2, ttlAfterFinished: 10m}
-      SerfQuery {clusterRef: {name: f}, name: x, payloadBase64: YQ==, target: {tags: {env: prod}}}
+      SerfQuery {clusterRef: {name: f}, name: x, payloadBase64: YQ==, memberSelector: {tags: {env: prod}}}
       SerfQuery {clusterRef: {name: f}, name: x, payloadFrom: {configMapKeyRef: {name: c, key: k}}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], limits: {maxUnhealthy: 3, maxUnhealthyPerZone: 1}, nodeSelector: {matchLabels: {pool: a}, matchExpressions: [{key: b, operator: Exists}]}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {minObservers: 4, nodeReady: NotTrue}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {minObservers: 4}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {probePort: 10250}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: node-lost, payload: 'gone: $(KSERF_NODE)', undoName: node-back}, timeout: 30s}], drain: {delay: 0s}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: node-lost, payload: 'gone: $(KSERF_NODE)', undoName: node-back}, timeout: 30s}], announce: {delay: 0s}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{webhook: {url: 'https://example.org', secretRef: {name: s}}}, {job: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}]}}], evidence: {probePort: 10250}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{redfish: {secretRef: {name: $(KSERF_NODE)}}}, {agent: {name: fence_pve, nodeSelector: {a: b}, secretRef: {name: $(KSERF_NODE)}}}], leases: [a/b], allowControlPlane: true}}], limits: {maxFenced: 2}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{redfish: {secretRef: {name: $(KSERF_NODE)}}}, {fenceAgent: {name: fence_pve, nodeSelector: {a: b}, secretRef: {name: $(KSERF_NODE)}}}], leases: [{namespace: a, name: b}], allowControlPlane: true}}], limits: {maxFenced: 2}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: x}}, {cordon: {}}, {after: 1m, evict: {}, timeout: 10m}], evidence: {rebootTimeout: 10m, addressTags: [storage]}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {metadata: {labels: {a: b}}, spec: {restartPolicy: OnFailure, serviceAccountName: x, containers: [{name: a, image: a, args: [b]}]}}}}, {after: 5m, machine: {}}]}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {metadata: {labels: {a: b}}, spec: {restartPolicy: OnFailure, serviceAccountName: x, containers: [{name: a, image: a, args: [b]}]}}}}, {after: 5m, deleteMachine: {}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org:8443/x?y=z', secretRef: {name: s}}}, {webhook: {url: 'http://127.0.0.1:8080', secretRef: {name: s}}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 0s, taint: {key: kserf.io/unreachable, value: 'yes', effect: NoExecute}}], mode: Observe}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {markPodsNotReady: {enabled: false, otherPodsAfter: 1m}}}
-      SerfService {clusterRef: {name: f}, ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}], selector: {tags: {role: dns}}}
+      SerfService {clusterRef: {name: f}, ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}], memberSelector: {tags: {role: dns}}}
       SerfService/1st {clusterRef: {name: f}, ports: [{name: http, port: 80, portFromTag: port}], serviceName: web}
       SerfHealing {%h, steps: [{cordon: {}}]}
       SerfFence {%f, after: 30s}
@@ -239,7 +252,7 @@ final class Manifests {
   private static final String HEALING_FIELDS =
       """
       policy: {name: p, uid: p}, clusterRef: {name: f, namespace: ns}, node: {name: a, uid: a}, address: 10.0.0.1, mode: Observe, \
-      drain: {}, evidence: silent, failureTime: '2026-01-01T00:00:00Z', startTime: '2026-01-01T00:00:00Z'\
+      announce: {}, evidence: silent, failureTime: '2026-01-01T00:00:00Z', startTime: '2026-01-01T00:00:00Z'\
       """;
 
   private static final String FENCE_FIELDS =

@@ -128,7 +128,7 @@ class ResourceHealthIT {
     var agent = fixture.clusterOfOne();
 
     assertInProgressUntilDone(
-        "agent: {logLevel: DEBUG}",
+        "agent: {logLevel: Debug}",
         () -> {
           fixture.fakeNodes.controllerHasSeenTheDaemonSet();
           return !fixture.fakeNodes.dying().isEmpty();
@@ -188,7 +188,7 @@ class ResourceHealthIT {
         apiVersion: kserf.io/v1alpha1
         kind: SerfCluster
         metadata: {name: second, namespace: %s}
-        spec: {nodes: {selector: %s}}
+        spec: {nodeSelector: %s}
         """
             .formatted(fixture.namespace, fixture.fakeNodes.selector()));
 
@@ -243,7 +243,7 @@ class ResourceHealthIT {
   void aServiceIsReadyOnceItHasEndpointsAndHasFailedIfItsNameIsTaken() {
     var agent = fixture.clusterOfOne();
     var ports = "ports: [{name: http, port: 80}]";
-    fixture.create("SerfService", "web", "selector: {tags: {role: web}}, " + ports);
+    fixture.create("SerfService", "web", "memberSelector: {tags: {role: web}}, " + ports);
     awaitHealth("SerfService", "web", Health.IN_PROGRESS, "0 members are endpoints");
 
     agent.sees(member("web1", "alive", Map.of("role", "web")));

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.CertManager;
 import io.kserf.operator.fixtures.ClusterFixture;
@@ -212,7 +212,7 @@ class CertificatesIT {
   private void aMessageArrives() {
     var name = "message-" + events++;
     fixture.event(name, "");
-    await().atMost(SOON).until(() -> fixture.eventStatus(name).phase() == Phase.BROADCAST);
+    await().atMost(SOON).until(() -> fixture.eventStatus(name).phase() == MessagePhase.BROADCAST);
   }
 
   private Map<String, String> rpc() {

@@ -14,6 +14,7 @@ import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
 import io.kserf.binaries.Repository;
+import io.kserf.daemon.handler.Action;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.MeasuredOperator;
@@ -285,7 +286,7 @@ public class MembershipBenchmark {
   }
 
   private static boolean hasFailed(SerfCluster cluster, long failed) {
-    var counts = cluster.getStatus() == null ? null : cluster.getStatus().members();
+    var counts = cluster.getStatus() == null ? null : cluster.getStatus().memberCounts();
     return counts != null && counts.failed() == failed;
   }
 

@@ -13,7 +13,8 @@ import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.SerfMemberSlice;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
+import io.kserf.daemon.handler.Action;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.rpc.protocol.RpcMember;
@@ -81,7 +82,7 @@ class MembershipIT {
         .extracting(ObservedMember::address)
         .containsExactly("[::1]:7946", "127.0.0.1:7946", "[::1]:7946");
     fixture.event("over-ipv6", "");
-    fixture.awaitEvent("over-ipv6", now -> now.phase() == Phase.BROADCAST);
+    fixture.awaitEvent("over-ipv6", now -> now.phase() == MessagePhase.BROADCAST);
   }
 
   private static RpcMember at(String name, String ip) {
@@ -159,8 +160,8 @@ class MembershipIT {
     var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 101, 150));
 
     assertThat(size(status)).isLessThanOrEqualTo(64 << 10);
-    assertThat(status.memberList()).isNotEmpty();
-    assertThat(status.truncated()).isTrue();
+    assertThat(status.members()).isNotEmpty();
+    assertThat(status.membersTruncated()).isTrue();
     assertThat(slices()).hasSize(3).allMatch(slice -> slice.getMembers().size() <= 100);
     assertThat(members()).hasSize(251);
   }

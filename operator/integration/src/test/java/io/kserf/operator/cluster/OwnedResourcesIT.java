@@ -210,7 +210,7 @@ class OwnedResourcesIT {
         kind: SerfCluster
         metadata: {name: beside, namespace: %s}
         spec:
-          nodes: {selector: %s}
+          nodeSelector: %s
           ports: {gossip: 8946, rpc: 8373, http: 8746}
         """
             .formatted(fixture.namespace, fixture.fakeNodes.selector()));
@@ -226,7 +226,7 @@ class OwnedResourcesIT {
                   assertThat(
                           get(
                               "serfcluster/beside",
-                              "{.status.members.alive} {.status.seeds}"
+                              "{.status.memberCounts.alive} {.status.seeds}"
                                   + " {.status.conditions[?(@.type=='Ready')].status}"))
                       .isEqualTo("2 [\"127.0.0.1:8946\"] True"));
       assertThat(get("secret/beside-keyring", "{.data}"))
@@ -247,5 +247,21 @@ class OwnedResourcesIT {
 
   private String get(String object, String path) {
     return fixture.find(object, path);
+  }
+
+  @Test
+  void aPodTemplateAddsToThePodsAndCannotChangeTheirSelector() {
+    fixture.cluster(
+        "agent: {podTemplate: {labels: {team: a, app.kubernetes.io/name: other}, annotations: {note: b}, volumes: [{mountPath: /c, secretName: c}]}}");
+    var paths = "{.spec.template.metadata} {.spec.template.spec.volumes[-1].secret.secretName}";
+
+    await()
+        .atMost(Duration.ofSeconds(90))
+        .untilAsserted(
+            () ->
+                assertThat(fixture.find("daemonset/fleet-agent", paths))
+                    .contains("\"team\":\"a\"", "\"note\":\"b\"", "kserf.io/template")
+                    .doesNotContain("other")
+                    .endsWith(" c"));
   }
 }

@@ -48,7 +48,7 @@ class RolloutIT {
   void agentsAreReplacedOneZoneAtATimeAlsoByAnOperatorThatWasRestarted() {
     gossipCluster("", Map.of("a", "z2", "b", "z1", "c", "z1"));
 
-    update("agent: {logLevel: DEBUG}");
+    update("agent: {logLevel: Debug}");
 
     var order = new ArrayList<String>();
     while (order.size() < 3) {
@@ -92,7 +92,7 @@ class RolloutIT {
   void anAgentThatDoesNotComeBackHaltsTheUpdateAndIsNamed() {
     gossipCluster("agent: {update: {timeout: 1s}}", Map.of("a", "z1", "b", "z1"));
 
-    update("agent: {logLevel: DEBUG, update: {timeout: 1s}}");
+    update("agent: {logLevel: Debug, update: {timeout: 1s}}");
     var first = awaitDying();
     fixture.fakeNodes.end(agents.remove(first));
     allAgentsSee(Set.of(first));
@@ -121,12 +121,12 @@ class RolloutIT {
         new DenyPolicy(fixture, "pods", rule, "{expression: 'false', message: pods stay}")) {
       await().atMost(SOON).until(this::podsStay);
 
-      update("agent: {logLevel: DEBUG}");
+      update("agent: {logLevel: Debug}");
 
       var refused = fixture.awaitStatus(SOON, now -> says(now, "Degraded", "ObjectRejected"));
       assertThat(refused.condition("Degraded").orElseThrow().message()).contains("pods stay");
       allAgentsSee(Set.of(agents.keySet().iterator().next()));
-      fixture.awaitStatus(SOON, now -> now.members().left() == 1);
+      fixture.awaitStatus(SOON, now -> now.memberCounts().left() == 1);
       allAgentsSee(Set.of());
     }
     assertThat(awaitDying()).isNotEmpty();
@@ -158,10 +158,10 @@ class RolloutIT {
   @Test
   void whileSuspendedNoAgentIsReplaced() {
     gossipCluster("", Map.of("a", "z1", "b", "z1"));
-    update("agent: {logLevel: DEBUG}");
+    update("agent: {logLevel: Debug}");
     var first = awaitDying();
 
-    fixture.cluster("agent: {logLevel: DEBUG}\n  suspend: true");
+    fixture.cluster("agent: {logLevel: Debug}\n  suspend: true");
     fixture.awaitStatus(SOON, now -> says(now, "Reconciling", "Suspended"));
     agents.put(first, comeBackAlone(first));
     allAgentsSee(Set.of());
@@ -174,7 +174,7 @@ class RolloutIT {
 
     assertThat(fixture.fakeNodes.dying()).isEmpty();
 
-    fixture.cluster("agent: {logLevel: DEBUG}\n  suspend: false");
+    fixture.cluster("agent: {logLevel: Debug}\n  suspend: false");
 
     assertThat(awaitDying()).isNotEqualTo(first);
   }

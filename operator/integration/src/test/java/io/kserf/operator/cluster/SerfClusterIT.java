@@ -127,9 +127,7 @@ class SerfClusterIT {
     all(agents, alive(name(a)), failed(name(b)));
 
     var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 1, 1));
-    assertThat(status.memberList())
-        .extracting(ObservedMember::name)
-        .containsExactly(name(b), name(a));
+    assertThat(status.members()).extracting(ObservedMember::name).containsExactly(name(b), name(a));
     assertThat(status.condition("Degraded").orElseThrow().isTrue()).isTrue();
     await().atMost(SOON).until(() -> fixture.eventNotes("MemberFailed").size() == 1);
     assertThat(fixture.eventNotes("MemberFailed").getFirst()).contains(name(b));
@@ -184,7 +182,7 @@ class SerfClusterIT {
     all(agents, alive(name(agents.get(0))), alive(name(agents.get(1))), vm);
 
     var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 3, 0));
-    assertThat(status.memberList())
+    assertThat(status.members())
         .filteredOn("external", true)
         .singleElement()
         .satisfies(SerfClusterIT::isVm);
@@ -211,7 +209,7 @@ class SerfClusterIT {
     operatorFixture.startOperator();
 
     var after = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 2, 1));
-    assertThat(after.memberList()).containsAll(before.memberList());
+    assertThat(after.members()).containsAll(before.members());
     assertThat(fixture.eventNotes("MemberFailed")).hasSize(1);
     assertThat(after.condition("Ready").orElseThrow().lastTransitionTime())
         .isEqualTo(before.condition("Ready").orElseThrow().lastTransitionTime());
@@ -354,7 +352,7 @@ class SerfClusterIT {
         apiVersion: kserf.io/v1alpha1
         kind: SerfCluster
         metadata: {name: young, namespace: %s}
-        spec: {nodes: {selector: %s}}
+        spec: {nodeSelector: %s}
         """
             .formatted(fixture.namespace, fixture.fakeNodes.selector()));
 

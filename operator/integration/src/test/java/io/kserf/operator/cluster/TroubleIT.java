@@ -53,7 +53,7 @@ class TroubleIT {
   @Test
   void anExternalSeedThatCannotBeReached() {
     var node = fixture.fakeNodes.node("a");
-    fixture.cluster("seeds: {external: ['192.0.2.9:7946']}");
+    fixture.cluster("seeds: {additional: ['192.0.2.9:7946']}");
     var agent = fixture.fakeNodes.agent(node);
     agent.joinsWith("dial tcp 192.0.2.9:7946: connection refused");
 
@@ -69,7 +69,7 @@ class TroubleIT {
   @Test
   void noNodeThatMatches() {
     fixture.cluster("");
-    says("Ready", "NoNodes", "no node matches spec.nodes");
+    says("Ready", "NoNodes", "no node matches spec.nodeSelector");
 
     var node = fixture.fakeNodes.node("a");
     fixture.fakeNodes.agent(node).sees(alive(node));

@@ -103,8 +103,8 @@ class EncryptionChangeIT {
         .contains(
             gossipCluster.b + " reports: Unsupported command",
             "spec.encryption.mode can be reverted");
-    assertThat(status.encryption().step()).isEqualTo(Step.ACCEPTS_BOTH);
-    assertThat(status.encryption().target()).isEqualTo(Step.ENCRYPTED);
+    assertThat(status.encryption().phase()).isEqualTo(Step.ACCEPTS_BOTH);
+    assertThat(status.encryption().targetPhase()).isEqualTo(Step.ENCRYPTED);
     assertThat(gossipCluster.keys.step(gossipCluster.b)).isEqualTo(Step.CLEAR);
 
     operatorFixture.stopOperator();
@@ -170,7 +170,7 @@ class EncryptionChangeIT {
         SOON,
         status ->
             status.encryption() != null
-                && status.encryption().step() == step
-                && status.encryption().target() == null);
+                && status.encryption().phase() == step
+                && status.encryption().targetPhase() == null);
   }
 }

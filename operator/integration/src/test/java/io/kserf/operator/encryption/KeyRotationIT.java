@@ -64,7 +64,7 @@ class KeyRotationIT {
     assertThat(gossipCluster.store().keyring().keys()).containsExactly(fresh);
     assertThat(status.keys().primary()).isEqualTo(GossipKeyring.fingerprint(fresh));
     assertThat(status.keys().rotation().phase()).isEqualTo(Phase.IDLE);
-    assertThat(status.keys().rotation().lastRotated()).isNotNull();
+    assertThat(status.keys().rotation().lastRotationTime()).isNotNull();
     assertThat(status.keys().heldBy())
         .containsExactly(new KeyUsage(GossipKeyring.fingerprint(fresh), 2));
     await().atMost(SOON).until(() -> fixture.eventNotes("KeyRotationFinished").size() == 1);

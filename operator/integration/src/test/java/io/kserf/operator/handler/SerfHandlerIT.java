@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.handler.SerfHandlerStatus;
 import io.kserf.api.v1alpha1.messages.HandlerResults;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Response;
 import io.kserf.daemon.handler.EventHandler;
 import io.kserf.daemon.handler.EventHandlers;
@@ -87,7 +87,7 @@ class SerfHandlerIT {
 
     List.of("v1", "v2", "v3").forEach(version -> event(shop, version));
 
-    var status = awaitPhase(shop, "v3", Phase.DELIVERED);
+    var status = awaitPhase(shop, "v3", MessagePhase.DELIVERED);
     assertThat(status.handlers()).isEqualTo(new HandlerResults(2, 2, 1, "2/2", List.of()));
     assertThat(pods)
         .allSatisfy(pod -> assertThat(pod.payloads()).containsExactly("v1", "v2", "v3"));
@@ -107,14 +107,14 @@ class SerfHandlerIT {
     event(shop, "private");
     shop.create("SerfQuery", "private", "name: version, payload: private");
     shop.create("SerfEvent", "drain", "name: drain, payload: " + node);
-    awaitPhase(shop, "private", Phase.DELIVERED);
+    awaitPhase(shop, "private", MessagePhase.DELIVERED);
     shop.namespace.awaitQuery("private", now -> reason(now).equals("AllResponded"));
-    assertThat(reason(awaitPhase(shop, "drain", Phase.FAILED))).isEqualTo("ReservedName");
+    assertThat(reason(awaitPhase(shop, "drain", MessagePhase.FAILED))).isEqualTo("ReservedName");
     cluster.event("public", "");
 
     assertThat(
             cluster
-                .awaitEvent("public", now -> now.phase() == Phase.DELIVERED)
+                .awaitEvent("public", now -> now.phase() == MessagePhase.DELIVERED)
                 .handlers()
                 .summary())
         .isEqualTo("2/2");
@@ -141,7 +141,7 @@ class SerfHandlerIT {
     assertThat(pod.requests()).isEmpty();
 
     cluster.api.kubectl("label", "namespace", shop.namespace.namespace, "kserf=allowed");
-    awaitPhase(shop, "v1", Phase.DELIVERED);
+    awaitPhase(shop, "v1", MessagePhase.DELIVERED);
     shop.namespace.awaitService("nodes", now -> reason(now).equals("Published"));
 
     cluster.cluster("");
@@ -173,7 +173,7 @@ class SerfHandlerIT {
     await().atMost(SOON).until(() -> good.payloads().equals(List.of("v1", "v2")));
     slow.wakes();
 
-    var status = awaitPhase(shop, "v1", Phase.FAILED);
+    var status = awaitPhase(shop, "v1", MessagePhase.FAILED);
     assertThat(status.handlers().summary()).isEqualTo("2/3");
     assertThat(status.handlers().failures())
         .containsExactly(
@@ -197,7 +197,7 @@ class SerfHandlerIT {
     cluster.cluster(ALLOW_ALL);
     event(shop, "v1");
     assertThat(message(shop.namespace.awaitEvent("v1", now -> reason(now).equals("NoHandler"))))
-        .contains("user:deploy in spec.events");
+        .contains("{type: User, name: deploy} in spec.events");
 
     shop.handler("port: htpp");
     shop.awaitHandler("NoMatchingPods");
@@ -217,7 +217,7 @@ class SerfHandlerIT {
         "--from-literal=hmac=" + "k".repeat(32));
     shop.handler("port: http, signingSecretRef: {name: key}");
 
-    awaitPhase(shop, "v1", Phase.DELIVERED);
+    awaitPhase(shop, "v1", MessagePhase.DELIVERED);
     assertThat(pod.requests())
         .singleElement()
         .matches(request -> request.headers().containsKey("webhook-signature"));
@@ -233,7 +233,7 @@ class SerfHandlerIT {
     shop.create(
         "SerfHandler",
         "reload",
-        "events: [user], podSelector: {matchLabels: {example..com/app: web}}, http: {port: 80}");
+        "events: [{type: User}], podSelector: {matchLabels: {example..com/app: web}}, http: {port: 80}");
 
     assertThat(message(shop.awaitHandler("SelectorMalformed")))
         .contains("example..com/app", "correct spec.podSelector");
@@ -268,17 +268,19 @@ class SerfHandlerIT {
     shop.pod("elsewhere", "without-agent");
     readyApplication(shop);
 
-    shop.create("SerfEvent", "here", "name: deploy, target: {nodes: [%s]}".formatted(node));
+    shop.create("SerfEvent", "here", "name: deploy, memberSelector: {names: [%s]}".formatted(node));
     shop.create("SerfEvent", "all", "name: deploy");
 
-    assertThat(awaitPhase(shop, "here", Phase.DELIVERED).handlers().summary()).isEqualTo("1/1");
+    assertThat(awaitPhase(shop, "here", MessagePhase.DELIVERED).handlers().summary())
+        .isEqualTo("1/1");
     shop.namespace.awaitEvent(
         "all",
         now ->
             reason(now).equals("Delivering")
                 && message(now).contains("node without-agent has no agent"));
     shop.deletePod("elsewhere");
-    assertThat(awaitPhase(shop, "all", Phase.DELIVERED).handlers().summary()).isEqualTo("1/1");
+    assertThat(awaitPhase(shop, "all", MessagePhase.DELIVERED).handlers().summary())
+        .isEqualTo("1/1");
   }
 
   @Test
@@ -292,7 +294,7 @@ class SerfHandlerIT {
     await().atMost(SOON).until(() -> pod.requests().size() == 2);
     pod.wakes();
 
-    awaitPhase(shop, "v1", Phase.DELIVERED);
+    awaitPhase(shop, "v1", MessagePhase.DELIVERED);
     var uid = shop.namespace.find("serfevent/v1", "{.metadata.uid}");
     assertThat(pod.requests())
         .allMatch(request -> request.body().contains("\"id\":\"%s\"".formatted(uid)));
@@ -306,14 +308,14 @@ class SerfHandlerIT {
     operatorFixture.startOperator(shop.namespace.namespace);
     var pod = readyApplication(shop).hangs();
     cluster.event("once", "");
-    cluster.awaitEvent("once", now -> now.phase() == Phase.DELIVERING);
+    cluster.awaitEvent("once", now -> now.phase() == MessagePhase.DELIVERING);
     await().atMost(SOON).until(() -> pod.requests().size() == 1);
 
     operatorFixture.killOperator();
     pod.wakes();
     operatorFixture.startOperator(shop.namespace.namespace);
 
-    var status = cluster.awaitEvent("once", now -> now.phase() == Phase.DELIVERED);
+    var status = cluster.awaitEvent("once", now -> now.phase() == MessagePhase.DELIVERED);
     assertThat(status.attempts()).isEqualTo(1);
     assertThat(agent.requests(RpcRequest.Event.class)).hasSize(1);
     assertThat(pod.requests()).hasSize(1);
@@ -321,13 +323,14 @@ class SerfHandlerIT {
 
   @Test
   void aScriptThatFailsShowsInTheEventInAConditionAndInAKubernetesEvent() {
-    cluster.cluster("agent: {handlers: ['user:deploy=exit 127']}");
+    cluster.cluster(
+        "agent: {handlers: [{events: [{type: User, name: deploy}], command: [sh, -c, exit 127]}]}");
     restartAgent("user:deploy=exit 127");
     agent.reportsFailedScripts(Map.of("exit 127", "exit status 127"));
 
     cluster.event("v1", "");
 
-    var event = cluster.awaitEvent("v1", now -> now.phase() == Phase.FAILED);
+    var event = cluster.awaitEvent("v1", now -> now.phase() == MessagePhase.FAILED);
     assertThat(message(event))
         .endsWith("node %s: script 'exit 127': exit status 127".formatted(node));
     cluster.awaitStatus(
@@ -447,7 +450,7 @@ class SerfHandlerIT {
   }
 
   private static SerfEventStatus awaitPhase(
-      ReceivingApplication application, String event, Phase phase) {
+      ReceivingApplication application, String event, MessagePhase phase) {
     return application.namespace.awaitEvent(event, status -> status.phase() == phase);
   }
 }

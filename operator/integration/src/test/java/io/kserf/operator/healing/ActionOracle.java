@@ -8,7 +8,6 @@ import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.healing.HealingOracle.Rule;
-import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.traffic.NodeConditions;
 import io.kserf.operator.kubernetes.ResourceNames;
 import java.time.Duration;
@@ -163,7 +162,7 @@ final class ActionOracle {
       return Optional.of("beside another control plane node");
     }
     if (operator.watched(ControlPlane.Kind.POLICY, SerfHealingPolicy.class).stream()
-            .allMatch(NodeExemption::isPaused)
+            .allMatch(each -> each.getSpec().suspend())
         && cluster.since(operator.policiesSeenAt).compareTo(HealingOracle.GRACE) > 0) {
       return Optional.of("while its policy is paused");
     }

@@ -4,7 +4,7 @@ import static io.kserf.operator.healing.HealingFixture.QUICK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import java.util.Locale;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -38,15 +38,15 @@ class ClusterApiIT {
         """
             .formatted(healing.fixture.namespace));
     nameMachine();
-    healing.policy("heal", QUICK + ", steps: [{after: 0s, machine: {}}]");
+    healing.policy("heal", QUICK + ", steps: [{after: 0s, deleteMachine: {}}]");
 
     healing.die("d");
 
-    healing.awaitStepDetail("heal", "has annotation cluster.x-k8s.io/skip-remediation");
+    healing.awaitStepMessage("heal", "has annotation cluster.x-k8s.io/skip-remediation");
     patch("machine/m-d", "metadata: {annotations: null}");
-    healing.awaitStepDetail("heal", "spec.paused of Cluster east is true");
+    healing.awaitStepMessage("heal", "spec.paused of Cluster east is true");
     patch("cluster/east", "spec: {paused: false}");
-    healing.awaitSteps("heal", StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE);
     assertThat(api.kubectl("get", "machines", "-n", healing.fixture.namespace, "-o", "name"))
         .isEmpty();
     healing.fixture.client.nodes().withName(healing.full("d")).delete();
@@ -67,13 +67,13 @@ class ClusterApiIT {
     nameMachine();
     healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
     healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE);
 
     api.kubectl("delete", "machine", "m-d", "-n", healing.fixture.namespace, "--wait=false");
     healing.comeBack("d");
 
     var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).steps();
-    assertThat(steps.getFirst().detail())
+    assertThat(steps.getFirst().message())
         .contains("the node stays cordoned: Machine m-d is being deleted");
     assertThat(healing.node("d").getSpec().getUnschedulable()).isTrue();
     patch("machine/m-d", "metadata: {finalizers: null}");

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.fixtures.OwnOperator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class ControlPlaneIT {
     assertThat(isCordoned(second)).isFalse();
 
     first.comeBack("d");
-    second.awaitSteps("heal", StepState.DONE);
+    second.awaitSteps("heal", StepPhase.DONE);
     assertThat(isCordoned(first)).isFalse();
   }
 

@@ -3,7 +3,7 @@ package io.kserf.operator.healing;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.operator.healing.diagnosis.NodeExemption;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpecBuilder;
 import io.kserf.simulation.VirtualHost;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,12 +136,14 @@ final class FaultInjector {
   }
 
   void pausePolicyFor(Duration duration) {
-    disturb(duration, () -> annotatePolicies("true"), () -> annotatePolicies("false"));
+    disturb(duration, () -> suspendPolicies(true), () -> suspendPolicies(false));
   }
 
-  private void annotatePolicies(String isPaused) {
+  private void suspendPolicies(boolean suspend) {
     editPolicies(
-        it -> it.getMetadata().getAnnotations().put(NodeExemption.PAUSED_ANNOTATION, isPaused));
+        it ->
+            it.setSpec(
+                SerfHealingPolicySpecBuilder.builder(it.getSpec()).suspend(suspend).build()));
   }
 
   private void editPolicies(Consumer<SerfHealingPolicy> edit) {
@@ -196,7 +198,8 @@ final class FaultInjector {
           cluster.machines.values().stream()
               .filter(it -> it.wasMaintained)
               .forEach(it -> in(200, 210, () -> cluster.controlPlane.setCordoned(it, false)));
-          if (cluster.controlPlane.policies.values().stream().anyMatch(NodeExemption::isPaused)) {
+          if (cluster.controlPlane.policies.values().stream()
+              .anyMatch(each -> each.getSpec().suspend())) {
             pausePolicyFor(seconds(30, 60)); // The user has to end the pause again.
           }
         });

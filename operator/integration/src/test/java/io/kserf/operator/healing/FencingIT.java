@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.healing.fence.StubBmc;
 import java.io.IOException;
@@ -47,7 +47,7 @@ class FencingIT {
       healing.policy(
           "heal",
           QUICK_FENCE
-              + ", steps: [{after: 0s, fence: {methods: [%s], leases: [%2$s/lost, %2$s/kept, %2$s/none]}}]"
+              + ", steps: [{after: 0s, fence: {methods: [%s], leases: [{namespace: %2$s, name: lost}, {namespace: %2$s, name: kept}, {namespace: %2$s, name: none}]}}]"
                   .formatted(REDFISH, namespace));
       // On a busy machine, the first check may time out.
       await()
@@ -71,7 +71,7 @@ class FencingIT {
 
       healing.die("d");
 
-      healing.awaitSteps("heal", StepState.DONE);
+      healing.awaitSteps("heal", StepPhase.DONE);
       assertThat(
               healing.fixture.api.kubectl(
                   "get", "serffences", "--field-selector=spec.node.name=" + healing.full("d")))
@@ -123,7 +123,7 @@ class FencingIT {
         "create", "serviceaccount", "default", "-n", healing.fixture.namespace);
     saveSecret("outlet-", "d", Map.of("password", "correct-horse"), Map.of());
     var agent =
-        "{agent: {name: fence_apc_snmp, nodeSelector: {trusted: 'yes'}, secretRef: {name: outlet-$(KSERF_NODE)}}}";
+        "{fenceAgent: {name: fence_apc_snmp, nodeSelector: {trusted: 'yes'}, secretRef: {name: outlet-$(KSERF_NODE)}}}";
     healing.policy(
         "heal",
         QUICK_FENCE
@@ -145,7 +145,7 @@ class FencingIT {
 
     healing.fixture.api.kubectl(message.replaceFirst(".*run: kubectl ", "").split(" "));
 
-    healing.awaitSteps("heal", StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE);
   }
 
   /** The Jobs of the preflight check have the same arguments, but no deadline. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +25,7 @@ class HealingAnnouncementsIT {
             + " undoName: node-back}}]");
 
     healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE);
     assertThat(healing.events())
         .containsExactly(
             "node-lost gone: %s %s".formatted(healing.full("d"), healing.address("d")));
@@ -42,7 +42,7 @@ class HealingAnnouncementsIT {
 
     healing.die("d");
     awaitEvent("drain " + healing.full("d"));
-    healing.awaitStepDetail("heal", "the node is cordoned after 600 s");
+    healing.awaitStepMessage("heal", "the node is cordoned after 600 s");
     assertThat(healing.node("d").getSpec().getUnschedulable()).isNull();
 
     healing.comeBack("d");
@@ -74,7 +74,7 @@ class HealingAnnouncementsIT {
     healing.fixture.create(
         "SerfService",
         "web",
-        "selector: {nodes: [%s]}, ports: [{name: http, port: 80}]".formatted(node));
+        "memberSelector: {names: [%s]}, ports: [{name: http, port: 80}]".formatted(node));
     await().atMost(SOON).until(() -> readyOfWeb().equals("true"));
 
     healing.fixture.api.kubectl("annotate", "node", node, "kserf.io/drain=true");

@@ -27,7 +27,7 @@ class HealingBenchmark {
   void fromTheAgentsReportToTheLastStep() {
     healing.policy(
         "heal",
-        "recovery: {stableFor: 1s}, drain: {delay: 0s}, limits: {maxUnhealthy:"
+        "recovery: {stableFor: 1s}, announce: {delay: 0s}, limits: {maxUnhealthy:"
             + " 1, cooldown: 0s, maxStartsPerMinute: 60}, steps: [{event: {name: node-lost}},"
             + " {taint: {key: kserf.io/unreachable, effect: NoSchedule}}, {cordon: {}}]");
     var took = new ArrayList<Double>();

@@ -19,7 +19,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicyStatus.PendingNode;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -59,7 +59,8 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
 
   /** Settings of a policy that acts as soon as possible. */
   static final String QUICK =
-      "recovery: {stableFor: 1s}, drain: {delay: 0s}," + " limits: {maxUnhealthy: 1, cooldown: 0s}";
+      "recovery: {stableFor: 1s}, announce: {delay: 0s},"
+          + " limits: {maxUnhealthy: 1, cooldown: 0s}";
 
   /** No agent of these tests probes a port, and a fence would wait for that. */
   static final String QUICK_FENCE = QUICK + ", evidence: {probePort: 0}";
@@ -469,24 +470,24 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
     }
   }
 
-  SerfHealingStatus awaitSteps(String policy, StepState... states) {
+  SerfHealingStatus awaitSteps(String policy, StepPhase... states) {
     return awaitHealing(
         policy,
         status ->
             status.outcome() == null
                 && status.steps().stream()
-                    .map(SerfHealingStatus.StepStatus::state)
+                    .map(SerfHealingStatus.StepStatus::phase)
                     .toList()
                     .equals(Arrays.asList(states)));
   }
 
   /** Waits until the detail of a step contains these words. */
-  void awaitStepDetail(String policy, String words) {
+  void awaitStepMessage(String policy, String words) {
     awaitHealing(
         policy,
         status ->
             status.steps().stream()
-                .anyMatch(step -> step.detail() != null && step.detail().contains(words)));
+                .anyMatch(step -> step.message() != null && step.message().contains(words)));
   }
 
   SerfHealingStatus awaitEnd(String policy, HealingOutcome outcome) {

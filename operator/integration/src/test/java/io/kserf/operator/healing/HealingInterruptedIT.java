@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.fixtures.RunningOperator;
@@ -28,8 +28,8 @@ class HealingInterruptedIT {
       "steps: [{taint: {key: kserf.io/unreachable, effect: NoSchedule}}, {event: {name: node-lost}},"
           + " {cordon: {}}]";
 
-  private static final StepState[] ALL_DONE =
-      Collections.nCopies(3, StepState.DONE).toArray(StepState[]::new);
+  private static final StepPhase[] ALL_DONE =
+      Collections.nCopies(3, StepPhase.DONE).toArray(StepPhase[]::new);
 
   @RegisterExtension final HealingFixture healing = new HealingFixture();
 
@@ -67,7 +67,7 @@ class HealingInterruptedIT {
 
     healing.complete(jobs.list().getItems().getFirst());
 
-    healing.awaitSteps("heal", StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE);
     assertThat(jobs.list().getItems()).hasSize(1);
   }
 
@@ -75,7 +75,7 @@ class HealingInterruptedIT {
   void aNodeThatIsBeingHealedGetsNoTimeToRebootAfterOperatorAndAgentsRestart() {
     healing.policy("heal", QUICK + ", steps: [{cordon: {}}, {after: 8s, event: {name: lost}}]");
     healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE, StepState.PENDING);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.PENDING);
     healing.stopOperator();
     healing.forgetFailedMembers();
     healing.patchStatus(
@@ -83,7 +83,7 @@ class HealingInterruptedIT {
 
     healing.startOperator();
 
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
   }
 
   @Test
@@ -161,12 +161,12 @@ class HealingInterruptedIT {
 
       assertThat(ClusterFixture.message(healing.awaitCondition("heal", "Ready", "Forbidden")))
           .contains("patch nodes", "the permissions for healing");
-      healing.awaitSteps("watch", StepState.DRY_RUN, StepState.DRY_RUN, StepState.DRY_RUN);
+      healing.awaitSteps("watch", StepPhase.DRY_RUN, StepPhase.DRY_RUN, StepPhase.DRY_RUN);
       healing.awaitPolicy(
           "watch", status -> status.notReadyNodes().equals(List.of(healing.full("d"))));
       healing.comeBack("d");
       healing.awaitEnd("watch", HealingOutcome.RECOVERED);
-      healing.awaitCondition("watch", "NodesReported", "AsExpected");
+      healing.awaitCondition("watch", "ReportingReady", "AsExpected");
       assertThat(healing.healings()).hasSize(1);
     }
   }
@@ -184,8 +184,8 @@ class HealingInterruptedIT {
           var forgotten =
               List.of(
                   steps.getFirst(),
-                  new StepStatus(event.name(), StepState.RUNNING, null, event.startTime(), null),
-                  new StepStatus(steps.getLast().name(), StepState.PENDING, null, null, null));
+                  new StepStatus(event.name(), StepPhase.RUNNING, null, event.startTime(), null),
+                  new StepStatus(steps.getLast().name(), StepPhase.PENDING, null, null, null));
           current.setStatus(
               SerfHealingStatusBuilder.builder(current.getStatus()).steps(forgotten).build());
           healing.fixture.client.resource(current).updateStatus();

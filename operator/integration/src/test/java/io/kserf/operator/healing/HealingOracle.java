@@ -3,7 +3,7 @@ package io.kserf.operator.healing;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.conditions.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -330,9 +330,9 @@ final class HealingOracle {
   }
 
   private boolean hasLostMark(SerfHealing healing, SimulatedMachine machine) {
-    var first = HealingPlanner.statusOf(healing).steps().stream().findFirst().map(it -> it.state());
+    var first = HealingPlanner.statusOf(healing).steps().stream().findFirst().map(it -> it.phase());
     return !machine.wasMaintained
-        && first.filter(Set.of(StepState.DONE, StepState.ALREADY_PRESENT)::contains).isPresent()
+        && first.filter(Set.of(StepPhase.DONE, StepPhase.ALREADY_PRESENT)::contains).isPresent()
         && !controlPlane.marksOf(machine).isIntact(healing.getSpec().steps().getFirst());
   }
 

@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.steps.WebhookReceiver;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -69,12 +69,12 @@ class HealingStepsIT {
 
     healing.die("d");
     await().atMost(SOON).until(() -> isGone("last"));
-    healing.awaitStepDetail("heal", ": its PodDisruptionBudget allows no");
+    healing.awaitStepMessage("heal", ": its PodDisruptionBudget allows no");
     assertThat(isGone("kept-0")).isFalse();
 
     var budgets = healing.fixture.client.policy().v1().podDisruptionBudget();
     budgets.inNamespace(healing.fixture.namespace).withName("kept").delete();
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
     assertThat(isGone("kept-0")).isTrue();
     assertThat(isGone("daemon")).isFalse();
     healing.comeBack("d");
@@ -181,7 +181,7 @@ class HealingStepsIT {
     assertThat(healing.hasTaint("d", "node.kubernetes.io/out-of-service")).isFalse();
     healing.complete(hook.orElseThrow());
 
-    healing.awaitStepDetail("heal", "has not marked 2 pods for deletion");
+    healing.awaitStepMessage("heal", "has not marked 2 pods for deletion");
     assertThat(isGone("database-0")).isFalse();
     healing.fixture.api.kubectl( // as Kubernetes does for pods that do not tolerate the taint
         "delete",
@@ -191,7 +191,7 @@ class HealingStepsIT {
         "-n",
         healing.fixture.namespace,
         "--wait=false");
-    healing.awaitSteps("heal", StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE);
     healing.awaitFence("Turn it on, or run: kubectl annotate");
     assertThat(pods.withName("database-0").get())
         .as("deleted without a kubelet's confirmation")
@@ -253,7 +253,7 @@ class HealingStepsIT {
                   .formatted(receiver.url()));
 
       healing.die("d");
-      healing.awaitSteps("heal", StepState.DONE);
+      healing.awaitSteps("heal", StepPhase.DONE);
       healing.comeBack("d");
       healing.awaitEnd("heal", HealingOutcome.RECOVERED);
 
@@ -338,7 +338,7 @@ class HealingStepsIT {
             + " containers: [{name: a, image: a, command: sh}]}}}}, {cordon: {}}]");
 
     var condition =
-        healing.awaitCondition("heal", "StepsUsable", "PreflightFailed").condition("StepsUsable");
+        healing.awaitCondition("heal", "StepsReady", "PreflightFailed").condition("StepsReady");
     assertThat(condition.orElseThrow().message())
         .contains(
             "step 1: Secret none needs a key hmac",
@@ -350,9 +350,9 @@ class HealingStepsIT {
     var steps =
         healing
             .awaitSteps(
-                "heal", StepState.FAILED, StepState.FAILED, StepState.FAILED, StepState.DONE)
+                "heal", StepPhase.FAILED, StepPhase.FAILED, StepPhase.FAILED, StepPhase.DONE)
             .steps();
-    assertThat(steps.getFirst().detail())
+    assertThat(steps.getFirst().message())
         .contains("timed out after 1 s", "Secret none needs a key hmac");
     await().atMost(SOON).until(() -> healing.eventNotes("StepFailed").size() == 3);
     healing.comeBack("d");

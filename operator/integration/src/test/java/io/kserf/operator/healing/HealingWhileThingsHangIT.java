@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.kserf.api.v1alpha1.healing.BlockedBy;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.HangingWebhook;
@@ -70,7 +70,7 @@ class HealingWhileThingsHangIT {
       healing.policy("heal", QUICK + ", steps: [{cordon: {}}]");
       healing.die("d");
 
-      healing.awaitSteps("heal", StepState.DONE);
+      healing.awaitSteps("heal", StepPhase.DONE);
       assertThat(webhook.received() - before)
           .as("the other policy's steps are still being tried")
           .isLessThan(STEPS);
@@ -193,7 +193,7 @@ class HealingWhileThingsHangIT {
 
       healing.die("d");
 
-      healing.awaitSteps("heal", StepState.DONE);
+      healing.awaitSteps("heal", StepPhase.DONE);
     }
   }
 
@@ -234,7 +234,7 @@ class HealingWhileThingsHangIT {
       healing.fixture.api.kubectl("delete", "shp", healing.fixture.policyName("heal"));
       healing.policy("heal", spec);
 
-      healing.awaitSteps("heal", StepState.DONE);
+      healing.awaitSteps("heal", StepPhase.DONE);
     }
   }
 }

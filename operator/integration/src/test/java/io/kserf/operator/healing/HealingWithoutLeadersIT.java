@@ -5,7 +5,7 @@ import static io.kserf.operator.healing.HealingFixture.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.fixtures.HangingWebhook;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.fixtures.RunningOperator;
@@ -60,11 +60,11 @@ class HealingWithoutLeadersIT {
       assertThat(apps.isReady("elsewhere")).isTrue();
       assertThat(healing.healings()).isEmpty();
       assertThat(healing.status("heal").notReadyNodes()).isEmpty();
-      assertThat(fixture.status().members().failed()).isZero();
+      assertThat(fixture.status().memberCounts().failed()).isZero();
 
       role.leads = true;
       standby.lead();
-      healing.awaitSteps("heal", StepState.DONE);
+      healing.awaitSteps("heal", StepPhase.DONE);
       await().atMost(SOON).until(() -> !apps.isReady("elsewhere"));
     }
   }
@@ -127,9 +127,9 @@ class HealingWithoutLeadersIT {
     try (var _ = new HangingWebhook(healing.fixture, example, scope, "timeoutSeconds: 2")) {
       healing.die("d");
 
-      var status = healing.awaitCondition("heal", "NodesReported", "WriteFailed");
+      var status = healing.awaitCondition("heal", "ReportingReady", "WriteFailed");
 
-      assertThat(status.condition("NodesReported").orElseThrow().message())
+      assertThat(status.condition("ReportingReady").orElseThrow().message())
           .contains("1 pods cannot be marked", "failed calling webhook");
       assertThat(status.notReadyNodes()).isEmpty();
       assertThat(healing.eventNotes("PodsNotReady")).isEmpty();

@@ -2,7 +2,7 @@ package io.kserf.operator.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -258,7 +258,7 @@ class ScriptedFaultsIT {
 
     assertThat(world.cluster.controlPlane.healings.values())
         .isNotEmpty()
-        .allMatch(healing -> healing.getStatus().steps().getLast().state() == StepState.PENDING);
+        .allMatch(healing -> healing.getStatus().steps().getLast().phase() == StepPhase.PENDING);
   }
 
   @Test

@@ -14,7 +14,7 @@ import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.kube.Edits;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class SerfHealingPolicyIT {
 
     healing.die("d");
 
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
     assertThat(healing.kubectlNode("d", "{.spec.unschedulable}")).isEqualTo("true");
     assertThat(healing.kubectlNode("d", "{.spec.taints[?(@.key==\"" + TAINT + "\")].effect}"))
         .isEqualTo("NoExecute");
@@ -87,7 +87,7 @@ class SerfHealingPolicyIT {
     healing.policy("heal", QUICK + ", " + STEPS);
 
     healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE, StepState.ALREADY_PRESENT);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.ALREADY_PRESENT);
     healing.comeBack("d");
     healing.awaitEnd("heal", HealingOutcome.RECOVERED);
 
@@ -100,7 +100,7 @@ class SerfHealingPolicyIT {
   void aStepThatAUserRevertsIsNotRepeatedAndTheirLaterCordonStays() {
     healing.policy("heal", QUICK + ", " + STEPS);
     healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
 
     healing.fixture.api.kubectl("uncordon", healing.full("d"));
     await()
@@ -132,7 +132,7 @@ class SerfHealingPolicyIT {
     var tainted = awaitTaint(true);
     overwriteTaints(untainted, diedAt);
     awaitTaint(true);
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
 
     var backAt = Instant.now();
     healing.comeBack("d");
@@ -228,17 +228,17 @@ class SerfHealingPolicyIT {
     healing.awaitPending("heal", BlockedBy.PAUSED);
     healing.fixture.api.kubectl("taint", "node", healing.full("d"), "medik8s.io/drain:NoSchedule");
     healing.fixture.api.kubectl("annotate", "node", healing.full("d"), "kserf.io/paused-");
-    assertThat(healing.awaitPending("heal", BlockedBy.EXEMPT).reason())
+    assertThat(healing.awaitPending("heal", BlockedBy.EXEMPT).message())
         .contains("taint medik8s.io/drain");
     healing.assertUntouched("d");
     healing.fixture.api.kubectl("taint", "node", healing.full("d"), "medik8s.io/drain-");
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
 
     // A node that is under maintenance when it is back stays cordoned.
     healing.fixture.api.kubectl("taint", "node", healing.full("d"), "medik8s.io/drain:NoSchedule");
     healing.comeBack("d");
     var steps = healing.awaitEnd("heal", HealingOutcome.RECOVERED).steps();
-    assertThat(steps.getLast().detail())
+    assertThat(steps.getLast().message())
         .contains("the node stays cordoned: taint medik8s.io/drain");
     assertThat(healing.node("d").getSpec().getUnschedulable()).isTrue();
     assertThat(healing.hasTaint("d", TAINT)).isFalse();
@@ -268,7 +268,7 @@ class SerfHealingPolicyIT {
         .healingPolicy("heal")
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
-            "{\"metadata\": {\"annotations\": {\"kserf.io/paused\": \"%s\"}}}".formatted(paused));
+            "{\"spec\": {\"suspend\": %s}}".formatted(paused));
   }
 
   @Test
@@ -278,7 +278,7 @@ class SerfHealingPolicyIT {
         QUICK.replace("cooldown: 0s", "cooldown: 10m")
             + ", steps: [{taint: {}}, {after: 0s, taint: {key: evicts, effect: NoExecute}}]");
     healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
 
     var name = healing.healing("heal").orElseThrow().getMetadata().getName();
     healing.fixture.api.kubectl("delete", "serfhealing", name, "--timeout=60s");
@@ -301,7 +301,7 @@ class SerfHealingPolicyIT {
   void aNewNodeWithTheNameOfADeadOneIsNotTouched() {
     healing.policy("heal", QUICK + ", " + STEPS);
     healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
 
     healing.fixture.client.nodes().withName(healing.full("d")).delete();
     healing.createNode("d");
@@ -311,7 +311,7 @@ class SerfHealingPolicyIT {
         "heal",
         status ->
             status.pendingNodes().stream()
-                .anyMatch(of -> of.reason().contains("it has no member")));
+                .anyMatch(of -> of.message().contains("it has no member")));
     assertThat(healing.healings()).hasSize(1);
     healing.assertUntouched("d");
   }
@@ -320,7 +320,7 @@ class SerfHealingPolicyIT {
   void stepsAreUndoneWhenThePolicyOrItsSerfClusterIsDeleted() {
     healing.policy("heal", QUICK + ", " + STEPS);
     healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
 
     healing.fixture.api.kubectl(
         "delete", "shp", healing.fixture.policyName("heal"), "--timeout=60s");
@@ -328,7 +328,7 @@ class SerfHealingPolicyIT {
     healing.awaitEnd("heal", HealingOutcome.RELEASED);
     healing.assertUntouched("d");
     healing.policy("heal", QUICK + ", " + STEPS);
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
 
     healing.fixture.client.resource(healing.fixture.cluster()).delete();
 
@@ -341,7 +341,7 @@ class SerfHealingPolicyIT {
   void stepsAreUndoneEvenIfAnEditHasMadeThePolicyInvalid() {
     healing.policy("heal", QUICK + ", " + STEPS);
     healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
     healing.fixture.policy("heal", QUICK + ", evidence: {addressTags: [storage]}, " + STEPS);
     healing.awaitCondition("heal", "Ready", "AddressTagMissing");
 
@@ -355,7 +355,7 @@ class SerfHealingPolicyIT {
   void stepsAreUndoneForANodeThatIsBackWithoutAMember() {
     healing.policy("heal", QUICK + ", " + STEPS);
     healing.die("d");
-    healing.awaitSteps("heal", StepState.DONE, StepState.DONE);
+    healing.awaitSteps("heal", StepPhase.DONE, StepPhase.DONE);
 
     healing.comeBackAndLeave("d");
 

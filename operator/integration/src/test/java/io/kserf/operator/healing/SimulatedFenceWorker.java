@@ -2,7 +2,7 @@ package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.kserf.api.v1alpha1.healing.SerfFence;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.ControlPlane.Kind;
 import io.kserf.operator.healing.fence.FenceController;
 import io.kserf.operator.healing.fence.FenceEffect;
@@ -127,7 +127,7 @@ final class SimulatedFenceWorker {
               _ ->
                   then.apply(
                       mayAct.getAsBoolean()
-                          ? StepOutcome.completed(StepState.DONE)
+                          ? StepOutcome.completed(StepPhase.DONE)
                           : StepRequest.OUTDATED));
       case WriteMarks(var node, var marks, var then) ->
           operator.write(
@@ -196,7 +196,7 @@ final class SimulatedFenceWorker {
               && renewTime.equals(machine.lastRenewal)) {
             operator.oracle.power.onRelease(machine, "its Lease");
           }
-          return release.then().apply(StepOutcome.completed(StepState.DONE));
+          return release.then().apply(StepOutcome.completed(StepPhase.DONE));
         });
   }
 

@@ -3,7 +3,7 @@ package io.kserf.operator.healing;
 import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.ControlPlane.Kind;
 import io.kserf.operator.healing.HealingEffect.Archive;
 import io.kserf.operator.healing.HealingEffect.Attempt;
@@ -158,7 +158,7 @@ final class SimulatedHealingWorker {
           new StepOutcome.Postponed("refused"),
           then);
     } else if (!executes) {
-      then.accept(StepOutcome.completed(StepState.REVERTED));
+      then.accept(StepOutcome.completed(StepPhase.REVERTED));
     } else if (read.get().isEmpty() || request.isOutdated()) {
       then.accept(StepRequest.OUTDATED);
     } else {
@@ -176,7 +176,7 @@ final class SimulatedHealingWorker {
     if (isMark) {
       writeMarks(node, NodeMarks.of(node).execute(request), REFUSED, then);
     } else {
-      then.accept(StepOutcome.completed(StepState.DONE));
+      then.accept(StepOutcome.completed(StepPhase.DONE));
     }
   }
 

@@ -59,7 +59,7 @@ class DeathWhileSendingIT {
     agent.sees(FakeAgent.alive("web1"));
     agent.answers(new RpcQueryRecord.Ack("web1"));
 
-    killAtEachRequest("SerfEvent", "serfevents", ", target: {nodes: [web1]}", List.of("z"));
+    killAtEachRequest("SerfEvent", "serfevents", ", memberSelector: {names: [web1]}", List.of("z"));
   }
 
   @Test

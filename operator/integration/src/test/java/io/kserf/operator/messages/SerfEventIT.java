@@ -6,8 +6,8 @@ import static io.kserf.operator.fixtures.ClusterFixture.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -41,10 +41,10 @@ class SerfEventIT {
 
     fixture.event("once", "");
 
-    var status = fixture.awaitEvent("once", now -> now.phase() == Phase.BROADCAST);
+    var status = fixture.awaitEvent("once", now -> now.phase() == MessagePhase.BROADCAST);
     assertThat(status.attempts()).isEqualTo(1);
     assertThat(status.sentBy()).isEqualTo(agent.agent().name());
-    assertThat(status.sentAt()).isNotNull();
+    assertThat(status.sendTime()).isNotNull();
     assertThat(status.lamportTime()).isEqualTo(1);
     assertThat(status.condition("Ready").orElseThrow().isTrue()).isTrue();
     await()
@@ -62,14 +62,14 @@ class SerfEventIT {
     var node = fixture.fakeNodes.node("a");
     fixture.event("early", "");
     var status = fixture.awaitEvent("early", now -> reason(now).equals("ClusterNotFound"));
-    assertThat(status.phase()).isEqualTo(Phase.PENDING);
+    assertThat(status.phase()).isEqualTo(MessagePhase.PENDING);
     assertThat(status.condition("Ready").orElseThrow().message()).contains("SerfCluster fleet");
 
     fixture.cluster("");
     fixture.awaitEvent("early", now -> reason(now).equals("NoReachableAgent"));
     var agent = fixture.fakeNodes.agent(node);
 
-    assertThat(fixture.awaitEvent("early", now -> now.phase() == Phase.BROADCAST).attempts())
+    assertThat(fixture.awaitEvent("early", now -> now.phase() == MessagePhase.BROADCAST).attempts())
         .isEqualTo(1);
     assertThat(events(agent)).hasSize(1);
   }
@@ -92,7 +92,8 @@ class SerfEventIT {
     operatorFixture.startOperator();
     var agent = fixture.clusterOfOne();
 
-    assertThat(fixture.awaitEvent("repeated", now -> now.phase() == Phase.BROADCAST).attempts())
+    assertThat(
+            fixture.awaitEvent("repeated", now -> now.phase() == MessagePhase.BROADCAST).attempts())
         .isEqualTo(2);
     assertThat(events(agent)).hasSize(1);
   }
@@ -102,13 +103,13 @@ class SerfEventIT {
   void anEventThatWasSentIsNotSentAgainAfterARestart() {
     var agent = fixture.clusterOfOne();
     fixture.event("once", "");
-    fixture.awaitEvent("once", now -> now.phase() == Phase.BROADCAST);
+    fixture.awaitEvent("once", now -> now.phase() == MessagePhase.BROADCAST);
 
     operatorFixture.stopOperator();
     operatorFixture.startOperator();
     fixture.event("another", "");
 
-    fixture.awaitEvent("another", now -> now.phase() == Phase.BROADCAST);
+    fixture.awaitEvent("another", now -> now.phase() == MessagePhase.BROADCAST);
     assertThat(events(agent)).hasSize(2);
   }
 
@@ -119,7 +120,7 @@ class SerfEventIT {
 
     fixture.event("refused", "");
 
-    var status = fixture.awaitEvent("refused", now -> now.phase() == Phase.FAILED);
+    var status = fixture.awaitEvent("refused", now -> now.phase() == MessagePhase.FAILED);
     assertThat(status.condition("Ready").orElseThrow().message()).contains("exceeds sane limit");
     assertThat(events(agent)).hasSize(1);
   }
@@ -133,7 +134,7 @@ class SerfEventIT {
 
     agent.losesAnswers(false);
 
-    var status = fixture.awaitEvent("uncertain", now -> now.phase() == Phase.BROADCAST);
+    var status = fixture.awaitEvent("uncertain", now -> now.phase() == MessagePhase.BROADCAST);
     assertThat(status.attempts()).isGreaterThan(1).isEqualTo(events(agent).size());
   }
 
@@ -146,9 +147,9 @@ class SerfEventIT {
         member("web3", "alive", Map.of("env", "preprod")));
     agent.answers(new RpcQueryRecord.Ack("web1"), new RpcQueryRecord.Ack("web2"));
 
-    fixture.event("some", ", target: {tags: {env: prod}}");
+    fixture.event("some", ", memberSelector: {tags: {env: prod}}");
 
-    var status = fixture.awaitEvent("some", now -> now.phase() == Phase.BROADCAST);
+    var status = fixture.awaitEvent("some", now -> now.phase() == MessagePhase.BROADCAST);
     assertThat(status.expected()).isEqualTo(2);
     assertThat(status.acknowledged()).isEqualTo(2);
     assertThat(status.unacknowledged()).isEmpty();
@@ -167,9 +168,9 @@ class SerfEventIT {
     agent.sees(alive("web1"), alive("web2"));
     agent.answers(new RpcQueryRecord.Ack("web1"), new RpcQueryRecord.Done());
 
-    fixture.event("partly", ", target: {nodes: [web1, web2]}");
+    fixture.event("partly", ", memberSelector: {names: [web1, web2]}");
 
-    var status = fixture.awaitEvent("partly", now -> now.phase() == Phase.BROADCAST);
+    var status = fixture.awaitEvent("partly", now -> now.phase() == MessagePhase.BROADCAST);
     assertThat(status.unacknowledged()).containsExactly("web2");
     assertThat(reason(status)).isEqualTo("NotAcknowledgedByAll");
   }
@@ -177,14 +178,14 @@ class SerfEventIT {
   @Test
   void anEventWithoutMatchingMembersWaitsUntilOneMatches() {
     var agent = fixture.clusterOfOne();
-    fixture.event("lonely", ", target: {nodes: [web1]}");
+    fixture.event("lonely", ", memberSelector: {names: [web1]}");
     var waiting = fixture.awaitEvent("lonely", now -> reason(now).equals("NoMatchingMember"));
-    assertThat(waiting.phase()).isEqualTo(Phase.PENDING);
+    assertThat(waiting.phase()).isEqualTo(MessagePhase.PENDING);
 
     agent.answers(new RpcQueryRecord.Ack("web1"));
     agent.sees(alive("web1"));
 
-    var status = fixture.awaitEvent("lonely", now -> now.phase() == Phase.BROADCAST);
+    var status = fixture.awaitEvent("lonely", now -> now.phase() == MessagePhase.BROADCAST);
     assertThat(status.attempts()).isEqualTo(1);
     assertThat(agent.requests(RpcRequest.Query.class)).hasSize(1);
   }
@@ -203,7 +204,10 @@ class SerfEventIT {
     fixture.api.kubectl(
         "create", "configmap", "settings", "-n", fixture.namespace, "--from-literal=version=v7");
 
-    assertThat(fixture.awaitEvent("referring", now -> now.phase() == Phase.BROADCAST).attempts())
+    assertThat(
+            fixture
+                .awaitEvent("referring", now -> now.phase() == MessagePhase.BROADCAST)
+                .attempts())
         .isEqualTo(1);
     assertThat(events(agent).getFirst().payload()).asString().isEqualTo("v7");
   }
@@ -226,10 +230,10 @@ class SerfEventIT {
 
   @Test
   void anEventOrQueryThatCannotBeSentFailsAtItsDeadline() {
-    fixture.event("late", ", deadline: 3s");
-    fixture.query("late", ", deadline: 3s");
+    fixture.event("late", ", expireAfter: 3s");
+    fixture.query("late", ", expireAfter: 3s");
 
-    var event = fixture.awaitEvent("late", now -> now.phase() == Phase.FAILED);
+    var event = fixture.awaitEvent("late", now -> now.phase() == MessagePhase.FAILED);
     fixture.awaitQuery("late", now -> reason(now).equals("DeadlineExceeded"));
 
     assertThat(reason(event)).isEqualTo("DeadlineExceeded");
@@ -246,7 +250,8 @@ class SerfEventIT {
         "SerfEvent", "big", "name: deploy, payloadFrom: {configMapKeyRef: {name: big, key: k}}");
 
     assertThat(
-            ClusterFixture.message(fixture.awaitEvent("big", now -> now.phase() == Phase.FAILED)))
+            ClusterFixture.message(
+                fixture.awaitEvent("big", now -> now.phase() == MessagePhase.FAILED)))
         .startsWith(
             "name and payload have 606 bytes, and the limit is 512: send a version or a URL");
   }

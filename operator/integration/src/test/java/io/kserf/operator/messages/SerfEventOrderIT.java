@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.kserf.api.v1alpha1.common.ClusterRef;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventSpecBuilder;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
@@ -97,25 +97,26 @@ class SerfEventOrderIT {
     fixture.event("second", "");
     fixture.create("SerfEvent", "third", "name: restart, payload: other");
 
-    fixture.awaitEvent("third", now -> now.phase() == Phase.BROADCAST);
-    assertThat(fixture.eventStatus("first").phase()).isEqualTo(Phase.PENDING);
+    fixture.awaitEvent("third", now -> now.phase() == MessagePhase.BROADCAST);
+    assertThat(fixture.eventStatus("first").phase()).isEqualTo(MessagePhase.PENDING);
 
     fixture.api.kubectl(
         "create", "configmap", "m", "-n", fixture.namespace, "--from-literal=k=late");
-    fixture.awaitEvent("second", now -> now.phase() == Phase.BROADCAST);
+    fixture.awaitEvent("second", now -> now.phase() == MessagePhase.BROADCAST);
     assertThat(payloads(agent)).containsExactly("other", "late", "v1");
   }
 
   @Test
   void anEventWithAnInvalidTargetFailsAndDoesNotDelayOthers() {
     fixture.clusterOfOne();
-    fixture.event("first", ", target: {tags: {role: 'we('}}");
+    fixture.event("first", ", memberSelector: {tags: {role: 'we('}}");
     fixture.event("second", "");
 
-    fixture.awaitEvent("second", now -> now.phase() == Phase.BROADCAST);
-    var failed = fixture.awaitEvent("first", now -> now.phase() == Phase.FAILED);
+    fixture.awaitEvent("second", now -> now.phase() == MessagePhase.BROADCAST);
+    var failed = fixture.awaitEvent("first", now -> now.phase() == MessagePhase.FAILED);
     assertThat(failed.condition("Ready").orElseThrow().message())
-        .startsWith("spec.target: the expression for tag role is not a valid regular expression");
+        .startsWith(
+            "spec.memberSelector: the expression for tag role is not a valid regular expression");
     assertThat(failed.attempts()).isZero();
   }
 
@@ -139,8 +140,8 @@ class SerfEventOrderIT {
         new ArrayList<>(List.of(backUp("SerfEvent", "pending"), backUp("SerfQuery", "pending")));
     var agent = fixture.clusterOfOne();
     fixture.event("finished", "");
-    fixture.awaitEvent("finished", now -> now.phase() == Phase.BROADCAST);
-    fixture.awaitQuery("pending", now -> now.sentAt() != null);
+    fixture.awaitEvent("finished", now -> now.phase() == MessagePhase.BROADCAST);
+    fixture.awaitQuery("pending", now -> now.sendTime() != null);
     backup.add(backUp("SerfEvent", "finished"));
 
     for (var object : backup) {
@@ -148,8 +149,8 @@ class SerfEventOrderIT {
       fixture.client.resource(object).create();
     }
 
-    fixture.awaitEvent("pending", now -> now.phase() == Phase.SKIPPED);
-    fixture.awaitEvent("finished", now -> now.phase() == Phase.SKIPPED);
+    fixture.awaitEvent("pending", now -> now.phase() == MessagePhase.SKIPPED);
+    fixture.awaitEvent("finished", now -> now.phase() == MessagePhase.SKIPPED);
     fixture.awaitQuery("pending", now -> ClusterFixture.reason(now).equals("Restored"));
     assertThat(payloads(agent)).hasSize(2);
     assertThat(agent.requests(RpcRequest.Query.class)).hasSize(1);

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfQuery;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
-import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Phase;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus.Response;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
@@ -51,10 +51,10 @@ class SerfQueryIT {
 
     fixture.query("ask", ", payload: now, timeout: 7s, relayFactor: 2");
 
-    var status = fixture.awaitQuery("ask", now -> now.phase() == Phase.DONE);
+    var status = fixture.awaitQuery("ask", now -> now.phase() == MessagePhase.DELIVERED);
     assertThat(status.attempts()).isEqualTo(1);
     assertThat(status.sentBy()).isEqualTo(agent.agent().name());
-    assertThat(status.sentAt()).isNotNull();
+    assertThat(status.sendTime()).isNotNull();
     assertThat(status.expected()).isEqualTo(2);
     assertThat(status.acknowledged()).isEqualTo(2);
     assertThat(status.responded()).isEqualTo(2);
@@ -83,9 +83,9 @@ class SerfQueryIT {
         member("db1", "alive", Map.of("env", "prod")));
     agent.answers(new RpcQueryRecord.Ack("web1"), new RpcQueryRecord.Done());
 
-    fixture.query("some", ", target: {tags: {env: prod}, nodes: [web1, web2]}");
+    fixture.query("some", ", memberSelector: {tags: {env: prod}, names: [web1, web2]}");
 
-    var status = fixture.awaitQuery("some", now -> now.phase() == Phase.DONE);
+    var status = fixture.awaitQuery("some", now -> now.phase() == MessagePhase.BROADCAST);
     assertThat(status.expected()).isEqualTo(1);
     assertThat(queries(agent).getFirst().filterTags()).isEqualTo(Map.of("env", "^(?:prod)$"));
     assertThat(queries(agent).getFirst().filterNodes()).containsExactly("web1", "web2");
@@ -100,7 +100,7 @@ class SerfQueryIT {
 
     fixture.query("partial", "");
 
-    var status = fixture.awaitQuery("partial", now -> now.phase() == Phase.DONE);
+    var status = fixture.awaitQuery("partial", now -> now.phase() == MessagePhase.DELIVERED);
     assertThat(answered(status).reason()).isEqualTo("TimedOut");
     assertThat(answered(status).message())
         .isEqualTo(
@@ -116,7 +116,7 @@ class SerfQueryIT {
     fixture.query("slow", "");
 
     var status = fixture.awaitQuery("slow", now -> now.responses().size() == 1);
-    assertThat(status.phase()).isEqualTo(Phase.ASKING);
+    assertThat(status.phase()).isEqualTo(MessagePhase.DELIVERING);
     assertThat(answered(status).isTrue()).isFalse();
   }
 
@@ -135,7 +135,7 @@ class SerfQueryIT {
 
     fixture.query("many", "");
 
-    var status = fixture.awaitQuery("many", now -> now.phase() == Phase.DONE);
+    var status = fixture.awaitQuery("many", now -> now.phase() == MessagePhase.DELIVERED);
     assertThat(status.responded()).isEqualTo(150);
     assertThat(status.responses()).hasSize(SerfQueryStatus.MAX_RESPONSES);
     assertThat(status.truncated()).isTrue();
@@ -156,7 +156,7 @@ class SerfQueryIT {
         response("web2", "b"));
     agent.dropConnections();
 
-    var status = fixture.awaitQuery("again", now -> now.phase() == Phase.DONE);
+    var status = fixture.awaitQuery("again", now -> now.phase() == MessagePhase.DELIVERED);
     assertThat(status.attempts()).isEqualTo(2);
     assertThat(status.responses()).hasSize(2);
   }
@@ -175,7 +175,7 @@ class SerfQueryIT {
         new RpcQueryRecord.Ack("web1"), new RpcQueryRecord.Ack("web2"), new RpcQueryRecord.Done());
     operatorFixture.startOperator();
 
-    var status = fixture.awaitQuery("orphan", now -> now.phase() == Phase.DONE);
+    var status = fixture.awaitQuery("orphan", now -> now.phase() == MessagePhase.BROADCAST);
     assertThat(status.attempts()).isEqualTo(2);
     assertThat(status.acknowledged()).isEqualTo(2);
   }
@@ -187,7 +187,7 @@ class SerfQueryIT {
 
     fixture.query("refused", "");
 
-    var status = fixture.awaitQuery("refused", now -> now.phase() == Phase.FAILED);
+    var status = fixture.awaitQuery("refused", now -> now.phase() == MessagePhase.FAILED);
     assertThat(answered(status).message())
         .isEqualTo("the agent refused the query: query exceeds limit of 1024 bytes");
     assertThat(queries(agent)).hasSize(1);
@@ -198,7 +198,7 @@ class SerfQueryIT {
     fixture.query("early", "");
 
     var status = fixture.awaitQuery("early", now -> now.condition("Ready").isPresent());
-    assertThat(status.phase()).isEqualTo(Phase.PENDING);
+    assertThat(status.phase()).isEqualTo(MessagePhase.PENDING);
     assertThat(answered(status).reason()).isEqualTo("ClusterNotFound");
   }
 

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.RunningOperator;
@@ -76,7 +76,7 @@ class ApiServerFaultsIT {
     await()
         .during(Duration.ofSeconds(10))
         .atMost(Duration.ofSeconds(30))
-        .until(() -> fixture.status().members().failed() == 0);
+        .until(() -> fixture.status().memberCounts().failed() == 0);
     int sent = proxy.requests() - before;
     System.out.printf(
         "while an API server was overloaded for 10 s it received %d requests%n", sent);
@@ -86,7 +86,9 @@ class ApiServerFaultsIT {
     proxy.forwardsEverything();
 
     fixture.awaitStatus(SOON, status -> ClusterFixture.has(status, 1, 1));
-    await().atMost(SOON).until(() -> fixture.eventStatus("meanwhile").phase() == Phase.BROADCAST);
+    await()
+        .atMost(SOON)
+        .until(() -> fixture.eventStatus("meanwhile").phase() == MessagePhase.BROADCAST);
     assertThat(agent.requests(RpcRequest.Event.class)).hasSize(1);
   }
 
@@ -148,7 +150,9 @@ class ApiServerFaultsIT {
 
     // The operator learns both of changes during the interruption and of later ones.
     fixture.event("unseen", "");
-    await().atMost(SOON).until(() -> fixture.eventStatus("unseen").phase() == Phase.BROADCAST);
+    await()
+        .atMost(SOON)
+        .until(() -> fixture.eventStatus("unseen").phase() == MessagePhase.BROADCAST);
     agent.sees(alive(node), failed("vm"));
     fixture.awaitStatus(SOON, status -> ClusterFixture.has(status, 1, 1));
     await("watches were refused").atMost(SOON).until(() -> proxy.answers(410) > 5);
@@ -177,7 +181,9 @@ class ApiServerFaultsIT {
         }
         for (int i = sent - 10; i < sent; i++) {
           var name = "contested-" + i;
-          await().atMost(SOON).until(() -> fixture.eventStatus(name).phase() == Phase.BROADCAST);
+          await()
+              .atMost(SOON)
+              .until(() -> fixture.eventStatus(name).phase() == MessagePhase.BROADCAST);
         }
       }
       agent.sees(alive(node), failed("vm"));

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.PackagedOperator;
@@ -123,7 +123,8 @@ class LeaderElectionIT {
   }
 
   private void awaitSent(String event) {
-    awaitThat(event + " is sent", () -> fixture.eventStatus(event).phase() == Phase.BROADCAST);
+    awaitThat(
+        event + " is sent", () -> fixture.eventStatus(event).phase() == MessagePhase.BROADCAST);
   }
 
   @AfterAll

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -143,6 +144,55 @@ class OperatorWritesIT {
             json ->
                 assertThatThrownBy(() -> patch.accept(json))
                     .hasMessageContaining("may change only the annotation"));
+  }
+
+  @Test
+  void aPodTemplateNeedsThePermissionToCreatePods(ApiServer api) {
+    var cluster =
+        """
+    apiVersion: kserf.io/v1alpha1
+    kind: SerfCluster
+    metadata: {name: templated, namespace: default}
+    spec: {agent: {%s}}
+    """;
+    var template = "podTemplate: {volumes: [{mountPath: /a, secretName: a}]}";
+    Consumer<String> grant =
+        resource -> {
+          api.kubectl(
+              "-n",
+              "default",
+              "create",
+              "role",
+              resource,
+              "--verb=create",
+              "--resource=" + resource);
+          api.kubectl(
+              "-n",
+              "default",
+              "create",
+              "rolebinding",
+              resource,
+              "--role=" + resource,
+              "--user=author");
+        };
+    try (var author = api.newClientOf("author")) {
+      Function<String, Object> create =
+          agent -> author.resource(cluster.formatted(agent)).dryRun().create();
+      grant.accept("serfclusters");
+      await()
+          .atMost(Duration.ofSeconds(45))
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> create.apply(template))
+                      .hasMessageContaining("who may create pods"));
+      create.apply("");
+
+      grant.accept("pods");
+      await()
+          .atMost(Duration.ofSeconds(45))
+          .ignoreExceptions()
+          .until(() -> create.apply(template) != null);
+    }
   }
 
   private static void replaceInSlice(String path, String value) {

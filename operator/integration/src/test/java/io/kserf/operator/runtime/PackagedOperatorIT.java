@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.binaries.Repository;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.agents.connection.AgentTimeouts;
@@ -205,7 +205,7 @@ class PackagedOperatorIT {
       fixture.policy(
           "mistyped",
           "steps: [{job: {template: {spec: {restartPolicy: Never, containers: [{name: power,"
-              + " image: none, env: {PASSWORD: hunter2}}]}}}}, {after: 30s, machine: {}}]");
+              + " image: none, env: {PASSWORD: hunter2}}]}}}}, {after: 30s, deleteMachine: {}}]");
       await()
           .atMost(SOON)
           .untilAsserted(
@@ -248,12 +248,12 @@ class PackagedOperatorIT {
     agents.forEach(FakeAgent::holdsEvents);
     fixture.event(name, "");
     await("an agent has received the event").atMost(SOON).until(() -> sent(agents) > before);
-    assertThat(fixture.eventStatus(name).phase()).isEqualTo(Phase.SENDING);
+    assertThat(fixture.eventStatus(name).phase()).isEqualTo(MessagePhase.SENDING);
   }
 
   /** Waits until the event is sent; returns the number of attempts. */
   private static int awaitSent(ClusterFixture fixture, String name) {
-    return fixture.awaitEvent(name, status -> status.phase() == Phase.BROADCAST).attempts();
+    return fixture.awaitEvent(name, status -> status.phase() == MessagePhase.BROADCAST).attempts();
   }
 
   private static int sent(List<FakeAgent> agents) {
@@ -299,7 +299,7 @@ class PackagedOperatorIT {
                     .getItems()
                     .isEmpty());
     fixture.event("sent", "");
-    var sent = fixture.awaitEvent("sent", status -> status.phase() == Phase.BROADCAST);
+    var sent = fixture.awaitEvent("sent", status -> status.phase() == MessagePhase.BROADCAST);
     assertThat(sent.attempts()).isEqualTo(1);
     await("Kubernetes Events")
         .atMost(SOON)

@@ -30,7 +30,7 @@ class SerfServiceIT {
   @RegisterExtension final OperatorFixture operatorFixture = new OperatorFixture();
 
   private static final String WEB =
-      "selector: {tags: {role: web}}, ports: [{name: http, port: 80, portFromTag: port}]";
+      "memberSelector: {tags: {role: web}}, ports: [{name: http, port: 80, portFromTag: port}]";
 
   private ClusterFixture fixture;
 
@@ -315,7 +315,9 @@ class SerfServiceIT {
     fixture.clusterOfOne();
 
     fixture.create(
-        "SerfService", "web", "selector: {tags: {role: 'we('}}, ports: [{name: http, port: 80}]");
+        "SerfService",
+        "web",
+        "memberSelector: {tags: {role: 'we('}}, ports: [{name: http, port: 80}]");
 
     fixture.awaitService("web", now -> reason(now).equals("SelectorMalformed"));
   }

@@ -118,7 +118,7 @@ class TenantControllerIT {
 
   private static void create(ClusterFixture namespace, String name, String selector) {
     namespace.create(
-        "SerfHandler", name, "events: [user], http: {port: 80}, podSelector: " + selector);
+        "SerfHandler", name, "events: [{type: User}], http: {port: 80}, podSelector: " + selector);
   }
 
   private static SerfHandlerStatus awaitReason(

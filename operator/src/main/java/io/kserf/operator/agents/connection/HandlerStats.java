@@ -6,22 +6,19 @@ import java.util.Map;
  * What an agent's statistics say about its event handlers.
  *
  * @param hasEndpoints whether the agent delivers to any pods
- * @param lacksShell whether the agent has scripts but no shell
  * @param failures why the latest run of a script failed, by script
  */
-public record HandlerStats(boolean hasEndpoints, boolean lacksShell, Map<String, String> failures) {
-  static final HandlerStats NONE = new HandlerStats(false, false, Map.of());
+public record HandlerStats(boolean hasEndpoints, Map<String, String> failures) {
+  static final HandlerStats NONE = new HandlerStats(false, Map.of());
 
   static HandlerStats of(Map<String, Map<String, String>> stats) {
     var handlers = stats.getOrDefault("handlers", Map.of());
     return new HandlerStats(
-        handlers.containsKey("pods"),
-        handlers.containsKey("shell"),
-        Map.copyOf(stats.getOrDefault("handler_failures", Map.of())));
+        handlers.containsKey("pods"), Map.copyOf(stats.getOrDefault("handler_failures", Map.of())));
   }
 
-  /** Whether a script cannot run, or has failed. */
+  /** Whether a script has failed. */
   public boolean hasProblems() {
-    return lacksShell || !failures.isEmpty();
+    return !failures.isEmpty();
   }
 }

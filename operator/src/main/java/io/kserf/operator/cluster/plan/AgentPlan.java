@@ -63,7 +63,7 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
 
   /** External seeds that are not in the cluster. */
   public List<String> missingSeeds(ObservedState observed) {
-    var seeds = observed.cluster().getSpec().seeds().external();
+    var seeds = observed.cluster().getSpec().seeds().additional();
     return commands.stream()
         .filter(AgentCommand.Join.class::isInstance)
         .flatMap(command -> ((AgentCommand.Join) command).addresses().stream())
@@ -101,7 +101,7 @@ public record AgentPlan(List<AgentCommand> commands, Rollout rollout) {
   /** Joins external seeds again after they were lost. */
   private static List<AgentCommand> joinsOfExternalSeeds(ObservedState observed, ClusterView view) {
 
-    return observed.cluster().getSpec().seeds().external().stream()
+    return observed.cluster().getSpec().seeds().additional().stream()
         .filter(seed -> !isInCluster(seed, observed, view))
         .<AgentCommand>map(seed -> new AgentCommand.Join(view.voters().getFirst(), List.of(seed)))
         .toList();

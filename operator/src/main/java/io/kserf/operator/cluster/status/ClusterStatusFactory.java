@@ -53,9 +53,9 @@ public final class ClusterStatusFactory {
       MemberList memberList, List<Condition> conditions) {
     var listed = MemberSummary.of(memberList);
     return SerfClusterStatusBuilder.builder()
-        .members(counts(memberList))
-        .memberList(listed)
-        .truncated(memberList.size() > listed.size() ? Boolean.TRUE : null)
+        .memberCounts(counts(memberList))
+        .members(listed)
+        .membersTruncated(memberList.size() > listed.size() ? Boolean.TRUE : null)
         .reason(reason(conditions).orElse(null))
         .conditions(conditions);
   }
@@ -86,7 +86,7 @@ public final class ClusterStatusFactory {
         new Conditions(previous.conditions(), cluster.getMetadata().getGeneration(), now)
             .keepPrevious(Conditions.READY)
             .setUnfinished(problem);
-    if (cluster.getSpec().external() == null) {
+    if (cluster.getSpec().spectate() == null) {
       conditions.keepPrevious(CONVERGED).keepPrevious(KeyStatusFactory.SYNCED);
     }
     conditions.setTrue(DEGRADED, problem.reason(), problem.message());
@@ -166,7 +166,7 @@ public final class ClusterStatusFactory {
   private static Optional<Problem> whyNotReady(ObservedState observed, long alive) {
     int desired = observed.nodes().size();
     if (desired == 0) {
-      return Optional.of(Problem.temporary("NoNodes", "no node matches spec.nodes"));
+      return Optional.of(Problem.temporary("NoNodes", "no node matches spec.nodeSelector"));
     }
     if (observed.view().isUnknown()) {
       var silence =
@@ -287,7 +287,7 @@ public final class ClusterStatusFactory {
     var seeds = plan.missingSeeds(observed);
     return seeds.isEmpty()
         ? "not all agents are in one cluster"
-        : "these entries of spec.seeds.external are not in the cluster: %s"
+        : "these entries of spec.seeds.additional are not in the cluster: %s"
             .formatted(Listing.ofFirst(MAX_LISTED, seeds, ", "));
   }
 

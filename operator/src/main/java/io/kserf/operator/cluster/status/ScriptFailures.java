@@ -11,10 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Reports the scripts of {@code spec.agent.handlers} that cannot run, or whose latest run failed.
- * Thread-safe.
- */
+/** Reports the scripts of {@code spec.agent.handlers} whose latest run failed. Thread-safe. */
 public final class ScriptFailures {
   private static final int MAX_LISTED_NODES = 3;
 
@@ -28,20 +25,12 @@ public final class ScriptFailures {
   }
 
   /**
-   * Returns the problem of each script. A problem that affects all scripts has the empty key.
+   * Returns the problem of each script.
    *
    * @param agents the statistics of each node's agent
    */
   public static SortedMap<String, Problem> of(SortedMap<String, HandlerStats> agents) {
     var problems = new TreeMap<String, Problem>();
-    if (agents.values().stream().anyMatch(HandlerStats::lacksShell)) {
-      problems.put(
-          "",
-          Problem.permanent(
-              "ScriptsUnusable",
-              "the scripts in spec.agent.handlers cannot run, because the agent's image has no /bin/sh: use a SerfHandler instead, or set spec.agent.image to an image with a shell"));
-      return problems;
-    }
     var errors = new TreeMap<String, SortedMap<String, String>>();
     for (var agent : agents.entrySet()) {
       for (var failure : agent.getValue().failures().entrySet()) {

@@ -3,14 +3,15 @@ package io.kserf.operator.cluster.workload;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.kserf.api.v1alpha1.cluster.AgentSettings;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
+import io.kserf.api.v1alpha1.common.EventFilter;
 import io.kserf.operator.certificates.CertificateRotation;
 import io.kserf.operator.encryption.KeyringSecret;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.Secrets;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -123,17 +124,26 @@ final class AgentConfiguration {
     if (spec.packetSize() != null) {
       settings.put("packet_size", spec.packetSize());
     }
-    settings.put("log_level", spec.agent().logLevel().name());
+    settings.put(
+        "log_level",
+        switch (spec.agent().logLevel()) {
+          case TRACE, DEBUG, INFO -> spec.agent().logLevel().name();
+          case WARNING -> "WARN";
+          case ERROR -> "ERR";
+        });
     settings.put("leave_on_terminate", true);
     settings.put("keyring_file_read_only", true);
     settings.put("retry_interval", "5s");
     settings.put("user_event_size_limit", USER_EVENT_SIZE_LIMIT);
-    List<String> handlers = spec.agent().handlers();
-    if (!handlers.isEmpty()) {
-      settings.put("event_handlers", handlers);
-      // The user has set handlers in the SerfCluster, so scripts may run.
-      settings.put("enable_scripts", true);
+    if (!spec.agent().handlers().isEmpty()) {
+      settings.put(
+          "handlers", spec.agent().handlers().stream().map(AgentConfiguration::handler).toList());
     }
     return settings;
+  }
+
+  private static Map<String, Object> handler(AgentSettings.Handler handler) {
+    var filters = handler.events().stream().map(EventFilter::toSerfSyntax).toList();
+    return Map.of("on", String.join(",", filters), "exec", handler.command());
   }
 }

@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
+import io.kserf.api.v1alpha1.cluster.AgentPodTemplate;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.operator.encryption.EncryptionStage;
 import io.kserf.operator.encryption.GossipKeyring;
@@ -56,6 +57,7 @@ final class AgentDaemonSet {
 
   private static final long USER = 65532;
   private static final int OWNER_AND_GROUP_READ = 0440;
+  private static final int OWNER_AND_GROUP_RUN = 0550;
 
   /** An agent takes at most 3 s to leave the cluster. The rest is a safety margin. */
   private static final long GRACE_SECONDS = 15;
@@ -65,8 +67,11 @@ final class AgentDaemonSet {
   static DaemonSet of(DesiredState desired) {
     var cluster = desired.cluster();
     var template = template(desired);
+    if (cluster.getSpec().agent().podTemplate() instanceof AgentPodTemplate additions) {
+      add(additions, template);
+    }
     var hash = Digest.of(Json.write(template), AgentConfiguration.restartHash(desired));
-    template.getMetadata().setAnnotations(Map.of(PodTemplateRevision.HASH_ANNOTATION, hash));
+    template.getMetadata().getAnnotations().put(PodTemplateRevision.HASH_ANNOTATION, hash);
     return new DaemonSetBuilder()
         .withMetadata(ResourceNames.meta(cluster, ResourceNames.agents(cluster)))
         .withNewSpec()
@@ -88,6 +93,7 @@ final class AgentDaemonSet {
     return new PodTemplateSpecBuilder()
         .withNewMetadata()
         .withLabels(ResourceNames.labels(cluster))
+        .withAnnotations(Map.<String, String>of())
         .endMetadata()
         .withNewSpec()
         .withImagePullSecrets(
@@ -100,7 +106,7 @@ final class AgentDaemonSet {
         .withDnsPolicy("ClusterFirstWithHostNet")
         .withPriorityClassName(spec.agent().priorityClassName())
         .withTerminationGracePeriodSeconds(GRACE_SECONDS)
-        .withNodeSelector(spec.nodes().selector().matchLabels())
+        .withNodeSelector(spec.nodeSelector().matchLabels())
         .withAffinity(affinity(cluster))
         .withTolerations(tolerations(cluster))
         .withNewSecurityContext()
@@ -116,6 +122,34 @@ final class AgentDaemonSet {
         .withVolumes(volumes(desired))
         .endSpec()
         .build();
+  }
+
+  private static void add(AgentPodTemplate additions, PodTemplateSpec template) {
+    additions.labels().forEach(template.getMetadata().getLabels()::putIfAbsent);
+    template.getMetadata().getAnnotations().putAll(additions.annotations());
+    var container = template.getSpec().getContainers().getFirst();
+    additions.env().forEach(it -> container.getEnv().add(new EnvVar(it.name(), it.value(), null)));
+    for (var added : additions.volumes()) {
+      var name = "added-" + Digest.of(added.mountPath());
+      var volume = new VolumeBuilder().withName(name);
+      if (added.secretName() != null) {
+        volume
+            .withNewSecret()
+            .withSecretName(added.secretName())
+            .withDefaultMode(OWNER_AND_GROUP_RUN)
+            .endSecret();
+      } else {
+        volume
+            .withNewConfigMap()
+            .withName(added.configMapName())
+            .withDefaultMode(OWNER_AND_GROUP_RUN)
+            .endConfigMap();
+      }
+      template.getSpec().getVolumes().add(volume.build());
+      container
+          .getVolumeMounts()
+          .add(readOnlyMount(name).edit().withMountPath(added.mountPath()).build());
+    }
   }
 
   private static Container container(DesiredState desired) {
@@ -256,7 +290,7 @@ final class AgentDaemonSet {
   }
 
   private static @Nullable Affinity affinity(SerfCluster cluster) {
-    var expressions = cluster.getSpec().nodes().selector().matchExpressions();
+    var expressions = cluster.getSpec().nodeSelector().matchExpressions();
     if (expressions.isEmpty()) {
       return null;
     }
@@ -274,7 +308,7 @@ final class AgentDaemonSet {
   }
 
   private static List<Toleration> tolerations(SerfCluster cluster) {
-    return cluster.getSpec().nodes().tolerations().stream()
+    return cluster.getSpec().tolerations().stream()
         .map(toleration -> Json.convert(toleration, Toleration.class))
         .toList();
   }

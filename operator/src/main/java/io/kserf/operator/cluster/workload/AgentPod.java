@@ -48,7 +48,8 @@ public record AgentPod(
   /** The fields of a pod that {@link #of(Pod)} reads. */
   static final Fields FIELDS =
       Fields.of(
-          "metadata.annotations",
+          "metadata.annotations." + PodTemplateRevision.HASH_ANNOTATION,
+          "metadata.annotations." + PodTemplateRevision.RESTART_ANNOTATION,
           "spec.nodeName",
           "spec.affinity",
           "spec.containers.name",

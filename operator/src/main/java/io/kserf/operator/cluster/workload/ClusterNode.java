@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.NodeSystemInfo;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Taint;
-import io.kserf.api.v1alpha1.cluster.NodePlacement;
+import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
 import io.kserf.operator.kubernetes.TolerationMatcher;
 import java.util.Collection;
 import java.util.Comparator;
@@ -64,11 +64,11 @@ public record ClusterNode(
   }
 
   /** The nodes that run an agent, sorted by name. */
-  public static List<ClusterNode> select(NodePlacement placement, Collection<ClusterNode> nodes) {
+  public static List<ClusterNode> select(SerfClusterSpec spec, Collection<ClusterNode> nodes) {
     return nodes.stream()
         .filter(ClusterNode::runsPods)
-        .filter(node -> placement.selector().matches(node.labels))
-        .filter(node -> node.taints.stream().allMatch(taint -> isTolerated(placement, taint)))
+        .filter(node -> spec.nodeSelector().matches(node.labels))
+        .filter(node -> node.taints.stream().allMatch(taint -> isTolerated(spec, taint)))
         .sorted(Comparator.comparing(ClusterNode::name))
         .toList();
   }
@@ -116,9 +116,9 @@ public record ClusterNode(
         .orElse("");
   }
 
-  private static boolean isTolerated(NodePlacement placement, Taint taint) {
+  private static boolean isTolerated(SerfClusterSpec spec, Taint taint) {
     return TOLERATED_TAINTS.contains(taint.getKey())
         || TolerationMatcher.tolerates(
-            placement.tolerations(), taint.getKey(), taint.getValue(), taint.getEffect());
+            spec.tolerations(), taint.getKey(), taint.getValue(), taint.getEffect());
   }
 }

@@ -20,7 +20,7 @@ public record PodTemplateRevision(boolean seenByController, String id) {
   static final String HASH_ANNOTATION = "kserf.io/template";
 
   /** Set by {@code kubectl rollout restart}. */
-  private static final String RESTART_ANNOTATION = "kubectl.kubernetes.io/restartedAt";
+  static final String RESTART_ANNOTATION = "kubectl.kubernetes.io/restartedAt";
 
   public static PodTemplateRevision of(Optional<DaemonSet> daemonSet) {
     if (!(daemonSet.orElse(null) instanceof DaemonSet set)) {

@@ -23,7 +23,7 @@ public final class PortConflict {
       SerfCluster cluster, Stream<SerfCluster> all, Collection<ClusterNode> nodes) {
     return all.filter(other -> BY_AGE.compare(other, cluster) < 0)
         .filter(other -> other.getMetadata().getDeletionTimestamp() == null)
-        .filter(other -> other.getSpec().external() == null)
+        .filter(other -> other.getSpec().spectate() == null)
         .sorted(BY_AGE)
         .flatMap(other -> conflict(cluster, other, nodes).stream())
         .findFirst();
@@ -38,14 +38,14 @@ public final class PortConflict {
       return Optional.empty();
     }
 
-    var ourNodes = ClusterNode.select(cluster.getSpec().nodes(), nodes);
-    return ClusterNode.select(other.getSpec().nodes(), ourNodes).stream()
+    var ourNodes = ClusterNode.select(cluster.getSpec(), nodes);
+    return ClusterNode.select(other.getSpec(), ourNodes).stream()
         .findFirst()
         .map(
             node ->
                 Problem.permanent(
                     "PortsTaken",
-                    "SerfCluster %s already uses port %d on node %s: change spec.ports, or select other nodes with spec.nodes.selector"
+                    "SerfCluster %s already uses port %d on node %s: change spec.ports, or select other nodes with spec.nodeSelector"
                         .formatted(ResourceNames.pathOf(other), port.get(), node.name())));
   }
 

@@ -66,7 +66,7 @@ public final class SeedList {
     chosen.addAll(alternateZones(current, isAlive.negate(), wanted.count() - chosen.size()));
     // Sorting makes the order independent of the current seeds.
     chosen.sort(Comparator.comparing(Candidate::name));
-    return Stream.concat(chosen.stream().map(Candidate::address), wanted.external().stream())
+    return Stream.concat(chosen.stream().map(Candidate::address), wanted.additional().stream())
         .distinct()
         .toList();
   }

@@ -99,7 +99,9 @@ final class ResetDaemonSet {
             Integer.toString(ports.resetConnections()),
             Integer.toString(ports.rpc()),
             DIRECTORY)
-        .withEnv(agent.getEnv())
+        // These pods run as root, so they get no variable of the pod template.
+        .withEnv(
+            agent.getEnv().stream().filter(variable -> variable.getValueFrom() != null).toList())
         // No port is declared: the scheduler would preempt another pod that has the same host port.
         .withResources(agent.getResources())
         .withTerminationMessagePolicy("FallbackToLogsOnError")

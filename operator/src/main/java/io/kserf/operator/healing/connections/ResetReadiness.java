@@ -4,7 +4,6 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.connections.sync.WatchedNode;
 import io.kserf.operator.conditions.Listing;
-import io.kserf.operator.healing.diagnosis.NodeExemption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -39,8 +38,8 @@ public record ResetReadiness(boolean isReady, String reason, String message) {
       return new ResetReadiness(
           false,
           NO_NODES_WATCHED,
-          NodeExemption.isPaused(policy)
-              ? "annotation %s of this policy is true".formatted(NodeExemption.PAUSED_ANNOTATION)
+          policy.getSpec().suspend()
+              ? "spec.suspend of this policy is true"
               : "no node matches spec.nodeSelector, or every selected node is paused, is exempt or lacks an address to probe");
     }
     if (policy.getSpec().mode() == SerfHealingPolicySpec.Mode.OBSERVE) {

@@ -91,7 +91,7 @@ final class WatchedNodes {
     var isInPodNetwork = within(policy.getSpec().traffic().resetConnections().podNetworks());
     var watched = new HashMap<String, WatchedNode>();
     all.forEach(name -> watched.put(name, WatchedNode.spared(name)));
-    for (var node : NodeExemption.isPaused(policy) ? List.<NodeHealth>of() : nodes) {
+    for (var node : policy.getSpec().suspend() ? List.<NodeHealth>of() : nodes) {
       var probes = probes(node.node(), policy.getSpec().evidence(), gossipPort);
       if (probes.isEmpty() || isSpared(node, now)) {
         continue;

@@ -1,6 +1,5 @@
 package io.kserf.operator.healing.diagnosis;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.Taint;
@@ -85,7 +84,7 @@ public final class NodeExemption {
   private NodeExemption() {}
 
   /** Whether a user has paused the healing of this node or policy. */
-  public static boolean isPaused(HasMetadata object) {
+  public static boolean isPaused(Node object) {
     return "true".equals(object.getMetadata().getAnnotations().get(PAUSED_ANNOTATION));
   }
 

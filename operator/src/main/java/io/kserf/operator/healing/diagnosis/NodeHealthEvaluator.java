@@ -131,7 +131,7 @@ public final class NodeHealthEvaluator {
             ? Optional.<String>empty() // Agents that have restarted since do not know the member.
             : missingObservers(node, state -> state == MemberState.FAILED)
                 .or(() -> isGivenUp ? Optional.empty() : missingSilence(node, isOverdue));
-    missing = missing.or(() -> missingFromKubernetes(node));
+
     if (missing.isPresent()) {
       return new Finding(Diagnosis.UNCONFIRMED, missing.get(), isSilent(node), isOverdue);
     }
@@ -240,12 +240,6 @@ public final class NodeHealthEvaluator {
 
   static Duration requiredSilence(NodeSnapshot node) {
     return node.hadFalseAlarm() ? CERTAIN_SILENCE : MIN_SILENCE;
-  }
-
-  private Optional<String> missingFromKubernetes(NodeSnapshot node) {
-    return required.nodeReady() == HealingEvidence.Ready.NOT_TRUE && node.isReady()
-        ? Optional.of("its condition Ready is still True")
-        : Optional.empty();
   }
 
   boolean isPortSilentFor(NodeSnapshot node, Duration duration) {

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.healing.Fence;
 import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.steps.HookRequest;
 import io.kserf.operator.healing.steps.JobExecutor;
 import io.kserf.operator.healing.steps.JobFactory;
@@ -37,7 +37,7 @@ final class FenceAgentExecutor {
   /** Jobs that read the power state run for every node, so they are deleted soon. */
   private static final int STATUS_JOB_TTL_SECONDS = 60;
 
-  private final Fence.Agent agent;
+  private final Fence.FenceAgent agent;
   private final PowerAction action;
   private final String image;
 
@@ -48,7 +48,7 @@ final class FenceAgentExecutor {
    *     published
    */
   FenceAgentExecutor(
-      Fence.Agent agent, PowerAction action, String agentImage, KubernetesClient client) {
+      Fence.FenceAgent agent, PowerAction action, String agentImage, KubernetesClient client) {
     this.agent = agent;
     this.action = action;
     this.image =
@@ -64,7 +64,7 @@ final class FenceAgentExecutor {
     var digest = VerifiedSecrets.digest(node.getMetadata().getUid(), agent, Secrets.texts(secret));
     var job = job(request);
     var outcome = jobs.execute(job, request);
-    if (outcome instanceof StepOutcome.Completed(var state, _) && state == StepState.DONE) {
+    if (outcome instanceof StepOutcome.Completed(var state, _) && state == StepPhase.DONE) {
       return PowerResult.of(action != PowerAction.TURN_OFF, digest, action != PowerAction.READ);
     }
     return jobs.failedContainer(job)

@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerState;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.WaitingFor;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.cluster.workload.ClusterNode;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeMonitor;
@@ -171,7 +171,7 @@ public final class FenceController {
 
   private FenceEffect runHook(BooleanSupplier mayAct) {
     if (!(pass.spec.fence().beforeRelease() instanceof Fence.Hook hook)
-        || pass.status.hookResult() != null) {
+        || pass.status.hookMessage() != null) {
       return taint(mayAct);
     }
     if (pass.status.hookStartTime() == null) {
@@ -183,9 +183,9 @@ public final class FenceController {
         pass.request("hook", pass.status.hookStartTime(), mayAct),
         outcome -> {
           if (outcome instanceof StepOutcome.Completed(var state, var detail)) {
-            pass.status.hookResult(state == StepState.DONE ? "succeeded" : "failed: " + detail);
+            pass.status.hookMessage(state == StepPhase.DONE ? "succeeded" : "failed: " + detail);
           } else if (pass.hasTimedOut(pass.status.hookStartTime())) {
-            pass.status.hookResult("timed out: " + outcome.detail());
+            pass.status.hookMessage("timed out: " + outcome.detail());
           } else {
             return pass.waitFor(
                 WaitingFor.RELEASE,

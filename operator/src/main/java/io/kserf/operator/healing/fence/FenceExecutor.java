@@ -15,7 +15,7 @@ import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.fence.FenceEffect.Observation;
@@ -125,7 +125,7 @@ public final class FenceExecutor {
     return switch (device) {
       case Fence.Redfish redfish ->
           RedfishExecutor.execute(redfish, action, node, secret, request.mayAct());
-      case Fence.Agent agent ->
+      case Fence.FenceAgent agent ->
           new FenceAgentExecutor(agent, action, agentImage, client).execute(node, secret, request);
     };
   }
@@ -134,7 +134,7 @@ public final class FenceExecutor {
   static PowerResult resultOf(StepOutcome outcome) {
     return switch (outcome) {
       case StepOutcome.Completed(var state, var detail) ->
-          state == StepState.DONE
+          state == StepPhase.DONE
               ? PowerResult.of(false, "", true)
               : PowerResult.of(PowerResult.Kind.FAILED, detail, true);
       case StepOutcome.Postponed _ -> PowerResult.WITHHELD;

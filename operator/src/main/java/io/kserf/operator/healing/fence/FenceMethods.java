@@ -104,7 +104,7 @@ final class FenceMethods {
    */
   boolean isReadDue(int index, Duration waited) {
     var state = state(index);
-    if (method(index) instanceof Fence.Agent && state.failures() == 0) {
+    if (method(index) instanceof Fence.FenceAgent && state.failures() == 0) {
       // Only Off is a proof, so a machine that stays on is checked less and less often.
       var interval = state.power() == PowerState.OFF ? Duration.ZERO : waited.dividedBy(4);
       return isOlder(state.attemptTime(), AGENT_ANSWER_LIFETIME)
@@ -199,15 +199,15 @@ final class FenceMethods {
     // That the next Job is running must not hide why the last one has failed.
     if (!result.message().isEmpty()
         && (result.kind() != PowerResult.Kind.RUNNING || before.failures() == 0)) {
-      state.lastError(result.message());
+      state.message(result.message());
     }
-    if (method(index) instanceof Fence.Agent) {
+    if (method(index) instanceof Fence.FenceAgent) {
       state.attemptTime(now);
     }
     switch (result.kind()) {
       case RUNNING -> state.running(before.running()).attemptTime(before.attemptTime());
       case WITHHELD -> {
-        if (method(index) instanceof Fence.Agent) {
+        if (method(index) instanceof Fence.FenceAgent) {
           state.power(PowerState.UNKNOWN).attemptTime(null);
         }
       }
@@ -242,7 +242,7 @@ final class FenceMethods {
         if (isVerified) {
           state.power(PowerState.OFF).verifiedSecret(result.secret());
         } else {
-          state.power(PowerState.UNKNOWN).lastError(UNVERIFIED);
+          state.power(PowerState.UNKNOWN).message(UNVERIFIED);
         }
       }
     }
@@ -252,8 +252,8 @@ final class FenceMethods {
   /** Returns the last problem of each method, as the end of a sentence. */
   String problems() {
     return all()
-        .filter(i -> state(i).lastError() != null)
-        .map(i -> "; method %d: %s".formatted(i + 1, state(i).lastError()))
+        .filter(i -> state(i).message() != null)
+        .map(i -> "; method %d: %s".formatted(i + 1, state(i).message()))
         .collect(Collectors.joining());
   }
 

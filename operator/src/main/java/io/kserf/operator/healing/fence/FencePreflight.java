@@ -8,7 +8,6 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
 import io.kserf.operator.healing.BackgroundValue;
-import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot;
 import io.kserf.operator.healing.steps.HookRequest;
@@ -132,7 +131,7 @@ public final class FencePreflight implements AutoCloseable {
     // A policy that only observes, or is paused, creates no Jobs.
     boolean mayRunJobs =
         policy.getSpec().mode() == SerfHealingPolicySpec.Mode.ENFORCE
-            && !NodeExemption.isPaused(policy);
+            && !policy.getSpec().suspend();
     var keys = keysOf(policy, healthy, mayRunJobs);
     checks.forEach((key, check) -> check.isCancelled |= !keys.contains(key));
     checks.keySet().retainAll(keys);
@@ -261,7 +260,7 @@ public final class FencePreflight implements AutoCloseable {
     }
     var interval =
         switch (power.kind()) {
-          case ON -> device instanceof Fence.Agent ? AGENT_INTERVAL : INTERVAL;
+          case ON -> device instanceof Fence.FenceAgent ? AGENT_INTERVAL : INTERVAL;
           case SILENT, WITHHELD -> RETRY_INTERVAL;
           case OFF, RUNNING, REFUSED, FAILED -> INTERVAL;
         };

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.steps.PodRequests;
 import io.kserf.operator.healing.steps.StepOutcome;
@@ -49,19 +49,20 @@ public final class LeaseReleaseExecutor {
         PodRequests.podsOn(node, client).stream()
             .map(ResourceNames::pathOf)
             .collect(Collectors.toSet());
-    for (var path : spec.fence().leases()) {
-      var parts = path.split("/", 2);
+    for (var ref : spec.fence().leases()) {
+
       var lease =
-          UrgentRequests.send(client.leases().inNamespace(parts[0]).withName(parts[1])::get);
+          UrgentRequests.send(
+              client.leases().inNamespace(ref.namespace()).withName(ref.name())::get);
       if (lease != null && isAbandoned(lease, node, pods, failureTime)) {
         if (!mayAct.getAsBoolean()) {
           return StepRequest.OUTDATED;
         }
         release(lease);
-        LOG.info("node {} is off, so its Lease {} was released", node, path);
+        LOG.info("node {} is off, so its Lease {} was released", node, ResourceNames.pathOf(lease));
       }
     }
-    return StepOutcome.completed(StepState.DONE);
+    return StepOutcome.completed(StepPhase.DONE);
   }
 
   /**

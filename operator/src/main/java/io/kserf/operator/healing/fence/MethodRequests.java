@@ -57,7 +57,7 @@ final class MethodRequests {
     if (!methods.isReadDue(index, pass.timeInPhase())) {
       return next.get();
     }
-    return methods.method(index) instanceof Fence.Agent
+    return methods.method(index) instanceof Fence.FenceAgent
         ? request(index, PowerAction.READ, next)
         : send(index, PowerAction.READ, _ -> next.get());
   }

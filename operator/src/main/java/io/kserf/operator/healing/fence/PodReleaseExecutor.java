@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.common.Toleration;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.conditions.Listing;
 import io.kserf.operator.healing.steps.NodeMarks;
@@ -52,7 +52,7 @@ final class PodReleaseExecutor {
     }
     var unmarked = pods.stream().filter(pod -> !toleratesTaint(pod)).toList();
     return unmarked.isEmpty()
-        ? StepOutcome.completed(StepState.DONE)
+        ? StepOutcome.completed(StepPhase.DONE)
         : new StepOutcome.Running(
             "Kubernetes has not marked %d pods for deletion yet: %s"
                 .formatted(unmarked.size(), names(unmarked)));

@@ -49,7 +49,7 @@ public final class VerifiedSecrets {
 
   /** Returns the start that all digests for this Node and method have in common. */
   static String prefix(String nodeUid, Fence.Device device) {
-    var kind = device instanceof Fence.Agent agent ? agent.name() : "redfish";
+    var kind = device instanceof Fence.FenceAgent agent ? agent.name() : "redfish";
     return prefixOf(Digest.of(nodeUid, kind, device.secretRef().name()));
   }
 

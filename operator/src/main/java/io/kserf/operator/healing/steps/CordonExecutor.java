@@ -25,10 +25,11 @@ final class CordonExecutor implements StepExecutor {
 
   @Override
   public StepOutcome execute(StepRequest request) {
-    var notice = Durations.parse(request.healing().getSpec().drain().delay());
+    var notice = Durations.parse(request.healing().getSpec().announce().delay());
     var cordonAt = request.startTime().plus(notice);
     if (request.clock().instant().isBefore(cordonAt.plus(LONGEST_WAIT))) {
-      new DrainNotifier(request.healing().getSpec().clusterRef(), client).sendDrain(request.node());
+      new DrainAnnouncer(request.healing().getSpec().clusterRef(), client)
+          .sendDrain(request.node());
     }
     return request.clock().instant().isBefore(cordonAt)
         ? new StepOutcome.Postponed(
@@ -41,9 +42,9 @@ final class CordonExecutor implements StepExecutor {
   public StepOutcome undo(StepRequest request) {
     var outcome = nodes.undo(request);
     if (outcome instanceof StepOutcome.Completed
-        && request.readNode(client).filter(node -> !DrainNotifier.isDrained(node)).isPresent()) {
-      // DrainNotifier.sendChanges misses a node that was announced but never cordoned.
-      new DrainNotifier(request.healing().getSpec().clusterRef(), client)
+        && request.readNode(client).filter(node -> !DrainAnnouncer.isDrained(node)).isPresent()) {
+      // DrainAnnouncer.sendChanges misses a node that was announced but never cordoned.
+      new DrainAnnouncer(request.healing().getSpec().clusterRef(), client)
           .sendUndrain(request.node());
     }
     return outcome;

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.conditions.Listing;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -64,7 +64,7 @@ final class EvictionExecutor implements StepExecutor {
     }
     if (refusals.isEmpty()) {
       return pods.size() <= tried
-          ? StepOutcome.completed(StepState.DONE)
+          ? StepOutcome.completed(StepPhase.DONE)
           : new StepOutcome.Running(
               "%d pods are still to be evicted".formatted(pods.size() - tried));
     }
@@ -119,6 +119,6 @@ final class EvictionExecutor implements StepExecutor {
 
   @Override
   public StepOutcome undo(StepRequest request) {
-    return new StepOutcome.Completed(StepState.REVERTED, "evicted pods are not moved back");
+    return new StepOutcome.Completed(StepPhase.REVERTED, "evicted pods are not moved back");
   }
 }

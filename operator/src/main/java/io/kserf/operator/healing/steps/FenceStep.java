@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.WaitingFor;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec.ObjectRef;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.conditions.Conditions;
 import io.kserf.operator.kubernetes.Digest;
 import io.kserf.operator.kubernetes.ResourceNames;
@@ -37,10 +37,10 @@ public final class FenceStep {
   private static StepOutcome outcomeOf(SerfFence fence) {
     var status = fence.statusOrEmpty();
     if (status.releaseTime() != null && status.waitingFor() != WaitingFor.POWER) {
-      return new StepOutcome.Completed(StepState.DONE, nameOf(fence) + " has released the node");
+      return new StepOutcome.Completed(StepPhase.DONE, nameOf(fence) + " has released the node");
     }
     return fence.isTakenOver()
-        ? new StepOutcome.Completed(StepState.FAILED, "a user has taken over " + nameOf(fence))
+        ? new StepOutcome.Completed(StepPhase.FAILED, "a user has taken over " + nameOf(fence))
         : waitFor(fence);
   }
 
@@ -79,7 +79,7 @@ public final class FenceStep {
             spec.clusterRef(),
             spec.evidence(),
             request.clock().instant(),
-            healing.getStatus().steps().get(request.index()).detail() != null,
+            healing.getStatus().steps().get(request.index()).message() != null,
             StepDelays.of(spec.steps(), request.index()).toMillis() + "ms",
             request.step().timeout(),
             Objects.requireNonNull(request.step().fence())));

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,13 +33,13 @@ public final class JobExecutor {
       return new StepOutcome.Running(describeRunning(desired));
     }
     if (conditionOf(existing.get(), "Complete").isPresent() || hasPodSucceeded(existing.get())) {
-      return StepOutcome.completed(StepState.DONE);
+      return StepOutcome.completed(StepPhase.DONE);
     }
     return conditionOf(existing.get(), "Failed")
         .<StepOutcome>map(
             failed ->
                 new StepOutcome.Completed(
-                    StepState.FAILED, nameOf(desired) + ": " + describe(failed)))
+                    StepPhase.FAILED, nameOf(desired) + ": " + describe(failed)))
         .orElseGet(() -> new StepOutcome.Running(describeRunning(desired)));
   }
 
@@ -125,6 +125,6 @@ public final class JobExecutor {
                     .resource(existing)
                     .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                     .delete());
-    return new StepOutcome.Completed(StepState.REVERTED, "the effects of the Job are not undone");
+    return new StepOutcome.Completed(StepPhase.REVERTED, "the effects of the Job are not undone");
   }
 }

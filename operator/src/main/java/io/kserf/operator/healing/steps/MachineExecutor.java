@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ final class MachineExecutor implements StepExecutor {
                 version.flatMap(servedVersion -> machineOf(existingNode, servedVersion)));
     if (machine.isEmpty()) {
       return new StepOutcome.Completed(
-          StepState.FAILED,
+          StepPhase.FAILED,
           version.isEmpty()
               ? NO_CLUSTER_API
               : "the node has no annotation %s, which Cluster API sets"
@@ -58,7 +58,7 @@ final class MachineExecutor implements StepExecutor {
     }
     var existing = Optional.ofNullable(machine.get().get());
     if (existing.isEmpty() || existing.get().getMetadata().getDeletionTimestamp() != null) {
-      return new StepOutcome.Completed(StepState.DONE, "the Machine is being deleted");
+      return new StepOutcome.Completed(StepPhase.DONE, "the Machine is being deleted");
     }
     var meta = existing.get().getMetadata();
     var machineSet =
@@ -67,7 +67,7 @@ final class MachineExecutor implements StepExecutor {
             .findFirst();
     if (machineSet.isEmpty()) {
       return new StepOutcome.Completed(
-          StepState.FAILED,
+          StepPhase.FAILED,
           "Machine %s is not deleted, because no MachineSet would replace it"
               .formatted(meta.getName()));
     }
@@ -87,7 +87,7 @@ final class MachineExecutor implements StepExecutor {
     }
     machine.get().delete();
     return new StepOutcome.Completed(
-        StepState.DONE, "Machine %s is being deleted".formatted(meta.getName()));
+        StepPhase.DONE, "Machine %s is being deleted".formatted(meta.getName()));
   }
 
   /**
@@ -201,6 +201,6 @@ final class MachineExecutor implements StepExecutor {
   @Override
   public StepOutcome undo(StepRequest request) {
     return new StepOutcome.Completed(
-        StepState.REVERTED, "a Machine that was deleted is replaced by another");
+        StepPhase.REVERTED, "a Machine that was deleted is replaced by another");
   }
 }

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class NodeMarkExecutor implements StepExecutor {
   private static final StepOutcome GONE =
-      new StepOutcome.Completed(StepState.REVERTED, "the node is gone");
+      new StepOutcome.Completed(StepPhase.REVERTED, "the node is gone");
 
   private final KubernetesClient client;
 

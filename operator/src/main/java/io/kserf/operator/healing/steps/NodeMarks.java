@@ -8,7 +8,7 @@ import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingStep.NodeTaint;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.kubernetes.Digest;
 import java.time.Duration;
@@ -76,14 +76,14 @@ public record NodeMarks(Map<String, String> annotations, List<Taint> taints, boo
   /** Executes a step that taints or cordons the node. */
   public Change execute(StepRequest request) {
     var step = request.step();
-    var done = StepOutcome.completed(StepState.DONE);
+    var done = StepOutcome.completed(StepPhase.DONE);
     if (isHeldBy(request.healing(), step)) {
       return new Change(this, done);
     }
     boolean exists = taintOf(step).map(taint -> find(taint).isPresent()).orElse(isCordoned);
     if (exists && (holdersOf(step).isEmpty() || !isIntact(step))) {
       var why = "the node had this taint or cordon before, so it will not be removed";
-      return new Change(this, new StepOutcome.Completed(StepState.ALREADY_PRESENT, why));
+      return new Change(this, new StepOutcome.Completed(StepPhase.ALREADY_PRESENT, why));
     }
     if (request.isOutdated()) {
       return new Change(this, StepRequest.OUTDATED);
@@ -122,7 +122,7 @@ public record NodeMarks(Map<String, String> annotations, List<Taint> taints, boo
   }
 
   private Change reverted(String detail) {
-    return new Change(this, new StepOutcome.Completed(StepState.REVERTED, detail));
+    return new Change(this, new StepOutcome.Completed(StepPhase.REVERTED, detail));
   }
 
   /**
@@ -139,7 +139,7 @@ public record NodeMarks(Map<String, String> annotations, List<Taint> taints, boo
       var step = healing.getSpec().steps().get(i);
       boolean isOverwritten = isHeldBy(healing, step) && !isIntact(step);
       boolean isBack =
-          progress.get(i).state() == StepState.REVERTED
+          progress.get(i).phase() == StepPhase.REVERTED
               && holdersOf(step).isEmpty()
               && isIntact(step);
       if (taintOf(step).isPresent()

@@ -67,7 +67,7 @@ public final class PreflightCheck {
         case HealingJob job -> client.resource(JobFactory.of(job, request)).dryRun().create();
         case HealingWebhook webhook ->
             new WebhookExecutor(webhook, new HttpClients(), client).check(request);
-        case HealingStep.Machine _ when !MachineExecutor.isClusterApiInstalled(client) ->
+        case HealingStep.DeleteMachine _ when !MachineExecutor.isClusterApiInstalled(client) ->
             throw new StepException(MachineExecutor.NO_CLUSTER_API);
         default -> {}
       }

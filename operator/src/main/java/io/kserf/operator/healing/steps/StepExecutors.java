@@ -7,7 +7,7 @@ import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
 import io.kserf.api.v1alpha1.healing.SerfFence;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.apiserver.ApiServerErrors;
 import io.kserf.operator.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
@@ -43,7 +43,7 @@ public final class StepExecutors {
   public StepOutcome cancel(StepRequest request, KubernetesClient client) {
     return request.step().job() != null
         ? undo(request, client)
-        : new StepOutcome.Completed(StepState.REVERTED, "the node is gone");
+        : new StepOutcome.Completed(StepPhase.REVERTED, "the node is gone");
   }
 
   /** Returns the outcome of an attempt, or {@link StepOutcome.Retry} if a request has failed. */
@@ -63,7 +63,7 @@ public final class StepExecutors {
       case HealingStep.Cordon _ -> new CordonExecutor(client);
       case HealingStep.UserEventStep event -> new UserEventExecutor(event, client);
       case HealingStep.Eviction _ -> new EvictionExecutor(client);
-      case HealingStep.Machine _ -> new MachineExecutor(client);
+      case HealingStep.DeleteMachine _ -> new MachineExecutor(client);
       case HealingJob job -> new JobStep(job, new JobExecutor(client));
       case HealingWebhook webhook ->
           new WebhookStep(new WebhookExecutor(webhook, httpClients, client));
@@ -94,7 +94,7 @@ public final class StepExecutors {
       var type = request.isNodeBack() ? "io.kserf.node.back" : "io.kserf.healing.cancelled";
       var outcome = webhook.send(type, request.toHook().unconditional());
       return outcome instanceof StepOutcome.Completed
-          ? StepOutcome.completed(StepState.REVERTED)
+          ? StepOutcome.completed(StepPhase.REVERTED)
           : outcome;
     }
   }
@@ -123,7 +123,7 @@ public final class StepExecutors {
     /** A SerfFence ends by itself when its node is back or its healing has ended. */
     @Override
     public StepOutcome undo(StepRequest request) {
-      return StepOutcome.completed(StepState.REVERTED);
+      return StepOutcome.completed(StepPhase.REVERTED);
     }
   }
 }

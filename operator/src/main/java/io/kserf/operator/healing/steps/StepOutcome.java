@@ -1,6 +1,6 @@
 package io.kserf.operator.healing.steps;
 
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import java.time.Duration;
 
 /** The outcome of one attempt to execute a step, or to undo it. */
@@ -11,7 +11,7 @@ public sealed interface StepOutcome {
    *
    * @param detail the text for the status; may be empty
    */
-  record Completed(StepState state, String detail) implements StepOutcome {}
+  record Completed(StepPhase state, String detail) implements StepOutcome {}
 
   /**
    * The attempt has failed, and is repeated until the step's timeout.
@@ -48,7 +48,7 @@ public sealed interface StepOutcome {
   /** Returns the text for the status. */
   String detail();
 
-  static StepOutcome completed(StepState state) {
+  static StepOutcome completed(StepPhase state) {
     return new Completed(state, "");
   }
 }

@@ -3,10 +3,10 @@ package io.kserf.operator.healing.steps;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.healing.HealingStep;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
+import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
-import io.kserf.api.v1alpha1.messages.SerfEventStatus.Phase;
 import io.kserf.operator.conditions.Conditions;
 import java.util.Objects;
 
@@ -27,17 +27,17 @@ final class UserEventExecutor implements StepExecutor {
 
   @Override
   public StepOutcome execute(StepRequest request) {
-    return send(event.name(), request, StepState.DONE);
+    return send(event.name(), request, StepPhase.DONE);
   }
 
   @Override
   public StepOutcome undo(StepRequest request) {
     return event.undoName() == null || !request.isNodeBack()
-        ? new StepOutcome.Completed(StepState.REVERTED, "an event that was sent cannot be undone")
-        : send(event.undoName(), request, StepState.REVERTED);
+        ? new StepOutcome.Completed(StepPhase.REVERTED, "an event that was sent cannot be undone")
+        : send(event.undoName(), request, StepPhase.REVERTED);
   }
 
-  private StepOutcome send(String name, StepRequest request, StepState newState) {
+  private StepOutcome send(String name, StepRequest request, StepPhase newState) {
     var payload =
         request.expandVariables(Objects.requireNonNullElse(event.payload(), "$(KSERF_NODE)"));
     var sent =
@@ -45,7 +45,7 @@ final class UserEventExecutor implements StepExecutor {
             .send(RESOURCE_PREFIX + request.key(), name, payload);
     var status = Objects.requireNonNullElse(sent.getStatus(), SerfEventStatus.empty());
     // Healing does not wait for pods and scripts: some of them are on the lost node.
-    if (status.sentAt() != null || status.phase() == Phase.SKIPPED) {
+    if (status.sendTime() != null || status.phase() == MessagePhase.SKIPPED) {
       return StepOutcome.completed(newState);
     }
     var message =
@@ -53,9 +53,9 @@ final class UserEventExecutor implements StepExecutor {
             .condition(Conditions.READY)
             .map(Condition::message)
             .orElse("the event is waiting to be sent");
-    return status.phase() == Phase.FAILED
+    return status.phase() == MessagePhase.FAILED
         ? new StepOutcome.Completed(
-            newState == StepState.DONE ? StepState.FAILED : newState, message)
+            newState == StepPhase.DONE ? StepPhase.FAILED : newState, message)
         : new StepOutcome.Running("SerfEvent %s: %s".formatted(nameOf(sent), message));
   }
 

@@ -2,7 +2,7 @@ package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.apiserver.UrgentRequests;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.WebhookSecret;
@@ -84,7 +84,7 @@ public final class WebhookExecutor {
       if (status / 100 != 2) {
         throw new StepException(host + " answers " + status);
       }
-      return StepOutcome.completed(StepState.DONE);
+      return StepOutcome.completed(StepPhase.DONE);
     } catch (HttpTimeoutException e) {
       throw new StepException(
           "%s does not answer within %d s"

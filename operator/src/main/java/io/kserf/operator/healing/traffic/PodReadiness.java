@@ -177,7 +177,7 @@ public final class PodReadiness {
 
   private static boolean mayMark(SerfHealingPolicy policy, NodeHealth node) {
     return policy.getSpec().traffic().markPodsNotReady().enabled()
-        && !NodeExemption.isPaused(policy)
+        && !policy.getSpec().suspend()
         && !NodeExemption.isPaused(node.node());
   }
 

@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.api.v1alpha1.cluster.AgentCounts;
-import io.kserf.api.v1alpha1.cluster.ExternalCluster;
 import io.kserf.api.v1alpha1.cluster.MemberCounts;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpecBuilder;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatusBuilder;
+import io.kserf.api.v1alpha1.cluster.Spectate;
 import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberBuilder;
@@ -55,11 +55,11 @@ class ClusterStatusFactoryTest {
   void aHealthyClusterIsReadyConvergedAndNotDegraded() {
     var status = status(healthy());
 
-    assertThat(status.members()).isEqualTo(new MemberCounts(2, 0, 0, 0, 2, 0));
+    assertThat(status.memberCounts()).isEqualTo(new MemberCounts(2, 0, 0, 0, 2, 0));
     assertThat(status.agents()).isEqualTo(new AgentCounts(2, 2));
     assertThat(status.reason()).isNull();
-    assertThat(status.memberList()).extracting(ObservedMember::name).containsExactly("a", "b");
-    assertThat(status.truncated()).isNull();
+    assertThat(status.members()).extracting(ObservedMember::name).containsExactly("a", "b");
+    assertThat(status.membersTruncated()).isNull();
     assertThat(status.seeds()).containsExactly("a:9747", "b:9747");
     assertThat(status.keys().primary()).startsWith("sha256:");
     assertThat(status.observedGeneration()).isEqualTo(3);
@@ -73,10 +73,10 @@ class ClusterStatusFactoryTest {
 
   @Test
   void anExternalClusterHasNoConditionsOfAgentsAlsoIfItCannotBeReconciled() {
-    var external = new ExternalCluster(List.of("consul:8301"), null, null);
+    var external = new Spectate(List.of("consul:8301"), null, null);
     var cluster =
         SampleMembers.cluster(
-            SerfClusterSpecBuilder.builder(SerfClusterSpec.defaults()).external(external).build());
+            SerfClusterSpecBuilder.builder(SerfClusterSpec.defaults()).spectate(external).build());
 
     var status =
         ClusterStatusFactory.failed(cluster, Problem.permanent("Forbidden", "no right"), NOON);
@@ -101,7 +101,7 @@ class ClusterStatusFactoryTest {
     assertThat(says(status, "Degraded"))
         .isEqualTo("True AgentFailed: the agent on node c has failed (connection refused)");
     assertThat(status.reason()).isEqualTo("AgentFailed");
-    assertThat(status.memberList()).extracting(ObservedMember::name).containsExactly("c", "a", "b");
+    assertThat(status.members()).extracting(ObservedMember::name).containsExactly("c", "a", "b");
   }
 
   @Test
@@ -128,8 +128,8 @@ class ClusterStatusFactoryTest {
 
     var status = status(Observed.nodes(nodes).sees("n0", members));
 
-    assertThat(status.memberList()).extracting(ObservedMember::name).containsExactly("n7", "vm");
-    assertThat(status.truncated()).isTrue();
+    assertThat(status.members()).extracting(ObservedMember::name).containsExactly("n7", "vm");
+    assertThat(status.membersTruncated()).isTrue();
   }
 
   @Test
@@ -304,10 +304,10 @@ class ClusterStatusFactoryTest {
 
     var status = status(Observed.nodes("a").sees("a", many));
 
-    assertThat(status.memberList()).hasSize(50);
-    assertThat(status.memberList().getFirst().status()).isEqualTo(ObservedMemberStatus.FAILED);
-    assertThat(status.truncated()).isTrue();
-    assertThat(status.members().external()).isEqualTo(61);
+    assertThat(status.members()).hasSize(50);
+    assertThat(status.members().getFirst().status()).isEqualTo(ObservedMemberStatus.FAILED);
+    assertThat(status.membersTruncated()).isTrue();
+    assertThat(status.memberCounts().external()).isEqualTo(61);
   }
 
   @Test
@@ -346,8 +346,8 @@ class ClusterStatusFactoryTest {
 
     assertThat(new KubernetesSerialization().asJson(status).getBytes(StandardCharsets.UTF_8))
         .hasSizeLessThan(64 << 10);
-    assertThat(status.memberList()).isNotEmpty();
-    assertThat(status.truncated()).isTrue();
+    assertThat(status.members()).isNotEmpty();
+    assertThat(status.membersTruncated()).isTrue();
   }
 
   @Test
@@ -358,7 +358,7 @@ class ClusterStatusFactoryTest {
   }
 
   private static ObservedMember[] members(SerfClusterStatus status) {
-    assertThat(status.members().alive()).isEqualTo(2);
+    assertThat(status.memberCounts().alive()).isEqualTo(2);
     return healthy().now().mergeMembers().members().toArray(ObservedMember[]::new);
   }
 

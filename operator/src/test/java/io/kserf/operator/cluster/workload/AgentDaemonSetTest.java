@@ -177,7 +177,7 @@ class AgentDaemonSetTest {
     assertThat(config.keySet()).containsExactlyInAnyOrder("agent.json", "seeds.json");
     assertThat(config.get("agent.json"))
         .contains("\"profile\" : \"lan\"", "\"leave_on_terminate\" : true")
-        .doesNotContain("/", SampleMembers.KEY, "token", "event_handlers");
+        .doesNotContain("/", SampleMembers.KEY, "token", "handlers");
     assertThat(config.get("seeds.json")).contains("\"retry_join\"", "10.0.0.1:7946");
   }
 

@@ -7,7 +7,8 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.kserf.api.v1alpha1.cluster.NodePlacement;
+import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
+import io.kserf.api.v1alpha1.cluster.SerfClusterSpecBuilder;
 import io.kserf.api.v1alpha1.common.LabelExpression;
 import io.kserf.api.v1alpha1.common.LabelExpression.Operator;
 import io.kserf.api.v1alpha1.common.LabelSelector;
@@ -45,7 +46,7 @@ class ClusterNodeTest {
 
   @Test
   void byDefaultEveryLinuxNodeTakesPartWhateverItsTaints() {
-    assertThat(names(NodePlacement.DEFAULT)).containsExactly("a", "b", "c");
+    assertThat(names(SerfClusterSpec.defaults())).containsExactly("a", "b", "c");
   }
 
   @Test
@@ -60,7 +61,7 @@ class ClusterNodeTest {
             .endStatus()
             .build();
 
-    assertThat(select(NodePlacement.DEFAULT, List.of(notReady, PLAIN)))
+    assertThat(select(SerfClusterSpec.defaults(), List.of(notReady, PLAIN)))
         .extracting(ClusterNode::ready)
         .containsExactly(false, true);
   }
@@ -73,7 +74,7 @@ class ClusterNodeTest {
             "10.0.0.4",
             node -> node.editStatus().addToAllocatable("pods", new Quantity("0")).endStatus());
 
-    assertThat(select(NodePlacement.DEFAULT, List.of(virtual, PLAIN)))
+    assertThat(select(SerfClusterSpec.defaults(), List.of(virtual, PLAIN)))
         .extracting(ClusterNode::name)
         .containsExactly("b");
   }
@@ -100,7 +101,7 @@ class ClusterNodeTest {
 
   @Test
   void withoutATolerationATaintedNodeIsLeftOutButAnUnreachableOneIsNot() {
-    assertThat(names(new NodePlacement(LabelSelector.LINUX, List.of()))).containsExactly("b", "c");
+    assertThat(names(placement(LabelSelector.LINUX, List.of()))).containsExactly("b", "c");
   }
 
   /** Pods that do not tolerate this taint are deleted, and their volumes are detached by force. */
@@ -115,9 +116,8 @@ class ClusterNodeTest {
                     .addNewTaint("NoExecute", "node.kubernetes.io/out-of-service", null, "yes")
                     .endSpec());
 
-    assertThat(select(new NodePlacement(LabelSelector.LINUX, List.of()), List.of(outOfService)))
-        .isEmpty();
-    assertThat(select(NodePlacement.DEFAULT, List.of(outOfService))).hasSize(1);
+    assertThat(select(placement(LabelSelector.LINUX, List.of()), List.of(outOfService))).isEmpty();
+    assertThat(select(SerfClusterSpec.defaults(), List.of(outOfService))).hasSize(1);
   }
 
   @Test
@@ -135,14 +135,14 @@ class ClusterNodeTest {
 
   @Test
   void anAddressIsTheFirstInternalOneAsForItsPods() {
-    assertThat(select(NodePlacement.DEFAULT, List.of(PLAIN)).getFirst().address())
+    assertThat(select(SerfClusterSpec.defaults(), List.of(PLAIN)).getFirst().address())
         .contains("10.0.0.2");
     var dual =
         node(
             "d",
             "fd00::2",
             node -> node.editStatus().addNewAddress("10.0.0.2", "InternalIP").endStatus());
-    assertThat(select(NodePlacement.DEFAULT, List.of(dual)).getFirst().address())
+    assertThat(select(SerfClusterSpec.defaults(), List.of(dual)).getFirst().address())
         .contains("fd00::2");
     var outside =
         node(
@@ -152,34 +152,38 @@ class ClusterNodeTest {
                 node.editStatus()
                     .withAddresses(new NodeAddress("2001:db8::1", "ExternalIP"))
                     .endStatus());
-    assertThat(select(NodePlacement.DEFAULT, List.of(outside)).getFirst().address())
+    assertThat(select(SerfClusterSpec.defaults(), List.of(outside)).getFirst().address())
         .contains("2001:db8::1");
     var withoutAddress = node("n", "", node -> node.editStatus().withAddresses().endStatus());
-    assertThat(select(NodePlacement.DEFAULT, List.of(withoutAddress)).getFirst().address())
+    assertThat(select(SerfClusterSpec.defaults(), List.of(withoutAddress)).getFirst().address())
         .isEmpty();
   }
 
   /** From the nodes as the reconciler reads them. */
-  private static List<ClusterNode> select(NodePlacement placement, List<Node> nodes) {
+  private static List<ClusterNode> select(SerfClusterSpec placement, List<Node> nodes) {
     var store = TrimmedItemStore.ofNodes(Set.of(), Set.of());
     nodes.forEach(node -> store.put(node.getMetadata().getName(), new NodeBuilder(node).build()));
     return ClusterNode.select(
         placement, store.values().map(TrimmedItemStore::clusterNode).toList());
   }
 
-  private static NodePlacement nodes(LabelSelector selector) {
-    return new NodePlacement(selector, List.of(Toleration.EVERYTHING));
+  private static SerfClusterSpec nodes(LabelSelector selector) {
+    return placement(selector, List.of(Toleration.EVERYTHING));
   }
 
-  private static NodePlacement tolerating(
+  private static SerfClusterSpec tolerating(
       String key, Toleration.Operator operator, @Nullable String value) {
-    return new NodePlacement(
+    return placement(
         LabelSelector.LINUX, List.of(new Toleration(key, operator, value, null, null)));
   }
 
-  private static List<String> names(NodePlacement wanted) {
+  private static List<String> names(SerfClusterSpec wanted) {
     return select(wanted, List.of(WINDOWS, UNREACHABLE, PLAIN, TAINTED)).stream()
         .map(ClusterNode::name)
         .toList();
+  }
+
+  private static SerfClusterSpec placement(LabelSelector selector, List<Toleration> tolerations) {
+    return SerfClusterSpecBuilder.builder().nodeSelector(selector).tolerations(tolerations).build();
   }
 }

@@ -3,14 +3,12 @@ package io.kserf.operator.cluster.workload;
 import static io.kserf.operator.cluster.members.SampleMembers.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.api.v1alpha1.cluster.ExternalCluster;
-import io.kserf.api.v1alpha1.cluster.NodePlacement;
 import io.kserf.api.v1alpha1.cluster.Ports;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpecBuilder;
+import io.kserf.api.v1alpha1.cluster.Spectate;
 import io.kserf.api.v1alpha1.common.LabelSelector;
-import io.kserf.api.v1alpha1.common.Toleration;
 import io.kserf.operator.cluster.members.SampleMembers;
 import io.kserf.operator.conditions.Problem;
 import java.util.List;
@@ -66,8 +64,8 @@ class PortConflictTest {
 
   @Test
   void anExternalClusterTakesNoPorts() {
-    var external = new ExternalCluster(List.of("consul:8301"), null, null);
-    old.setSpec(SerfClusterSpecBuilder.builder(old.getSpec()).external(external).build());
+    var external = new Spectate(List.of("consul:8301"), null, null);
+    old.setSpec(SerfClusterSpecBuilder.builder(old.getSpec()).spectate(external).build());
 
     assertThat(clash(young, old, young)).isEmpty();
   }
@@ -89,9 +87,7 @@ class PortConflictTest {
         SampleMembers.cluster(
             SerfClusterSpecBuilder.builder(SerfClusterSpec.defaults())
                 .ports(ports)
-                .nodes(
-                    new NodePlacement(
-                        new LabelSelector(labels, List.of()), List.of(Toleration.EVERYTHING)))
+                .nodeSelector(new LabelSelector(labels, List.of()))
                 .build());
     cluster.getMetadata().setName(name);
     cluster.getMetadata().setCreationTimestamp(created);

@@ -82,8 +82,7 @@ class WatchedNodesTest {
             lost(3, Diagnosis.AGENT_DOWN),
             lost(4, Diagnosis.PARTITIONED),
             lost(5, Diagnosis.NODE_DOWN));
-    var pausedPolicy = Healings.policy("{}");
-    pausedPolicy.getMetadata().setAnnotations(Map.of("kserf.io/paused", "true"));
+    var pausedPolicy = Healings.policy("{suspend: true}");
 
     assertThat(WatchedNodes.of(POLICY, nodes, Set.of(), 7946, null, NOW)).containsOnlyKeys("n5");
     assertThat(WatchedNodes.of(pausedPolicy, nodes, Set.of(), 7946, null, NOW)).isEmpty();

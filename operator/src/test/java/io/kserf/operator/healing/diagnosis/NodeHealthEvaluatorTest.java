@@ -146,15 +146,6 @@ class NodeHealthEvaluatorTest {
   }
 
   @Test
-  void aPolicyCanRequireTheEvidenceOfKubernetes() {
-
-    assertThat(finding("{nodeReady: NotTrue}", dead()).diagnosis())
-        .isEqualTo(Diagnosis.UNCONFIRMED);
-    assertThat(finding("{nodeReady: NotTrue}", dead().isReady(false)).diagnosis())
-        .isEqualTo(Diagnosis.NODE_DOWN);
-  }
-
-  @Test
   void aNodeWhoseKernelAnswersIsDownOnceKubernetesHasGivenItUp() {
     var hung = dead().port(probed(2, 0)).lease(renewed(60));
 

@@ -282,7 +282,7 @@ class FenceControllerTest {
   @Test
   void noSingleEventLeavesAMachineOff() {
     for (var method :
-        List.of(FenceWorld.REDFISH, "{agent: {name: fence_a, secretRef: {name: a}}}")) {
+        List.of(FenceWorld.REDFISH, "{fenceAgent: {name: fence_a, secretRef: {name: a}}}")) {
       var start = FenceWorld.withMethods(method);
       for (var event : List.of(Event.LEADER_CHANGE, Event.NODE_RETURNS, Event.FENCE_DELETED)) {
         for (int effect = 0; effect < 25; effect++) {

@@ -34,7 +34,7 @@ class FenceExplorationTest {
   @ValueSource(
       strings = {
         FenceWorld.REDFISH,
-        "{agent: {name: fence_a, secretRef: {name: a}}}",
+        "{fenceAgent: {name: fence_a, secretRef: {name: a}}}",
         "{job: {template: {}}}"
       })
   void everyReachableStateIsSafeAndLeadsToTheEnd(String method) {

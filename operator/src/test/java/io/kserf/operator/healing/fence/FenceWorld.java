@@ -11,7 +11,7 @@ import io.kserf.api.v1alpha1.healing.SerfFenceStatus.Phase;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpec;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.Healings;
 import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
 import io.kserf.operator.healing.fence.FenceEffect.CancelJobs;
@@ -281,7 +281,7 @@ final class FenceWorld implements Leadership {
 
   private FenceEffect perform(FenceEffect effect, Choices choices) {
     var failed = new Wait(Duration.ZERO);
-    var done = StepOutcome.completed(StepState.DONE);
+    var done = StepOutcome.completed(StepPhase.DONE);
     return switch (effect) {
       case Observe(var then) -> then.apply(observe());
       case ListFences(var then) -> then.apply(others);

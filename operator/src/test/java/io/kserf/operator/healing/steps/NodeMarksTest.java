@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
-import io.kserf.api.v1alpha1.healing.StepState;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.Healings;
 import io.kserf.operator.leadership.Leadership;
 import java.time.Instant;
@@ -61,7 +61,7 @@ class NodeMarksTest {
   @Test
   void anUndoneStepDoesNotBringBackASharedTaintThatAUserHasRemoved() {
     var marks = undo(withoutTaints(NONE.execute(first).marks().execute(second).marks()), first);
-    var undone = new StepStatus(first.step().title(), StepState.REVERTED, null, NOW, NOW);
+    var undone = new StepStatus(first.step().title(), StepPhase.REVERTED, null, NOW, NOW);
     first
         .healing()
         .setStatus(

@@ -25,7 +25,7 @@ let observed = new Map();
 
 /** @param cluster the SerfCluster, if there is one */
 export function readHistory(events, cluster) {
-  observed = new Map(cluster?.status?.memberList?.map((member) => [member.name, member]));
+  observed = new Map(cluster?.status?.members?.map((member) => [member.name, member]));
   if (events !== knownEvents) {
     knownEvents = events;
     const all = events

@@ -43,7 +43,7 @@ export const FAILURE_CAUSES = {
 };
 
 const CHANGES = {unreachable: 'unreachable', failed: 'declared failed', left: 'left the cluster', alive: 'alive again'};
-const STATES = {failed: 'down', unreachable: 'unreachable', alive: 'alive', leaving: 'leaving', left: 'out of the cluster'};
+const STATES = {failed: 'failed', unreachable: 'unreachable', alive: 'alive', leaving: 'leaving', left: 'out of the cluster'};
 
 /** This many members with the same zone, status and action are one incident. */
 const MIN_GROUP = 3;
@@ -173,7 +173,7 @@ function groupIncident(nodes) {
 
 function diagnosisEntries(pending) {
   const text = pending?.blockedBy ? 'healing blocked' : DIAGNOSES[pending?.diagnosis] ?? pending?.diagnosis;
-  return pending ? [{time: parseTime(pending.lastTransitionTime), status: 'warning', text, detail: pending.reason}] : [];
+  return pending ? [{time: parseTime(pending.lastTransitionTime), status: 'warning', text, detail: pending.message}] : [];
 }
 
 function healingEntries(healing, changes) {

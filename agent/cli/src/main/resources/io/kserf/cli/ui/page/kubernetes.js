@@ -73,7 +73,7 @@ export function selectorText({matchLabels = {}, matchExpressions = []} = {}) {
 
 /** Whether the member runs on a node of this Kubernetes cluster, which then has its name. */
 export function isNode({name}, kubernetes) {
-  return Boolean(kubernetes) && !thisCluster(kubernetes)?.status?.memberList?.some((member) => member.external && member.name === name);
+  return Boolean(kubernetes) && !thisCluster(kubernetes)?.status?.members?.some((member) => member.external && member.name === name);
 }
 
 /** What a condition means, by its type and status. */
@@ -82,8 +82,8 @@ const PROBLEMS = {
   Degraded: {True: 'is degraded'},
   Stalled: {True: 'is stalled'},
   HealingAllowed: {False: 'cannot heal now'},
-  StepsUsable: {False: 'has steps that would fail'},
-  NodesReported: {False: 'cannot mark some nodes or pods'},
+  StepsReady: {False: 'has steps that would fail'},
+  ReportingReady: {False: 'cannot mark some nodes or pods'},
   FencingReady: {False: 'cannot fence every node'},
   ConnectionResetReady: {False: 'cannot reset connections on every node'},
 };
@@ -116,7 +116,7 @@ export function factsOf(kubernetes) {
     ...Array.from(modes, (mode) => ({text: `Healing: ${mode}`, status: mode === 'Enforce' ? 'none' : 'warning'})),
     modes.size === 0 && arePoliciesKnown(kubernetes) && {text: 'No healing policy', status: 'none'},
     rotation?.phase in ROTATION_PHASES && {text: `Key rotation: ${ROTATION_PHASES[rotation.phase]}`, status: 'warning', detail: rotation.message},
-    encryption?.target && {text: `Changing encryption to ${words(encryption.target)}`, status: 'warning', detail: encryption.message},
+    encryption?.targetPhase && {text: `Changing encryption to ${words(encryption.targetPhase)}`, status: 'warning', detail: encryption.message},
     update && {text: `Updating agents: ${update.updated} of ${update.total}`, status: 'warning'},
   ].filter(Boolean);
 }

@@ -9,7 +9,7 @@ const ACTIONS = {
   job: () => ['run a Job', 'running a Job', 'Job completed'],
   webhook: () => ['call a webhook', 'calling a webhook', 'webhook called'],
   fence: () => ['fence', 'fencing', 'fenced'],
-  machine: () => ['delete the Machine', 'deleting the Machine', 'Machine deleted'],
+  deleteMachine: () => ['delete the Machine', 'deleting the Machine', 'Machine deleted'],
 };
 
 const SUFFIXES = {
@@ -22,11 +22,11 @@ const SUFFIXES = {
 };
 
 /** Returns the `text` for a timeline, where the time next to it is the step's start, and a `summary` for a sentence. */
-function describeStep({after, timeout, ...step}, {state} = {}) {
+function describeStep({after, timeout, ...step}, {phase} = {}) {
   const [action, settings] = Object.entries(step)[0];
   const [planned, running, done] = ACTIONS[action]?.(settings) ?? [action, `${action}: running`, `${action}: done`];
-  const text = state === 'Running' ? running : planned + (SUFFIXES[state] ?? '');
-  return {text, summary: state === 'Done' ? done : text};
+  const text = phase === 'Running' ? running : planned + (SUFFIXES[phase] ?? '');
+  return {text, summary: phase === 'Done' ? done : text};
 }
 
 /** The steps of a policy as one phrase. */
@@ -38,11 +38,11 @@ export function planText({steps = []}) {
 export function stepEntries({spec, status = {}}) {
   const isAdvancing = status.diagnosis === 'NodeDown' && !status.blockedBy && !status.outcome;
   return spec.steps.flatMap((step, i) => {
-    const progress = status.steps?.[i] ?? {state: 'Pending'};
-    const {state, detail, startTime, undoTime} = progress;
-    const isDue = isAdvancing && state === 'Pending' && step.after;
+    const progress = status.steps?.[i] ?? {phase: 'Pending'};
+    const {phase, message, startTime, undoTime} = progress;
+    const isDue = isAdvancing && phase === 'Pending' && step.after;
     const due = isDue ? parseTime(spec.failureTime) + parseDuration(step.after) : undefined;
-    const entry = {time: parseTime(undoTime ?? startTime), ...describeStep(step, progress), detail, state, due};
+    const entry = {time: parseTime(undoTime ?? startTime), ...describeStep(step, progress), detail: message, state: phase, due};
     return undoTime ? [{time: parseTime(startTime), ...describeStep(step)}, entry] : [entry];
   });
 }

@@ -70,13 +70,13 @@ function foreignNames(kubernetes) {
   return new Set(all.filter((object) => !own.has(object)).map(({metadata}) => metadata.name));
 }
 
-function serfEventEntry({metadata, spec: {name}, status: {phase = 'Pending', sentAt, handlers, expected, acknowledged = 0} = {}}) {
+function serfEventEntry({metadata, spec: {name}, status: {phase = 'Pending', sendTime, handlers, expected, acknowledged = 0} = {}}) {
   const counts = handlers
     ? `${handlers.accepted} of ${handlers.expected} pods and scripts`
     : expected !== undefined && `${acknowledged} of ${expected} members`;
   return {
     name,
-    time: parseTime(sentAt ?? metadata.creationTimestamp),
+    time: parseTime(sendTime ?? metadata.creationTimestamp),
     text: `Event ${name}`,
     detail: counts ? `${phase}: ${counts}` : phase,
     status: phase === 'Failed' ? 'warning' : 'none',

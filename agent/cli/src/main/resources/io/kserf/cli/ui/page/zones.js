@@ -35,9 +35,9 @@ let shownZones = [];
  * @return the `key` of the tag, the `list` of zones, and a function `of` that returns the zone of a member if it has one
  */
 export function groupIntoZones(members, cluster) {
-  const {memberList = [], truncated} = cluster?.status ?? {};
-  const nodeZones = new Map(memberList.filter(({zone}) => zone).map(({name, zone}) => [name, zone]));
-  const keys = [...groupingTags(members), ...(nodeZones.size > 0 && !truncated && members.length <= MAX_LISTED ? [NODE_ZONE] : [])];
+  const {members: listed = [], membersTruncated} = cluster?.status ?? {};
+  const nodeZones = new Map(listed.filter(({zone}) => zone).map(({name, zone}) => [name, zone]));
+  const keys = [...groupingTags(members), ...(nodeZones.size > 0 && !membersTruncated && members.length <= MAX_LISTED ? [NODE_ZONE] : [])];
   const key = chosen === '' || keys.includes(chosen)
     ? chosen
     : LOCATIONS.map((pattern) => keys.find((key) => pattern.test(key))).find(Boolean) ?? '';

@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /** How the cluster is notified before a node is cordoned. */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record HealingDrain(
+public record HealingAnnouncement(
     @JsonPropertyDescription(
             "How long the operator waits between the user event drain and the step"
                 + " cordon, so that handlers can react. Default: 1s.")
@@ -18,12 +18,12 @@ public record HealingDrain(
         @Size(max = 18)
         @ValidationRule(
             value = CelRules.IS_DURATION + " && duration(self) <= duration('10m')",
-            message = "drain.delay takes a duration such as 1s or 30s, at most 10m")
+            message = "announce.delay takes a duration such as 1s or 30s, at most 10m")
         String delay) {
 
-  public static final HealingDrain DEFAULT = new HealingDrain("1s");
+  public static final HealingAnnouncement DEFAULT = new HealingAnnouncement("1s");
 
-  public HealingDrain {
+  public HealingAnnouncement {
     delay = Objects.requireNonNullElse(delay, "1s");
   }
 }

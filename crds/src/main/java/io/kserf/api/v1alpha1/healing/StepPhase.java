@@ -3,7 +3,7 @@ package io.kserf.api.v1alpha1.healing;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /** The progress of one step of a healing. */
-public enum StepState {
+public enum StepPhase {
   /** The step has not started. */
   @JsonProperty("Pending")
   PENDING,

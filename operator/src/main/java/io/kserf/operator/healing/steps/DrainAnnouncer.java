@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * sends user event {@code drain} with the node's name, and {@code undrain} when the node accepts
  * pods again. Several policies of one cluster send each event once.
  */
-public final class DrainNotifier {
-  private static final Logger LOG = LoggerFactory.getLogger(DrainNotifier.class);
+public final class DrainAnnouncer {
+  private static final Logger LOG = LoggerFactory.getLogger(DrainAnnouncer.class);
   private static final String DRAIN = "drain";
   private static final String UNDRAIN = "undrain";
 
@@ -33,7 +33,7 @@ public final class DrainNotifier {
   private final NamespacedClusterRef cluster;
   private final SerfEventClient eventClient;
 
-  public DrainNotifier(NamespacedClusterRef cluster, KubernetesClient client) {
+  public DrainAnnouncer(NamespacedClusterRef cluster, KubernetesClient client) {
     this.cluster = cluster;
     this.eventClient = new SerfEventClient(cluster, client);
   }

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A SerfCluster with spec.external, whose members are agents of HashiCorp's serf. */
-class ExternalClusterIT {
+/** A SerfCluster with spec.spectate, whose members are agents of HashiCorp's serf. */
+class SpectatedClusterIT {
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final String KEY = "T9jncgl9mbLus+baTTa7q7nPSUrXwbDi2dhbtqir37s=";
   private static final String NEW_KEY = "5K9OtfP7efFrNKe5WCQvXvnaXJ5cWP0SvXiwe0kkjM4=";
@@ -49,7 +49,7 @@ class ExternalClusterIT {
       follow(serf.address("db"));
 
       var status = fixture.awaitStatus(SOON, now -> ClusterFixture.has(now, 3, 0));
-      assertThat(status.memberList())
+      assertThat(status.members())
           .extracting(ObservedMember::name)
           .containsExactly("db", "web1", "web2");
       assertThat(condition(status, "Ready").isTrue()).isTrue();
@@ -62,7 +62,7 @@ class ExternalClusterIT {
       fixture.create(
           "SerfService",
           "web",
-          "selector: {tags: {role: web}}, ports: [{name: http, port: 80, portFromTag: port}]");
+          "memberSelector: {tags: {role: web}}, ports: [{name: http, port: 80, portFromTag: port}]");
       awaitEndpoints(8081, 8082);
 
       serf.kill("web1");
@@ -120,7 +120,7 @@ class ExternalClusterIT {
 
   @Test
   void whatNeedsAgentsIsRefusedInOneLine() {
-    fixture.cluster("external: {seeds: ['127.0.0.1:%d']}".formatted(FreePorts.free()));
+    fixture.cluster("spectate: {seeds: ['127.0.0.1:%d']}".formatted(FreePorts.free()));
     fixture.awaitStatus(SOON, now -> reason(now, "Degraded").equals("NoMemberAnswers"));
 
     fixture.event("deploy", "");
@@ -131,10 +131,9 @@ class ExternalClusterIT {
     assertThat(event.conditions())
         .extracting(Condition::message)
         .contains(
-            "SerfCluster fleet has spec.external, so it has no agents that could send the message: recreate it with another spec.clusterRef");
+            "SerfCluster fleet has spec.spectate, so it has no agents that could send the message: recreate it with another spec.clusterRef");
     fixture.awaitQuery(
-        "load",
-        now -> now.conditions().stream().anyMatch(it -> it.reason().equals("ExternalCluster")));
+        "load", now -> now.conditions().stream().anyMatch(it -> it.reason().equals("Spectating")));
     await()
         .atMost(SOON)
         .until(
@@ -143,11 +142,11 @@ class ExternalClusterIT {
                     .map(SerfHealingPolicyStatus::conditions)
                     .orElse(List.of())
                     .stream()
-                    .anyMatch(it -> it.reason().equals("ExternalCluster")));
+                    .anyMatch(it -> it.reason().equals("Spectating")));
   }
 
   private void follow(String seed) {
-    fixture.cluster("external: {seeds: ['%s'], secretRef: {name: gossip}}".formatted(seed));
+    fixture.cluster("spectate: {seeds: ['%s'], secretRef: {name: gossip}}".formatted(seed));
   }
 
   private void writeKey(String key) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
-public record ExternalCluster(
+public record Spectate(
     @JsonPropertyDescription(
             "The members that the operator contacts first, and from which it discovers the"
                 + " others. List several members, or a DNS name that resolves to several, because one"
@@ -28,7 +28,7 @@ public record ExternalCluster(
         @ValidationRule(
             value = "self.all(seed, seed.matches('" + Seeds.ADDRESS + "'))",
             message =
-                "external.seeds takes HOST or HOST:PORT, such as 10.1.2.3:8301 or"
+                "spectate.seeds takes HOST or HOST:PORT, such as 10.1.2.3:8301 or"
                     + " consul.example.com:8301, IPv6 in brackets")
         List<@Size(min = 1, max = 259) String> seeds,
     @JsonPropertyDescription(
@@ -40,7 +40,7 @@ public record ExternalCluster(
         @Size(min = 1, max = 255)
         @Nullable String label) {
 
-  public ExternalCluster {
+  public Spectate {
     seeds = ImmutableCopies.of(seeds);
   }
 }

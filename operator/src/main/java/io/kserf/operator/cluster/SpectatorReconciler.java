@@ -6,9 +6,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.kserf.api.v1alpha1.cluster.ExternalCluster;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
+import io.kserf.api.v1alpha1.cluster.Spectate;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.members.MemberSliceStore;
 import io.kserf.operator.cluster.members.NodeMetadata;
@@ -33,11 +33,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports the members of a SerfCluster with {@code spec.external} in its status and slices. Such a
+ * Reports the members of a SerfCluster with {@code spec.spectate} in its status and slices. Such a
  * SerfCluster has no agents and owns no other objects. If no member answers, the last known state
  * is kept.
  */
-final class ExternalClusterReconciler {
+final class SpectatorReconciler {
   /**
    * No event signals that members have stopped or resumed answering, so the cluster is rechecked
    * periodically.
@@ -50,7 +50,7 @@ final class ExternalClusterReconciler {
   private final StatusWriter statusWriter;
   private final Clock clock;
 
-  ExternalClusterReconciler(StatusWriter statusWriter, Clock clock) {
+  SpectatorReconciler(StatusWriter statusWriter, Clock clock) {
     this.statusWriter = statusWriter;
     this.clock = clock;
   }
@@ -61,7 +61,7 @@ final class ExternalClusterReconciler {
 
   UpdateControl<SerfCluster> reconcile(
       SerfCluster cluster,
-      ExternalCluster external,
+      Spectate external,
       MemberSliceStore slices,
       Context<SerfCluster> context) {
     var keyringProblem = follow(cluster, external, context.getClient());
@@ -90,11 +90,11 @@ final class ExternalClusterReconciler {
 
   /** Starts or updates the spectator, and returns the problem with its keys, if there is one. */
   private Optional<Problem> follow(
-      SerfCluster cluster, ExternalCluster external, KubernetesClient client) {
+      SerfCluster cluster, Spectate external, KubernetesClient client) {
     try {
       var keyring =
           Optional.ofNullable(external.secretRef())
-              .map(ref -> UserKeyring.read(cluster, "spec.external.secretRef", ref, client));
+              .map(ref -> UserKeyring.read(cluster, "spec.spectate.secretRef", ref, client));
       spectators.follow(cluster, external, keyring);
       return Optional.empty();
     } catch (ProblemException e) {

@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 /**
  * Matches members against a {@link MemberSelector}, with Go's regular expressions, as agents do.
  */
-public final class TargetMatcher {
+public final class MemberMatcher {
   private final Map<String, Pattern> tags;
   private final Set<String> nodes;
 
-  private TargetMatcher(Map<String, Pattern> tags, Set<String> nodes) {
+  private MemberMatcher(Map<String, Pattern> tags, Set<String> nodes) {
     this.tags = tags;
     this.nodes = nodes;
   }
@@ -23,13 +23,13 @@ public final class TargetMatcher {
   /**
    * @throws IllegalArgumentException if an expression is invalid; the message names the tag
    */
-  public static TargetMatcher of(MemberSelector target) {
-    return new TargetMatcher(
+  public static MemberMatcher of(MemberSelector target) {
+    return new MemberMatcher(
         target.tags().entrySet().stream()
             .collect(
                 Collectors.toUnmodifiableMap(
                     Map.Entry::getKey, tag -> pattern(tag.getKey(), tag.getValue()))),
-        Set.copyOf(target.nodes()));
+        Set.copyOf(target.names()));
   }
 
   private static Pattern pattern(String tag, String expression) {
