@@ -140,7 +140,7 @@
               <includes>
                 <include>io/kserf/operator/agents/Fake*.class</include>
                 <include>io/kserf/operator/healing/Healings*.class</include>
-                <include>io/kserf/operator/certificates/OperatorTestAuthority*.class</include>
+                <include>io/kserf/operator/cluster/certificates/OperatorTestAuthority*.class</include>
                 <include>io/kserf/operator/healing/steps/WebhookReceiver*.class</include>
                 <include>io/kserf/operator/healing/fence/StubBmc*.class</include>
               </includes>

@@ -3,7 +3,7 @@ package io.kserf.operator.agents;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.common.NamespacedClusterRef;
-import io.kserf.operator.agents.connection.AgentTimeouts;
+import io.kserf.operator.kubernetes.AgentTimeouts;
 import io.kserf.operator.kubernetes.PerClusterEventSource;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.kserf.operator.agents;
 
 import io.kserf.operator.agents.connection.AgentReport;
-import io.kserf.operator.collections.DiffableMap;
-import io.kserf.operator.membership.AgentView;
+import io.kserf.operator.agents.membership.AgentView;
+import io.kserf.operator.kubernetes.DiffableMap;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.kserf.operator.agents;
 
 import io.kserf.api.v1alpha1.members.ObservedFailureCause;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.operator.membership.AgentView;
-import io.kserf.operator.membership.MemberObservation;
+import io.kserf.operator.agents.membership.AgentView;
+import io.kserf.operator.agents.membership.MemberObservation;
 import java.util.Collection;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.kserf.operator.agents;
 
 import io.kserf.operator.agents.connection.AgentConnection;
 import io.kserf.operator.agents.connection.WakeSignal;
-import io.kserf.operator.membership.AgentView;
+import io.kserf.operator.agents.membership.AgentView;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.protocol.RpcPortProbe;
 import io.kserf.rpc.protocol.RpcRequest;

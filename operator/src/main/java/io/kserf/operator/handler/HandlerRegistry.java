@@ -6,7 +6,7 @@ import io.kserf.api.v1alpha1.handler.SerfHandler;
 import io.kserf.operator.agents.AgentConnections;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.agents.connection.AgentReport;
-import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.kserf.rpc.RpcException;
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.rpc.protocol.RpcRequest;

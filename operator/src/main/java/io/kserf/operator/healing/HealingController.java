@@ -27,7 +27,7 @@ import io.kserf.operator.healing.HealingPlanner.Verdict;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.steps.StepRequest;
-import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -9,8 +9,8 @@ import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.operator.healing.diagnosis.NodeLeaseTracker;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.TriggeringEventSource;
-import io.kserf.operator.watches.EventSources;
-import io.kserf.operator.watches.TrimmedItemStore;
+import io.kserf.operator.kubernetes.watches.EventSources;
+import io.kserf.operator.kubernetes.watches.TrimmedItemStore;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 

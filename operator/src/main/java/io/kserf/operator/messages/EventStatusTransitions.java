@@ -5,7 +5,7 @@ import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
 import io.kserf.api.v1alpha1.messages.SerfEventStatusBuilder;
 import io.kserf.operator.agents.QueryProgress;
-import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.kubernetes.conditions.Problem;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;

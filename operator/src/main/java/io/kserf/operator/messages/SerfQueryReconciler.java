@@ -4,7 +4,7 @@ import io.kserf.api.v1alpha1.messages.SerfQuery;
 import io.kserf.api.v1alpha1.messages.SerfQueryStatus;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.handler.HandlerRegistry;
-import io.kserf.operator.tenants.TenantLimits;
+import io.kserf.operator.kubernetes.tenants.TenantLimits;
 import java.time.temporal.ChronoUnit;
 
 /**

@@ -1,6 +1,6 @@
 package io.kserf.operator.runtime;
 
-import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.quarkus.logging.LoggingFilter;
 import java.util.List;
 import java.util.Objects;

@@ -2,11 +2,11 @@ package io.kserf.operator.runtime;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kserf.operator.apiserver.ApiServerErrors;
-import io.kserf.operator.config.OperatorProperties;
-import io.kserf.operator.leadership.Leadership;
-import io.kserf.operator.leadership.StandbyPlacement;
-import io.kserf.operator.watches.NodeWatch;
+import io.kserf.operator.kubernetes.OperatorProperties;
+import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.leadership.Leadership;
+import io.kserf.operator.kubernetes.leadership.StandbyPlacement;
+import io.kserf.operator.kubernetes.watches.NodeWatch;
 import jakarta.inject.Singleton;
 import java.net.HttpURLConnection;
 import java.time.Clock;

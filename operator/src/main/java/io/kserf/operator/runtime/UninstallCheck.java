@@ -9,7 +9,7 @@ import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.kserf.operator.service;
 
 import io.kserf.api.v1alpha1.service.SerfService;
 import io.kserf.api.v1alpha1.service.SerfServiceStatus;
-import io.kserf.operator.conditions.Conditions;
-import io.kserf.operator.conditions.Listing;
-import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.kubernetes.conditions.Conditions;
+import io.kserf.operator.kubernetes.conditions.Listing;
+import io.kserf.operator.kubernetes.conditions.Problem;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import static io.kserf.operator.agents.FakeAgent.alive;
 import static io.kserf.operator.agents.FakeAgent.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.operator.agents.connection.AgentTimeouts;
+import io.kserf.operator.kubernetes.AgentTimeouts;
 import io.kserf.rpc.protocol.RpcMember;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.members.ObservedFailureCause;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.operator.membership.AgentView;
-import io.kserf.operator.membership.MemberObservation;
+import io.kserf.operator.agents.membership.AgentView;
+import io.kserf.operator.agents.membership.MemberObservation;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

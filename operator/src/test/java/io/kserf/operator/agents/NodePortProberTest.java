@@ -5,7 +5,7 @@ import static io.kserf.operator.agents.FakeAgent.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kserf.operator.agents.connection.AgentTimeouts;
+import io.kserf.operator.kubernetes.AgentTimeouts;
 import io.kserf.rpc.protocol.RpcMember;
 import java.time.Duration;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.kserf.api.v1alpha1.common.EventFilter;
 import io.kserf.api.v1alpha1.common.LabelSelector;
 import io.kserf.api.v1alpha1.handler.SerfHandlerSpec;
 import io.kserf.operator.agents.connection.AgentReport;
-import io.kserf.operator.tenants.TenantLimits;
+import io.kserf.operator.kubernetes.tenants.TenantLimits;
 import io.kserf.rpc.protocol.HandlerSync;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.time.Clock;

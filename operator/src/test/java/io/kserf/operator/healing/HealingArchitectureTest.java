@@ -31,7 +31,7 @@ class HealingArchitectureTest {
           .resideInAnyPackage(
               "io.fabric8.kubernetes.client..",
               "io.javaoperatorsdk..",
-              "io.kserf.operator.apiserver..",
+              "io.kserf.operator.kubernetes.apiserver..",
               "java.net..",
               "java.util.concurrent..")
           .orShould()

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.vertx.core.http.HttpClosedException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

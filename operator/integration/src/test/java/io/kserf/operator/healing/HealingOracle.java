@@ -4,7 +4,7 @@ import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.api.v1alpha1.healing.StepPhase;
-import io.kserf.operator.conditions.Durations;
+import io.kserf.operator.kubernetes.conditions.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.binaries.LocalApiServer;
 import io.kserf.binaries.Repository;
-import io.kserf.operator.apiserver.ApiConnections;
+import io.kserf.operator.kubernetes.apiserver.ApiConnections;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -13,7 +13,7 @@ import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
-import io.kserf.operator.tenants.TenantLimits;
+import io.kserf.operator.kubernetes.tenants.TenantLimits;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

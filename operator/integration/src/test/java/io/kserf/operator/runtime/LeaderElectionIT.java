@@ -13,7 +13,7 @@ import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
 import io.kserf.operator.fixtures.PackagedOperator;
 import io.kserf.operator.kube.ApiServer;
-import io.kserf.operator.leadership.LeaderElection;
+import io.kserf.operator.kubernetes.leadership.LeaderElection;
 import io.kserf.rpc.protocol.RpcRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;

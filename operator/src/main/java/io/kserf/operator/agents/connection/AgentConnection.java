@@ -1,5 +1,6 @@
 package io.kserf.operator.agents.connection;
 
+import io.kserf.operator.kubernetes.AgentTimeouts;
 import io.kserf.rpc.ReconnectOptions;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcException;

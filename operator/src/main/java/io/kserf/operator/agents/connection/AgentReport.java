@@ -1,6 +1,6 @@
 package io.kserf.operator.agents.connection;
 
-import io.kserf.operator.membership.AgentView;
+import io.kserf.operator.agents.membership.AgentView;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

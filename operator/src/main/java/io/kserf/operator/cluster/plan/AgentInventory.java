@@ -2,9 +2,9 @@ package io.kserf.operator.cluster.plan;
 
 import io.kserf.operator.agents.AgentReports;
 import io.kserf.operator.agents.connection.AgentReport;
+import io.kserf.operator.agents.membership.ClusterView;
 import io.kserf.operator.cluster.workload.AgentPod;
-import io.kserf.operator.cluster.workload.ClusterNode;
-import io.kserf.operator.membership.ClusterView;
+import io.kserf.operator.kubernetes.watches.ClusterNode;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;

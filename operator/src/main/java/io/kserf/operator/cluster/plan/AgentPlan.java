@@ -2,9 +2,9 @@ package io.kserf.operator.cluster.plan;
 
 import io.kserf.node.address.HostPort;
 import io.kserf.operator.agents.AgentCommand;
-import io.kserf.operator.membership.ClusterView;
-import io.kserf.operator.membership.MemberObservation;
-import io.kserf.operator.membership.Partitions;
+import io.kserf.operator.agents.membership.ClusterView;
+import io.kserf.operator.agents.membership.MemberObservation;
+import io.kserf.operator.agents.membership.Partitions;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.Collection;

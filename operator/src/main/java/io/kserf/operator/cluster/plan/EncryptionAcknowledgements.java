@@ -2,9 +2,9 @@ package io.kserf.operator.cluster.plan;
 
 import io.kserf.operator.agents.AgentCommand;
 import io.kserf.operator.agents.AgentCommandExecutor;
+import io.kserf.operator.cluster.encryption.KeyringContent;
+import io.kserf.operator.cluster.encryption.KeyringState;
 import io.kserf.operator.cluster.workload.AgentPod;
-import io.kserf.operator.encryption.KeyringContent;
-import io.kserf.operator.encryption.KeyringState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -8,7 +8,7 @@ import io.kserf.operator.agents.connection.AgentReport;
 import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.cluster.members.MemberList;
 import io.kserf.operator.cluster.plan.ObservedState;
-import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.kubernetes.conditions.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.kserf.api.v1alpha1.cluster.Ports;
 import io.kserf.node.address.HostPort;
 import io.kserf.operator.agents.connection.AgentEndpoint;
-import io.kserf.operator.watches.Fields;
+import io.kserf.operator.kubernetes.watches.Fields;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kserf.operator.cluster.workload;
 
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
-import io.kserf.operator.certificates.ClusterCertificates;
+import io.kserf.operator.cluster.certificates.ClusterCertificates;
 import java.util.List;
 
 /**

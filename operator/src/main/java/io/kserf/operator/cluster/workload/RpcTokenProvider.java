@@ -2,7 +2,7 @@ package io.kserf.operator.cluster.workload;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
-import io.kserf.operator.encryption.KeyringState;
+import io.kserf.operator.cluster.encryption.KeyringState;
 import io.kserf.operator.kubernetes.Json;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.SecretCache;

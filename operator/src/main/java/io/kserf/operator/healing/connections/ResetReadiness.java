@@ -3,7 +3,7 @@ package io.kserf.operator.healing.connections;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpec;
 import io.kserf.connections.sync.WatchedNode;
-import io.kserf.operator.conditions.Listing;
+import io.kserf.operator.kubernetes.conditions.Listing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.kserf.operator.healing.diagnosis;
 
-import io.kserf.operator.collections.DiffableMap;
+import io.kserf.operator.kubernetes.DiffableMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

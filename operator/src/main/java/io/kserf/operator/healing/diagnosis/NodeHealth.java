@@ -2,7 +2,7 @@ package io.kserf.operator.healing.diagnosis;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.kserf.api.v1alpha1.healing.Diagnosis;
-import io.kserf.operator.cluster.workload.ClusterNode;
+import io.kserf.operator.kubernetes.watches.ClusterNode;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;

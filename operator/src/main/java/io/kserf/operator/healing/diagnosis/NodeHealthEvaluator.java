@@ -2,9 +2,9 @@ package io.kserf.operator.healing.diagnosis;
 
 import io.kserf.api.v1alpha1.healing.Diagnosis;
 import io.kserf.api.v1alpha1.healing.HealingEvidence;
-import io.kserf.operator.conditions.Durations;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
+import io.kserf.operator.kubernetes.conditions.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package io.kserf.operator.healing.diagnosis;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.kserf.operator.agents.membership.AgentView;
+import io.kserf.operator.agents.membership.MemberObservation;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.MemberState;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot.PeerReport;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.membership.AgentView;
-import io.kserf.operator.membership.MemberObservation;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -8,7 +8,7 @@ import io.kserf.api.v1alpha1.healing.SerfFenceStatus.MethodStatus;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerAction;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus.PowerState;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatusMethodStatusBuilder;
-import io.kserf.operator.conditions.Durations;
+import io.kserf.operator.kubernetes.conditions.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

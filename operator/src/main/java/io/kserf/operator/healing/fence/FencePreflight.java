@@ -12,7 +12,7 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeSnapshot;
 import io.kserf.operator.healing.steps.HookRequest;
 import io.kserf.operator.kubernetes.ResourceNames;
-import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import java.time.Clock;

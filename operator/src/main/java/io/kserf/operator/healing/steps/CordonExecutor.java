@@ -1,7 +1,7 @@
 package io.kserf.operator.healing.steps;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kserf.operator.conditions.Durations;
+import io.kserf.operator.kubernetes.conditions.Durations;
 import java.time.Duration;
 
 /** Cordons a node after the cluster was notified and had time to react. */

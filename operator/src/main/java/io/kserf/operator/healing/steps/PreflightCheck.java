@@ -7,7 +7,7 @@ import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
-import io.kserf.operator.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;

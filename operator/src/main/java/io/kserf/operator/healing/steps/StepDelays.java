@@ -1,7 +1,7 @@
 package io.kserf.operator.healing.steps;
 
 import io.kserf.api.v1alpha1.healing.HealingStep;
-import io.kserf.operator.conditions.Durations;
+import io.kserf.operator.kubernetes.conditions.Durations;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

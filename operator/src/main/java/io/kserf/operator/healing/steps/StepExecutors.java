@@ -8,8 +8,8 @@ import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.HealingWebhook;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.StepPhase;
-import io.kserf.operator.apiserver.ApiServerErrors;
-import io.kserf.operator.apiserver.UrgentRequests;
+import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
+import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
 import java.util.function.Supplier;
 

@@ -7,7 +7,7 @@ import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.api.v1alpha1.messages.SerfEvent;
 import io.kserf.api.v1alpha1.messages.SerfEventStatus;
-import io.kserf.operator.conditions.Conditions;
+import io.kserf.operator.kubernetes.conditions.Conditions;
 import java.util.Objects;
 
 /**

@@ -1,7 +1,7 @@
 package io.kserf.operator.cluster.plan;
 
-import static io.kserf.operator.membership.Views.alive;
-import static io.kserf.operator.membership.Views.failed;
+import static io.kserf.operator.agents.membership.Views.alive;
+import static io.kserf.operator.agents.membership.Views.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.cluster.Ports;
@@ -9,8 +9,8 @@ import io.kserf.api.v1alpha1.cluster.SerfClusterSpec;
 import io.kserf.api.v1alpha1.cluster.SerfClusterSpecBuilder;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.AgentCommand;
+import io.kserf.operator.agents.membership.MemberObservation;
 import io.kserf.operator.cluster.members.SampleMembers;
-import io.kserf.operator.membership.MemberObservation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.kserf.operator.cluster.plan;
 
+import static io.kserf.operator.agents.membership.Views.alive;
+import static io.kserf.operator.agents.membership.Views.left;
 import static io.kserf.operator.cluster.members.SampleMembers.NOON;
-import static io.kserf.operator.membership.Views.alive;
-import static io.kserf.operator.membership.Views.left;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -14,9 +14,9 @@ import io.kserf.api.v1alpha1.cluster.SerfClusterSpecBuilder;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatusBuilder;
 import io.kserf.api.v1alpha1.cluster.UpdateStatus;
+import io.kserf.operator.agents.membership.MemberObservation;
 import io.kserf.operator.cluster.members.SampleMembers;
 import io.kserf.operator.cluster.workload.PodTemplateRevision;
-import io.kserf.operator.membership.MemberObservation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.kserf.operator.cluster.status;
 
+import static io.kserf.operator.agents.membership.Views.alive;
+import static io.kserf.operator.agents.membership.Views.failed;
+import static io.kserf.operator.agents.membership.Views.left;
 import static io.kserf.operator.cluster.members.SampleMembers.NOON;
-import static io.kserf.operator.membership.Views.alive;
-import static io.kserf.operator.membership.Views.failed;
-import static io.kserf.operator.membership.Views.left;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -19,16 +19,16 @@ import io.kserf.api.v1alpha1.common.Condition;
 import io.kserf.api.v1alpha1.members.ObservedMember;
 import io.kserf.api.v1alpha1.members.ObservedMemberBuilder;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
-import io.kserf.operator.agents.connection.AgentTimeouts;
+import io.kserf.operator.agents.membership.MemberObservation;
 import io.kserf.operator.cluster.members.SampleMembers;
 import io.kserf.operator.cluster.plan.AgentPlan;
 import io.kserf.operator.cluster.plan.KeyringPlanExecutor;
 import io.kserf.operator.cluster.plan.Observed;
 import io.kserf.operator.cluster.workload.AgentCredentials;
 import io.kserf.operator.cluster.workload.PodTemplateRevision;
-import io.kserf.operator.conditions.Problem;
-import io.kserf.operator.config.OperatorSettings;
-import io.kserf.operator.membership.MemberObservation;
+import io.kserf.operator.kubernetes.AgentTimeouts;
+import io.kserf.operator.kubernetes.OperatorSettings;
+import io.kserf.operator.kubernetes.conditions.Problem;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,15 +1,15 @@
 package io.kserf.operator.cluster.status;
 
+import static io.kserf.operator.agents.membership.Views.alive;
+import static io.kserf.operator.agents.membership.Views.failed;
 import static io.kserf.operator.cluster.members.SampleMembers.NOON;
 import static io.kserf.operator.cluster.members.SampleMembers.member;
-import static io.kserf.operator.membership.Views.alive;
-import static io.kserf.operator.membership.Views.failed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.operator.agents.connection.BlockedPath;
 import io.kserf.operator.cluster.plan.Observed;
-import io.kserf.operator.conditions.Problem;
+import io.kserf.operator.kubernetes.conditions.Problem;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

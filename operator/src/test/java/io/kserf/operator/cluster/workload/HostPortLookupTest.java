@@ -1,7 +1,7 @@
 package io.kserf.operator.cluster.workload;
 
+import static io.kserf.operator.agents.membership.Views.alive;
 import static io.kserf.operator.cluster.members.SampleMembers.NOON;
-import static io.kserf.operator.membership.Views.alive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;

@@ -8,7 +8,7 @@ import io.kserf.connections.sync.SyncServer;
 import io.kserf.connections.sync.WatchedNode;
 import io.kserf.operator.agents.connection.RpcCredentials;
 import io.kserf.operator.agents.connection.TlsFiles;
-import io.kserf.operator.certificates.ClusterCertificates;
+import io.kserf.operator.cluster.certificates.ClusterCertificates;
 import io.kserf.rpc.RpcClient;
 import io.kserf.rpc.RpcOptions;
 import io.kserf.rpc.protocol.ResetSync;

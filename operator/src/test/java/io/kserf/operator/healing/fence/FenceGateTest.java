@@ -12,7 +12,7 @@ import io.kserf.operator.healing.diagnosis.NodeHealth;
 import io.kserf.operator.healing.diagnosis.NodeHealthBuilder;
 import io.kserf.operator.healing.diagnosis.NodeHealthEvaluator.Finding;
 import io.kserf.operator.healing.fence.FenceEffect.Quorum;
-import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

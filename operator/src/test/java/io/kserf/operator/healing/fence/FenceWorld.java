@@ -31,7 +31,7 @@ import io.kserf.operator.healing.fence.FenceEffect.WriteStatus;
 import io.kserf.operator.healing.steps.NodeMarks;
 import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
-import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

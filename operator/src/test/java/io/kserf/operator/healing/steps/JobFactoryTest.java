@@ -12,7 +12,7 @@ import io.kserf.api.v1alpha1.healing.HealingJob;
 import io.kserf.api.v1alpha1.healing.HealingStep;
 import io.kserf.api.v1alpha1.healing.SerfHealingSpecBuilder;
 import io.kserf.operator.healing.Healings;
-import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;

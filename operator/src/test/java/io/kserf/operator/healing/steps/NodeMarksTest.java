@@ -7,7 +7,7 @@ import io.kserf.api.v1alpha1.healing.SerfHealingStatus.StepStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.Healings;
-import io.kserf.operator.leadership.Leadership;
+import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

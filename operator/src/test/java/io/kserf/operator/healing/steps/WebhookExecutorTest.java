@@ -2,7 +2,7 @@ package io.kserf.operator.healing.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kserf.operator.certificates.OperatorTestAuthority;
+import io.kserf.operator.cluster.certificates.OperatorTestAuthority;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;

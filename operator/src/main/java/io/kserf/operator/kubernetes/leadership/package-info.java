@@ -1,0 +1,5 @@
+/** Leader election among the replicas of the operator. */
+@NullMarked
+package io.kserf.operator.kubernetes.leadership;
+
+import org.jspecify.annotations.NullMarked;

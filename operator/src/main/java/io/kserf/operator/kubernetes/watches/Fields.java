@@ -1,0 +1,166 @@
+package io.kserf.operator.kubernetes.watches;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of an object that the operator reads. The parser skips all others without allocating
+ * them, so an object of a megabyte costs no more memory than a small one. Immutable.
+ */
+public final class Fields {
+  /** Whole objects. Use it only for objects that no tenant can write. */
+  public static final Fields ALL =
+      new Fields(JsonNodeFactory.instance.objectNode(), Long.MAX_VALUE);
+
+  /** The largest size of a field of metadata or spec: its characters, and 8 for each value. */
+  public static final int MAX_SIZE = 16 << 10;
+
+  private static final int SIZE_OF_A_VALUE = 8;
+
+  /** The property of the metadata that names an omitted field. */
+  private static final String OMITTED = "omitted";
+
+  private static final List<String> IDENTITY =
+      List.of(
+          "name",
+          "namespace",
+          "uid",
+          "resourceVersion",
+          "generation",
+          "creationTimestamp",
+          "deletionTimestamp");
+
+  /** A path into one of these maps ends with a key, which may contain dots. */
+  private static final Pattern PATH =
+      Pattern.compile("(metadata\\.labels|metadata\\.annotations|data|binaryData)\\.(.+)");
+
+  /** The names of the fields as a tree. A leaf selects everything below it. */
+  private final ObjectNode selection;
+
+  private final long maxSize;
+
+  private Fields(ObjectNode selection, long maxSize) {
+    this.selection = selection;
+    this.maxSize = maxSize;
+  }
+
+  /**
+   * Selects the metadata that identifies an object, and these fields.
+   *
+   * @param paths such as {@code spec.containers.ports}; a path applies to each element of a list
+   */
+  public static Fields of(String... paths) {
+    var selection = JsonNodeFactory.instance.objectNode();
+    IDENTITY.forEach(selection.putObject("metadata")::putObject);
+    for (var path : paths) {
+      var intoMap = PATH.matcher(path);
+      var node = selection;
+      for (var name : (intoMap.matches() ? intoMap.group(1) : path).split("\\.", -1)) {
+        node = node.withObjectProperty(name);
+      }
+      if (intoMap.matches()) {
+        node.putObject(intoMap.group(2));
+      }
+    }
+    return new Fields(selection, MAX_SIZE);
+  }
+
+  /** The path of a field that the object lacks because the field was too large or malformed. */
+  public static Optional<String> omittedFrom(HasMetadata object) {
+    return Optional.ofNullable(
+        (String) object.getMetadata().getAdditionalProperties().get(OMITTED));
+  }
+
+  /** Removes a top-level field, so that {@link #omittedFrom} reports it. */
+  static ObjectNode omit(ObjectNode object, String field) {
+    object.withObjectProperty("metadata").put(OMITTED, field);
+    return object.without(field);
+  }
+
+  /** Reads the object whose first token is the parser's current one, and no token after it. */
+  ObjectNode read(JsonParser parser) throws IOException {
+    var reader = new Reader(parser);
+    var object = (ObjectNode) reader.read(selection, "", 0);
+    if (reader.omitted != null) {
+      object.withObjectProperty("metadata").put(OMITTED, reader.omitted);
+    }
+    return object;
+  }
+
+  private final class Reader {
+    private final JsonParser parser;
+    private long sizeLeft = Long.MAX_VALUE;
+    private @Nullable String omitted;
+
+    Reader(JsonParser parser) {
+      this.parser = parser;
+    }
+
+    JsonNode read(JsonNode selected, String name, int depth) throws IOException {
+      sizeLeft -= SIZE_OF_A_VALUE + name.length() + parser.getTextLength();
+      var nodes = JsonNodeFactory.instance;
+      return switch (parser.currentToken()) {
+        case START_OBJECT -> readObject(selected, name, depth);
+        case START_ARRAY -> readArray(selected, depth);
+        case VALUE_STRING -> nodes.textNode(parser.getText());
+        case VALUE_NUMBER_INT ->
+            parser.getNumberValue() instanceof Integer small
+                ? nodes.numberNode(small)
+                : nodes.numberNode(parser.getBigIntegerValue());
+        case VALUE_NUMBER_FLOAT -> nodes.numberNode(parser.getDoubleValue());
+        case VALUE_TRUE, VALUE_FALSE -> nodes.booleanNode(parser.getBooleanValue());
+        default -> nodes.nullNode();
+      };
+    }
+
+    private JsonNode readObject(JsonNode selected, String name, int depth) throws IOException {
+      boolean limitsFields = depth == 1 && (name.equals("metadata") || name.equals("spec"));
+      var object = JsonNodeFactory.instance.objectNode();
+      while (parser.nextFieldName() instanceof String field) {
+        parser.nextToken();
+        if (sizeLeft < 0 || !(selected.isEmpty() || selected.has(field))) {
+          parser.skipChildren();
+        } else if (limitsFields) {
+          sizeLeft = maxSize;
+          object.set(field, read(selected.path(field), field, depth + 1));
+          if (sizeLeft < 0) {
+            object.remove(field);
+            omitted = name + "." + field;
+          }
+          sizeLeft = Long.MAX_VALUE;
+        } else {
+          object.set(field, read(selected.path(field), field, depth + 1));
+        }
+      }
+      return object;
+    }
+
+    /** Elements without a selected field are left out, such as most variables of a container. */
+    private JsonNode readArray(JsonNode selected, int depth) throws IOException {
+      var array = JsonNodeFactory.instance.arrayNode();
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        long before = sizeLeft;
+        if (sizeLeft < 0) {
+          parser.skipChildren();
+          continue;
+        }
+        var element = read(selected, "", depth + 1);
+        if (selected.isEmpty() || !element.isEmpty() || sizeLeft < 0) {
+          array.add(element);
+        } else {
+          sizeLeft = before;
+        }
+      }
+      return array;
+    }
+  }
+}

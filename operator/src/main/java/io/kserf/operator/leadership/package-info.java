@@ -1,5 +1,0 @@
-/** Leader election among the replicas of the operator. */
-@NullMarked
-package io.kserf.operator.leadership;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The informers that reconcilers share, and lookups in their caches. */
-@NullMarked
-package io.kserf.operator.watches;
-
-import org.jspecify.annotations.NullMarked;
