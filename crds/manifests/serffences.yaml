@@ -173,12 +173,24 @@ spec:
                     type: "object"
                   leases:
                     description: "The Leases that are released if the node held them,\
-                      \ as NAMESPACE/NAME, so that new leaders are elected at once.\
-                      \ Default: those of kube-controller-manager and kube-scheduler."
+                      \ so that new leaders are elected at once. Default: those of\
+                      \ kube-controller-manager and kube-scheduler."
                     items:
-                      maxLength: 317
-                      pattern: "^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$"
-                      type: "string"
+                      properties:
+                        name:
+                          description: "The name of the Lease."
+                          maxLength: 253
+                          pattern: "^[a-z0-9][-a-z0-9.]*$"
+                          type: "string"
+                        namespace:
+                          description: "The namespace of the Lease."
+                          maxLength: 63
+                          pattern: "^[a-z0-9][-a-z0-9]*$"
+                          type: "string"
+                      required:
+                      - "name"
+                      - "namespace"
+                      type: "object"
                     maxItems: 32
                     type: "array"
                     x-kubernetes-list-type: "atomic"
@@ -188,7 +200,7 @@ spec:
                       \ until a user confirms that the machine is off."
                     items:
                       properties:
-                        agent:
+                        fenceAgent:
                           description: "A Job runs one of the ClusterLabs fence agents,\
                             \ for IPMI, power distribution units, hypervisors or clouds."
                           properties:
@@ -489,7 +501,7 @@ spec:
                   \ when the machine was proven to be off."
                 format: "date-time"
                 type: "string"
-              hookResult:
+              hookMessage:
                 description: "The result of beforeRelease, once it has ended."
                 type: "string"
               hookStartTime:
@@ -515,7 +527,7 @@ spec:
                         \ failed because of a wrong password."
                       format: "int32"
                       type: "integer"
-                    lastError:
+                    message:
                       description: "The last problem of the method."
                       type: "string"
                     offRequests:

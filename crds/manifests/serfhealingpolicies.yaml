@@ -62,6 +62,27 @@ spec:
           spec:
             description: "The desired state."
             properties:
+              announce:
+                default:
+                  delay: "1s"
+                description: "The user event drain, which the cluster gets with the\
+                  \ node's name when a selected node is cordoned, by this policy or\
+                  \ by a user. When the node is schedulable again, the cluster gets\
+                  \ undrain."
+                properties:
+                  delay:
+                    default: "1s"
+                    description: "How long the operator waits between the user event\
+                      \ drain and the step cordon, so that handlers can react. Default:\
+                      \ 1s."
+                    maxLength: 18
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "announce.delay takes a duration such as 1s or 30s,\
+                        \ at most 10m"
+                      rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
+                        \ && duration(self) <= duration('10m')"
+                type: "object"
               clusterRef:
                 description: "The cluster whose agents observe the nodes."
                 properties:
@@ -79,31 +100,9 @@ spec:
                 - "name"
                 - "namespace"
                 type: "object"
-              drain:
-                default:
-                  delay: "1s"
-                description: "The user event drain, which the cluster gets with the\
-                  \ node's name when a selected node is cordoned, by this policy or\
-                  \ by a user. When the node is schedulable again, the cluster gets\
-                  \ undrain."
-                properties:
-                  delay:
-                    default: "1s"
-                    description: "How long the operator waits between the user event\
-                      \ drain and the step cordon, so that handlers can react. Default:\
-                      \ 1s."
-                    maxLength: 18
-                    type: "string"
-                    x-kubernetes-validations:
-                    - message: "drain.delay takes a duration such as 1s or 30s, at\
-                        \ most 10m"
-                      rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
-                        \ && duration(self) <= duration('10m')"
-                type: "object"
               evidence:
                 default:
                   minObservers: 2
-                  nodeReady: "Ignore"
                   probePort: 10250
                   addressTags: []
                   rebootTimeout: "5m"
@@ -132,16 +131,6 @@ spec:
                     maximum: 4
                     minimum: 1
                     type: "integer"
-                  nodeReady:
-                    default: "Ignore"
-                    description: "NotTrue: the node's condition Ready must be False\
-                      \ or Unknown, which Kubernetes sets about 50 s after the kubelet\
-                      \ has failed. Ignore: the condition does not matter. Default:\
-                      \ Ignore."
-                    enum:
-                    - "Ignore"
-                    - "NotTrue"
-                    type: "string"
                   probePort:
                     default: 10250
                     description: "A TCP port of the node, by default the kubelet's.\
@@ -363,8 +352,12 @@ spec:
                     cordon:
                       description: "Makes the node unschedulable, as kubectl cordon\
                         \ does. Before that, the cluster gets the user event drain,\
-                        \ see spec.drain. Some operators move a healthy database away\
-                        \ from a cordoned node, so prefer a taint."
+                        \ see spec.announce. Some operators move a healthy database\
+                        \ away from a cordoned node, so prefer a taint."
+                      type: "object"
+                    deleteMachine:
+                      description: "Deletes the node's Machine of Cluster API, if\
+                        \ a MachineSet will replace it."
                       type: "object"
                     event:
                       description: "Sends a user event to the cluster, with a SerfEvent."
@@ -515,13 +508,24 @@ spec:
                             rule: "has(self.job) != has(self.webhook)"
                         leases:
                           description: "The Leases that are released if the node held\
-                            \ them, as NAMESPACE/NAME, so that new leaders are elected\
-                            \ at once. Default: those of kube-controller-manager and\
-                            \ kube-scheduler."
+                            \ them, so that new leaders are elected at once. Default:\
+                            \ those of kube-controller-manager and kube-scheduler."
                           items:
-                            maxLength: 317
-                            pattern: "^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$"
-                            type: "string"
+                            properties:
+                              name:
+                                description: "The name of the Lease."
+                                maxLength: 253
+                                pattern: "^[a-z0-9][-a-z0-9.]*$"
+                                type: "string"
+                              namespace:
+                                description: "The namespace of the Lease."
+                                maxLength: 63
+                                pattern: "^[a-z0-9][-a-z0-9]*$"
+                                type: "string"
+                            required:
+                            - "name"
+                            - "namespace"
+                            type: "object"
                           maxItems: 32
                           type: "array"
                           x-kubernetes-list-type: "atomic"
@@ -532,7 +536,7 @@ spec:
                             \ is off."
                           items:
                             properties:
-                              agent:
+                              fenceAgent:
                                 description: "A Job runs one of the ClusterLabs fence\
                                   \ agents, for IPMI, power distribution units, hypervisors\
                                   \ or clouds."
@@ -722,9 +726,9 @@ spec:
                             type: "object"
                             x-kubernetes-validations:
                             - message: "a method of a fence is exactly one of redfish,\
-                                \ agent, job and webhook: use a separate entry for\
-                                \ each"
-                              rule: "[has(self.redfish), has(self.agent), has(self.job),\
+                                \ fenceAgent, job and webhook: use a separate entry\
+                                \ for each"
+                              rule: "[has(self.redfish), has(self.fenceAgent), has(self.job),\
                                 \ has(self.webhook)].filter(given, given).size() ==\
                                 \ 1"
                           maxItems: 4
@@ -785,10 +789,6 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                       required:
                       - "template"
-                      type: "object"
-                    machine:
-                      description: "Deletes the node's Machine of Cluster API, if\
-                        \ a MachineSet will replace it."
                       type: "object"
                     taint:
                       description: "Adds a taint to the node. By default, the taint\
@@ -880,11 +880,17 @@ spec:
                   - message: "a step does exactly one thing, such as cordon or taint:\
                       \ use a separate step for each action"
                     rule: "[has(self.taint), has(self.cordon), has(self.event), has(self.evict),\
-                      \ has(self.job), has(self.webhook), has(self.fence),  has(self.machine)].filter(given,\
+                      \ has(self.job), has(self.webhook), has(self.fence),  has(self.deleteMachine)].filter(given,\
                       \ given).size() == 1"
                 maxItems: 8
                 type: "array"
                 x-kubernetes-list-type: "atomic"
+              suspend:
+                default: false
+                description: "If true, no step starts, continues or is undone, and\
+                  \ no traffic is changed. A machine that a fence has turned off is\
+                  \ still turned on. Default: false."
+                type: "boolean"
               traffic:
                 default:
                   markPodsNotReady:
@@ -960,13 +966,14 @@ spec:
             type: "object"
             x-kubernetes-validations:
             - message: "a step that cannot be undone (a NoExecute taint, evict, fence,\
-                \ machine) needs after, unless an earlier step has it: set it to longer\
-                \ than your nodes can pause or disconnect, such as after: 30s"
+                \ deleteMachine) needs after, unless an earlier step has it: set it\
+                \ to longer than your nodes can pause or disconnect, such as after:\
+                \ 30s"
               rule: "!self.steps.exists(step, has(step.evict) || has(step.fence) ||\
-                \ has(step.machine) || (has(step.taint) && has(step.taint.effect)\
+                \ has(step.deleteMachine) || (has(step.taint) && has(step.taint.effect)\
                 \ && step.taint.effect == 'NoExecute')) || (self.steps.exists(step,\
                 \ has(step.after)) && self.steps.map(step, has(step.after)).indexOf(true)\
-                \ <= self.steps.map(step, has(step.evict) || has(step.fence) || has(step.machine)\
+                \ <= self.steps.map(step, has(step.evict) || has(step.fence) || has(step.deleteMachine)\
                 \ || (has(step.taint) && has(step.taint.effect) && step.taint.effect\
                 \ == 'NoExecute')).indexOf(true))"
             - message: "a step evict needs a step cordon before it, or a taint NoSchedule\
@@ -989,13 +996,12 @@ spec:
                 description: "Ready: the policy is active. HealingAllowed: a node\
                   \ that is down would be healed. StormActive: more nodes are unhealthy\
                   \ than limits.maxUnhealthy allows, so no healing starts or continues.\
-                  \ StepsUsable: a preflight check of the steps found no problem.\
-                  \ NodesReported: the condition of nodes and the readiness of their\
-                  \ pods could be written. FencingReady: the power state of every\
-                  \ healthy node could be read, and is On. ConnectionResetReady: every\
-                  \ node can reset connections. Reconciling: the operator is still\
-                  \ working or waiting. Stalled: the operator cannot finish until\
-                  \ you change something."
+                  \ StepsReady: a preflight check of the steps found no problem. ReportingReady:\
+                  \ the condition of nodes and the readiness of their pods could be\
+                  \ written. FencingReady: the power state of every healthy node could\
+                  \ be read, and is On. ConnectionResetReady: every node can reset\
+                  \ connections. Reconciling: the operator is still working or waiting.\
+                  \ Stalled: the operator cannot finish until you change something."
                 items:
                   properties:
                     lastTransitionTime:
@@ -1114,12 +1120,12 @@ spec:
                       description: "When diagnosis or blockedBy last changed."
                       format: "date-time"
                       type: "string"
-                    node:
-                      description: "Name of the node."
-                      type: "string"
-                    reason:
+                    message:
                       description: "The evidence for the diagnosis, or the limit that\
                         \ was reached, as of lastTransitionTime."
+                      type: "string"
+                    node:
+                      description: "Name of the node."
                       type: "string"
                   type: "object"
                 maxItems: 20

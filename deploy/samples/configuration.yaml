@@ -1,5 +1,5 @@
 # Sends a setting to many members: the event carries the ConfigMap's data to the members with a tag, and its status shows how many
-# have acknowledged it. Handlers of "user:config-update" apply it. For the next change give the event another name.
+# have acknowledged it. Handlers of the event config-update apply it. For the next change give the event another name.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -24,10 +24,10 @@ spec:
     - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
       name: "Ready"
       type: "string"
-    - jsonPath: ".status.members.alive"
+    - jsonPath: ".status.memberCounts.alive"
       name: "Alive"
       type: "integer"
-    - jsonPath: ".status.members.failed"
+    - jsonPath: ".status.memberCounts.failed"
       name: "Failed"
       type: "integer"
     - jsonPath: ".status.reason"
@@ -39,7 +39,7 @@ spec:
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
       type: "date"
-    - jsonPath: ".status.members.left"
+    - jsonPath: ".status.memberCounts.left"
       name: "Left"
       priority: 1
       type: "integer"
@@ -56,7 +56,7 @@ spec:
       openAPIV3Schema:
         description: "A gossip cluster with one agent on every selected node. Its\
           \ status shows the members as most of the sampled agents see them. If you\
-          \ delete it, the agents leave gracefully. With spec.external it has no agents,\
+          \ delete it, the agents leave gracefully. With spec.spectate it has no agents,\
           \ and shows the members of a cluster that runs elsewhere."
         properties:
           spec:
@@ -72,25 +72,70 @@ spec:
                     limits:
                       memory: "256Mi"
                   priorityClassName: "system-node-critical"
-                  logLevel: "INFO"
+                  logLevel: "Info"
                   update:
                     maxUnavailable: "10%"
                     timeout: "5m"
                 description: "How the agents run."
                 properties:
                   handlers:
-                    description: "Scripts that every agent runs on events, in the\
-                      \ syntax of serf agent's -event-handler flag: SCRIPT or FILTER=SCRIPT,\
-                      \ such as user:deploy=/opt/deploy.sh. They run in the agent's\
-                      \ container and need /bin/sh, which the stock image does not\
-                      \ have: set agent.image to an image of your own, or use a SerfHandler."
+                    description: "Programs that every agent runs in its container\
+                      \ on events and queries. The stock image has no shell or other\
+                      \ programs: mount them with podTemplate.volumes."
                     items:
-                      maxLength: 1024
-                      minLength: 1
-                      type: "string"
+                      properties:
+                        command:
+                          description: "The program and its arguments. It gets the\
+                            \ payload on standard input, and its output answers a\
+                            \ query."
+                          items:
+                            maxLength: 1024
+                            minLength: 1
+                            type: "string"
+                          maxItems: 32
+                          minItems: 1
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                        events:
+                          description: "The events and queries for which the program\
+                            \ runs."
+                          items:
+                            properties:
+                              name:
+                                description: "The name of the user event or query,\
+                                  \ without a comma. If not set, all names match."
+                                maxLength: 122
+                                pattern: "^[^,]+$"
+                                type: "string"
+                              type:
+                                description: "The type: a user event, a query, or\
+                                  \ a change of a member."
+                                enum:
+                                - "MemberFailed"
+                                - "MemberJoin"
+                                - "MemberLeave"
+                                - "MemberReap"
+                                - "MemberUpdate"
+                                - "Query"
+                                - "User"
+                                type: "string"
+                            required:
+                            - "type"
+                            type: "object"
+                            x-kubernetes-validations:
+                            - message: "only the types User and Query have a name"
+                              rule: "!has(self.name) || self.type in ['User', 'Query']"
+                          maxItems: 16
+                          minItems: 1
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                      required:
+                      - "command"
+                      - "events"
+                      type: "object"
                     maxItems: 32
                     type: "array"
-                    x-kubernetes-list-type: "set"
+                    x-kubernetes-list-type: "atomic"
                   image:
                     description: "Container image of the agent. Defaults to the image\
                       \ of the operator's release."
@@ -119,15 +164,103 @@ spec:
                     type: "array"
                     x-kubernetes-list-type: "atomic"
                   logLevel:
-                    default: "INFO"
-                    description: "The log level of the agents. Default: INFO."
+                    default: "Info"
+                    description: "The log level of the agents. Default: Info."
                     enum:
-                    - "DEBUG"
-                    - "ERR"
-                    - "INFO"
-                    - "TRACE"
-                    - "WARN"
+                    - "Debug"
+                    - "Error"
+                    - "Info"
+                    - "Trace"
+                    - "Warning"
                     type: "string"
+                  podTemplate:
+                    description: "Additions to the pods of the agents. A change restarts\
+                      \ the agents. While it is set, only users who may create pods\
+                      \ in this namespace can change the spec."
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          maxLength: 4096
+                          type: "string"
+                        description: "Annotations of the pods. The operator's own\
+                          \ annotations take precedence."
+                        maxProperties: 32
+                        type: "object"
+                      env:
+                        description: "Environment variables of the agent, which its\
+                          \ handlers inherit."
+                        items:
+                          properties:
+                            name:
+                              description: "The name of the variable."
+                              maxLength: 128
+                              minLength: 1
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "the operator sets KSERF_NODE_NAME and KSERF_HOST_IP\
+                                  \ itself"
+                                rule: "!(self in ['KSERF_NODE_NAME', 'KSERF_HOST_IP'])"
+                            value:
+                              description: "The value of the variable. Pass a secret\
+                                \ in a volume instead."
+                              maxLength: 4096
+                              type: "string"
+                          required:
+                          - "name"
+                          - "value"
+                          type: "object"
+                        maxItems: 32
+                        type: "array"
+                        x-kubernetes-list-map-keys:
+                        - "name"
+                        x-kubernetes-list-type: "map"
+                      labels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: "string"
+                        description: "Labels of the pods. The operator's own labels\
+                          \ take precedence."
+                        maxProperties: 32
+                        type: "object"
+                      volumes:
+                        description: "ConfigMaps and Secrets that are mounted in the\
+                          \ agent's container. Their files are read-only and executable."
+                        items:
+                          properties:
+                            configMapName:
+                              description: "The name of a ConfigMap."
+                              maxLength: 253
+                              minLength: 1
+                              type: "string"
+                            mountPath:
+                              description: "The directory that gets a file for each\
+                                \ key."
+                              maxLength: 256
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "mountPath takes an absolute path that hides\
+                                  \ none of /etc/kserf, /opt/kserf and /tmp, such\
+                                  \ as /opt/handlers"
+                                rule: "self.matches('^(/[-_A-Za-z0-9][-_.A-Za-z0-9]*)+$')\
+                                  \ && !self.matches('^/(tmp|(etc|opt)(/kserf(/.*)?)?)$')"
+                            secretName:
+                              description: "The name of a Secret."
+                              maxLength: 253
+                              minLength: 1
+                              type: "string"
+                          required:
+                          - "mountPath"
+                          type: "object"
+                          x-kubernetes-validations:
+                          - message: "a volume has exactly one of configMapName and\
+                              \ secretName"
+                            rule: "has(self.configMapName) != has(self.secretName)"
+                        maxItems: 16
+                        type: "array"
+                        x-kubernetes-list-map-keys:
+                        - "mountPath"
+                        x-kubernetes-list-type: "map"
+                    type: "object"
                   priorityClassName:
                     default: "system-node-critical"
                     description: "Priority class of the agent's pods. Use a high priority:\
@@ -419,55 +552,6 @@ spec:
                     \ that is what you want, set encryption.allowUnencrypted: true"
                   rule: "self.mode != 'Disabled' || (has(self.allowUnencrypted) &&\
                     \ self.allowUnencrypted)"
-              external:
-                description: "Makes this SerfCluster represent a Serf, Consul or Nomad\
-                  \ cluster that runs elsewhere. The operator runs no agents. It follows\
-                  \ the cluster without joining it, to provide the status and SerfServices."
-                properties:
-                  label:
-                    description: "The label of the cluster's gossip, if it has one."
-                    maxLength: 255
-                    minLength: 1
-                    type: "string"
-                  secretRef:
-                    description: "The Secret whose key keyring.json is a JSON list\
-                      \ of up to 8 base64 keys of 16, 24 or 32 bytes, the primary\
-                      \ key first. The operator picks up changes. Omit this field\
-                      \ if gossip is not encrypted."
-                    properties:
-                      name:
-                        description: "The name of the Secret. A SerfHandler reads\
-                          \ it from its own namespace, and other kinds from the namespace\
-                          \ of the SerfCluster."
-                        maxLength: 253
-                        minLength: 1
-                        type: "string"
-                    required:
-                    - "name"
-                    type: "object"
-                  seeds:
-                    description: "The members that the operator contacts first, and\
-                      \ from which it discovers the others. List several members,\
-                      \ or a DNS name that resolves to several, because one of them\
-                      \ must answer when the operator starts. Each is HOST or HOST:PORT,\
-                      \ with IPv6 addresses in brackets and port 7946 if not set.\
-                      \ Consul's port is 8301, Nomad's 4648."
-                    items:
-                      maxLength: 259
-                      minLength: 1
-                      type: "string"
-                    maxItems: 32
-                    minItems: 1
-                    type: "array"
-                    x-kubernetes-list-type: "atomic"
-                    x-kubernetes-validations:
-                    - message: "external.seeds takes HOST or HOST:PORT, such as 10.1.2.3:8301\
-                        \ or consul.example.com:8301, IPv6 in brackets"
-                      rule: "self.all(seed, seed.matches('^(\\\\[[0-9a-fA-F:.]+\\\\\
-                        ]|[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?)(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?$'))"
-                required:
-                - "seeds"
-                type: "object"
               failureTimeout:
                 description: "How long a member must be silent before it is declared\
                   \ Failed, such as 5s or 1m. Set it above the longest time for which\
@@ -492,139 +576,68 @@ spec:
                 maxItems: 16
                 type: "array"
                 x-kubernetes-list-type: "set"
-              nodes:
+              nodeSelector:
                 default:
-                  selector:
-                    matchLabels:
-                      kubernetes.io/os: "linux"
-                  tolerations:
-                  - operator: "Exists"
-                description: "Which nodes run an agent."
+                  matchLabels:
+                    kubernetes.io/os: "linux"
+                description: "Selects the nodes that run an agent. Defaults to all\
+                  \ Linux nodes. An empty selector selects all nodes."
                 properties:
-                  selector:
-                    default:
-                      matchLabels:
-                        kubernetes.io/os: "linux"
-                    description: "Selects the nodes that run an agent. Defaults to\
-                      \ all Linux nodes. An empty selector selects all nodes."
-                    properties:
-                      matchExpressions:
-                        description: "Further requirements on an object's labels;\
-                          \ all must hold."
-                        items:
-                          properties:
-                            key:
-                              description: "The label's key."
-                              maxLength: 317
-                              minLength: 1
-                              type: "string"
-                            operator:
-                              description: "The operator, as in Kubernetes label selectors."
-                              enum:
-                              - "DoesNotExist"
-                              - "Exists"
-                              - "In"
-                              - "NotIn"
-                              type: "string"
-                            values:
-                              description: "Values for In and NotIn."
-                              items:
-                                maxLength: 63
-                                type: "string"
-                              maxItems: 64
-                              type: "array"
-                              x-kubernetes-list-type: "atomic"
-                          required:
-                          - "key"
-                          - "operator"
-                          type: "object"
-                          x-kubernetes-validations:
-                          - message: "operators In and NotIn need values, Exists and\
-                              \ DoesNotExist take none"
-                            rule: "self.operator in ['In', 'NotIn'] ? has(self.values)\
-                              \ && size(self.values) > 0 : !has(self.values) || size(self.values)\
-                              \ == 0"
-                          - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
-                              \ and values have letters, digits, '-', '_' and '.'"
-                            rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
-                              \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
-                        maxItems: 16
-                        type: "array"
-                        x-kubernetes-list-type: "atomic"
-                      matchLabels:
-                        additionalProperties:
-                          maxLength: 63
-                          type: "string"
-                        description: "Labels that an object must have, with these\
-                          \ values."
-                        maxProperties: 32
-                        type: "object"
-                        x-kubernetes-validations:
-                        - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
-                            \ and values have letters, digits, '-', '_' and '.'"
-                          rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
-                            \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
-                    type: "object"
-                  tolerations:
-                    default:
-                    - operator: "Exists"
-                    description: "Taints that the agents tolerate. If not set, they\
-                      \ tolerate every taint, so that they keep running on a node\
-                      \ that has a problem."
+                  matchExpressions:
+                    description: "Further requirements on an object's labels; all\
+                      \ must hold."
                     items:
                       properties:
-                        effect:
-                          description: "The taint's effect. If not set, all effects\
-                            \ match."
-                          enum:
-                          - "NoExecute"
-                          - "NoSchedule"
-                          - "PreferNoSchedule"
-                          type: "string"
                         key:
-                          description: "The taint's key. An empty key with operator\
-                            \ Exists matches every taint."
+                          description: "The label's key."
                           maxLength: 317
+                          minLength: 1
                           type: "string"
                         operator:
-                          description: "Equal compares the value, Exists does not.\
-                            \ Defaults to Equal."
+                          description: "The operator, as in Kubernetes label selectors."
                           enum:
-                          - "Equal"
+                          - "DoesNotExist"
                           - "Exists"
+                          - "In"
+                          - "NotIn"
                           type: "string"
-                        tolerationSeconds:
-                          description: "How many seconds an agent stays on a node\
-                            \ that gets a matching NoExecute taint. If not set, the\
-                            \ agent stays indefinitely."
-                          format: "int64"
-                          minimum: 0
-                          type: "integer"
-                        value:
-                          description: "The taint's value, for operator Equal."
-                          maxLength: 63
-                          type: "string"
+                        values:
+                          description: "Values for In and NotIn."
+                          items:
+                            maxLength: 63
+                            type: "string"
+                          maxItems: 64
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                      required:
+                      - "key"
+                      - "operator"
                       type: "object"
                       x-kubernetes-validations:
-                      - message: "a toleration without a key tolerates every taint\
-                          \ and must say operator: Exists"
-                        rule: "has(self.key) || (has(self.operator) && self.operator\
-                          \ == 'Exists')"
-                      - message: "operator Exists takes no value: leave value out,\
-                          \ or use operator: Equal"
-                        rule: "!has(self.value) || !has(self.operator) || self.operator\
-                          \ == 'Equal'"
-                      - message: "tolerationSeconds requires effect: NoExecute: set\
-                          \ that effect, or remove tolerationSeconds"
-                        rule: "!has(self.tolerationSeconds) || (has(self.effect) &&\
-                          \ self.effect == 'NoExecute')"
-                      - message: "nodes have no such taint: keys are like topology.kubernetes.io/zone,\
+                      - message: "operators In and NotIn need values, Exists and DoesNotExist\
+                          \ take none"
+                        rule: "self.operator in ['In', 'NotIn'] ? has(self.values)\
+                          \ && size(self.values) > 0 : !has(self.values) || size(self.values)\
+                          \ == 0"
+                      - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
                           \ and values have letters, digits, '-', '_' and '.'"
-                        rule: "(!has(self.key) || self.key == '' || self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))\
-                          \ && (!has(self.value) || self.value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
-                    maxItems: 32
+                        rule: "self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                          \ && (!has(self.values) || self.values.all(value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')))"
+                    maxItems: 16
                     type: "array"
                     x-kubernetes-list-type: "atomic"
+                  matchLabels:
+                    additionalProperties:
+                      maxLength: 63
+                      type: "string"
+                    description: "Labels that an object must have, with these values."
+                    maxProperties: 32
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "this label is not valid: keys are like topology.kubernetes.io/zone,\
+                        \ and values have letters, digits, '-', '_' and '.'"
+                      rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
+                        \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                 type: "object"
               packetSize:
                 description: "The maximum UDP payload of gossip packets, in bytes.\
@@ -703,14 +716,7 @@ spec:
                   count: 5
                 description: "The members that agents join when they start."
                 properties:
-                  count:
-                    default: 5
-                    description: "How many nodes serve as seeds. Default: 5."
-                    format: "int32"
-                    maximum: 50
-                    minimum: 1
-                    type: "integer"
-                  external:
+                  additional:
                     description: "Members outside this Kubernetes cluster that the\
                       \ agents join: machines that run serf or kserf. Each is HOST\
                       \ or HOST:PORT, with IPv6 addresses in brackets and port 7946\
@@ -723,10 +729,66 @@ spec:
                     type: "array"
                     x-kubernetes-list-type: "set"
                     x-kubernetes-validations:
-                    - message: "seeds.external takes HOST or HOST:PORT, such as 10.1.2.3:7946\
-                        \ or serf.example.com, IPv6 in brackets"
+                    - message: "seeds.additional takes HOST or HOST:PORT, such as\
+                        \ 10.1.2.3:7946 or serf.example.com, IPv6 in brackets"
                       rule: "self.all(seed, seed.matches('^(\\\\[[0-9a-fA-F:.]+\\\\\
                         ]|[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?)(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?$'))"
+                  count:
+                    default: 5
+                    description: "How many nodes serve as seeds. Default: 5."
+                    format: "int32"
+                    maximum: 50
+                    minimum: 1
+                    type: "integer"
+                type: "object"
+              spectate:
+                description: "Makes this SerfCluster represent a Serf, Consul or Nomad\
+                  \ cluster that runs elsewhere. The operator runs no agents. It follows\
+                  \ the cluster without joining it, to provide the status and SerfServices."
+                properties:
+                  label:
+                    description: "The label of the cluster's gossip, if it has one."
+                    maxLength: 255
+                    minLength: 1
+                    type: "string"
+                  secretRef:
+                    description: "The Secret whose key keyring.json is a JSON list\
+                      \ of up to 8 base64 keys of 16, 24 or 32 bytes, the primary\
+                      \ key first. The operator picks up changes. Omit this field\
+                      \ if gossip is not encrypted."
+                    properties:
+                      name:
+                        description: "The name of the Secret. A SerfHandler reads\
+                          \ it from its own namespace, and other kinds from the namespace\
+                          \ of the SerfCluster."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                    required:
+                    - "name"
+                    type: "object"
+                  seeds:
+                    description: "The members that the operator contacts first, and\
+                      \ from which it discovers the others. List several members,\
+                      \ or a DNS name that resolves to several, because one of them\
+                      \ must answer when the operator starts. Each is HOST or HOST:PORT,\
+                      \ with IPv6 addresses in brackets and port 7946 if not set.\
+                      \ Consul's port is 8301, Nomad's 4648."
+                    items:
+                      maxLength: 259
+                      minLength: 1
+                      type: "string"
+                    maxItems: 32
+                    minItems: 1
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                    x-kubernetes-validations:
+                    - message: "spectate.seeds takes HOST or HOST:PORT, such as 10.1.2.3:8301\
+                        \ or consul.example.com:8301, IPv6 in brackets"
+                      rule: "self.all(seed, seed.matches('^(\\\\[[0-9a-fA-F:.]+\\\\\
+                        ]|[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?)(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?$'))"
+                required:
+                - "seeds"
                 type: "object"
               suspend:
                 default: false
@@ -753,22 +815,80 @@ spec:
                     \ 500 bytes together"
                   rule: "self.map(key, bytes(key).size() + bytes(self[key]).size()\
                     \ + 2).sum() <= 500"
+              tolerations:
+                default:
+                - operator: "Exists"
+                description: "Taints that the agents tolerate. If not set, they tolerate\
+                  \ every taint, so that they keep running on a node that has a problem."
+                items:
+                  properties:
+                    effect:
+                      description: "The taint's effect. If not set, all effects match."
+                      enum:
+                      - "NoExecute"
+                      - "NoSchedule"
+                      - "PreferNoSchedule"
+                      type: "string"
+                    key:
+                      description: "The taint's key. An empty key with operator Exists\
+                        \ matches every taint."
+                      maxLength: 317
+                      type: "string"
+                    operator:
+                      description: "Equal compares the value, Exists does not. Defaults\
+                        \ to Equal."
+                      enum:
+                      - "Equal"
+                      - "Exists"
+                      type: "string"
+                    tolerationSeconds:
+                      description: "How many seconds an agent stays on a node that\
+                        \ gets a matching NoExecute taint. If not set, the agent stays\
+                        \ indefinitely."
+                      format: "int64"
+                      minimum: 0
+                      type: "integer"
+                    value:
+                      description: "The taint's value, for operator Equal."
+                      maxLength: 63
+                      type: "string"
+                  type: "object"
+                  x-kubernetes-validations:
+                  - message: "a toleration without a key tolerates every taint and\
+                      \ must say operator: Exists"
+                    rule: "has(self.key) || (has(self.operator) && self.operator ==\
+                      \ 'Exists')"
+                  - message: "operator Exists takes no value: leave value out, or\
+                      \ use operator: Equal"
+                    rule: "!has(self.value) || !has(self.operator) || self.operator\
+                      \ == 'Equal'"
+                  - message: "tolerationSeconds requires effect: NoExecute: set that\
+                      \ effect, or remove tolerationSeconds"
+                    rule: "!has(self.tolerationSeconds) || (has(self.effect) && self.effect\
+                      \ == 'NoExecute')"
+                  - message: "nodes have no such taint: keys are like topology.kubernetes.io/zone,\
+                      \ and values have letters, digits, '-', '_' and '.'"
+                    rule: "(!has(self.key) || self.key == '' || self.key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))\
+                      \ && (!has(self.value) || self.value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
+                maxItems: 32
+                type: "array"
+                x-kubernetes-list-type: "atomic"
             type: "object"
             x-kubernetes-validations:
-            - message: "spec.external can be neither added nor removed: create another\
+            - message: "spec.spectate can be neither added nor removed: create another\
                 \ SerfCluster, and delete this one"
-              rule: "has(self.external) == has(oldSelf.external)"
-            - message: "a SerfCluster with spec.external has no agents: leave out\
+              rule: "has(self.spectate) == has(oldSelf.spectate)"
+            - message: "a SerfCluster with spec.spectate has no agents: leave out\
                 \ spec.agent, failureTimeout, packetSize, tags and nodeLabelsAsTags"
-              rule: "!has(self.external) || !has(self.failureTimeout) && !has(self.tags)\
+              rule: "!has(self.spectate) || !has(self.failureTimeout) && !has(self.tags)\
                 \ && !has(self.nodeLabelsAsTags) && !has(self.packetSize) && !has(self.agent.image)\
-                \ && !has(self.agent.handlers) && !has(self.agent.tls)"
-            - message: "the members of a cluster with spec.external are listed in\
-                \ external.seeds: leave out spec.seeds"
-              rule: "!has(self.external) || !has(self.seeds.external)"
-            - message: "the keys of a cluster with spec.external come from external.secretRef:\
+                \ && !has(self.agent.handlers) && !has(self.agent.tls) && !has(self.agent.podTemplate)"
+            - message: "the members of a cluster with spec.spectate are listed in\
+                \ spectate.seeds: leave out spec.seeds"
+              rule: "!has(self.spectate) || !has(self.seeds.additional)"
+            - message: "the keys of a cluster with spec.spectate come from spectate.secretRef:\
                 \ leave out spec.encryption"
-              rule: "!has(self.external) || self.encryption.mode == 'Managed' && !has(self.encryption.rotation)"
+              rule: "!has(self.spectate) || self.encryption.mode == 'Managed' && !has(self.encryption.rotation)"
           status:
             default:
               observedGeneration: -1
@@ -788,8 +908,8 @@ spec:
                 type: "object"
               conditions:
                 description: "Ready: most agents are alive in the cluster, or with\
-                  \ spec.external a member answers. Converged: all sampled agents,\
-                  \ or with spec.external all members, see the same cluster. KeyringSynced:\
+                  \ spec.spectate a member answers. Converged: all sampled agents,\
+                  \ or with spec.spectate all members, see the same cluster. KeyringSynced:\
                   \ all members have the keys and encrypt with the primary one. Degraded:\
                   \ there is a problem, which the message describes. Reconciling:\
                   \ the operator is still working or waiting. Stalled: the operator\
@@ -849,7 +969,7 @@ spec:
                     description: "What the operator is waiting for. Omitted if no\
                       \ change is in progress."
                     type: "string"
-                  step:
+                  phase:
                     description: "Clear: agents have no key. AcceptsBoth: they send\
                       \ unencrypted gossip, and accept unencrypted and encrypted gossip.\
                       \ SendsEncrypted: they send encrypted gossip, and accept both.\
@@ -860,7 +980,7 @@ spec:
                     - "Encrypted"
                     - "SendsEncrypted"
                     type: "string"
-                  target:
+                  targetPhase:
                     description: "The step at which the current change ends. All agents\
                       \ complete one step before the next one starts. Omitted if no\
                       \ change is in progress."
@@ -904,8 +1024,12 @@ spec:
                           \ that requested the last completed rotation. Omitted while\
                           \ keys change, and after a rollback."
                         type: "string"
-                      lastRotated:
+                      lastRotationTime:
                         description: "When all members last switched to a new key."
+                        format: "date-time"
+                        type: "string"
+                      lastTransitionTime:
+                        description: "When this phase started. Omitted in phase Idle."
                         format: "date-time"
                         type: "string"
                       message:
@@ -925,10 +1049,6 @@ spec:
                         - "RollingBack"
                         - "Using"
                         type: "string"
-                      since:
-                        description: "When this phase started. Omitted in phase Idle."
-                        format: "date-time"
-                        type: "string"
                     type: "object"
                 type: "object"
               lastUpdateTime:
@@ -937,7 +1057,38 @@ spec:
                   \ is more than two minutes ago, the status is stale."
                 format: "date-time"
                 type: "string"
-              memberList:
+              memberCounts:
+                description: "Number of members by status, as most of the sampled\
+                  \ agents see them."
+                properties:
+                  alive:
+                    description: "Members that are alive."
+                    format: "int32"
+                    type: "integer"
+                  external:
+                    description: "Members that are not agents of this SerfCluster."
+                    format: "int32"
+                    type: "integer"
+                  failed:
+                    description: "Members that have failed. Agents still try to reconnect\
+                      \ to them."
+                    format: "int32"
+                    type: "integer"
+                  leaving:
+                    description: "Members that are leaving."
+                    format: "int32"
+                    type: "integer"
+                  left:
+                    description: "Members that left gracefully, or were removed with\
+                      \ force-leave."
+                    format: "int32"
+                    type: "integer"
+                  total:
+                    description: "All members."
+                    format: "int32"
+                    type: "integer"
+                type: "object"
+              members:
                 description: "All members of a cluster of up to 50. In a larger cluster,\
                   \ the members that are not alive or are external. Failed members\
                   \ come first. SerfMemberSlices always list all members."
@@ -992,38 +1143,12 @@ spec:
                   type: "object"
                 maxItems: 50
                 type: "array"
-                x-kubernetes-list-type: "atomic"
-              members:
-                description: "Number of members by status, as most of the sampled\
-                  \ agents see them."
-                properties:
-                  alive:
-                    description: "Members that are alive."
-                    format: "int32"
-                    type: "integer"
-                  external:
-                    description: "Members that are not agents of this SerfCluster."
-                    format: "int32"
-                    type: "integer"
-                  failed:
-                    description: "Members that have failed. Agents still try to reconnect\
-                      \ to them."
-                    format: "int32"
-                    type: "integer"
-                  leaving:
-                    description: "Members that are leaving."
-                    format: "int32"
-                    type: "integer"
-                  left:
-                    description: "Members that left gracefully, or were removed with\
-                      \ force-leave."
-                    format: "int32"
-                    type: "integer"
-                  total:
-                    description: "All members."
-                    format: "int32"
-                    type: "integer"
-                type: "object"
+                x-kubernetes-list-map-keys:
+                - "name"
+                x-kubernetes-list-type: "map"
+              membersTruncated:
+                description: "True if members omits some members."
+                type: "boolean"
               observedGeneration:
                 description: "The generation of the spec that this status reflects."
                 format: "int64"
@@ -1040,9 +1165,6 @@ spec:
                 maxItems: 82
                 type: "array"
                 x-kubernetes-list-type: "atomic"
-              truncated:
-                description: "True if memberList omits some members."
-                type: "boolean"
               update:
                 description: "Progress of the agents' update. Omitted if none is in\
                   \ progress."

@@ -96,7 +96,7 @@ spec:
                 description: "Whether handlers may skip this event if a newer event\
                   \ of the same name arrives within seconds. Default: false."
                 type: "boolean"
-              deadline:
+              expireAfter:
                 default: "5m"
                 description: "How long after its creation the event may still be sent\
                   \ and reach pods, at most 24h. After that time it fails. Default:\
@@ -104,10 +104,45 @@ spec:
                 maxLength: 16
                 type: "string"
                 x-kubernetes-validations:
-                - message: "deadline takes a duration such as 30s, 5m or 1h, more\
+                - message: "expireAfter takes a duration such as 30s, 5m or 1h, more\
                     \ than 0s, at most 24h"
                   rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
                     \ && duration(self) > duration('0s') && duration(self) <= duration('24h')"
+              memberSelector:
+                default: {}
+                description: "Which members, and the pods on their nodes, get the\
+                  \ event. If empty, all members get it. An event with a memberSelector\
+                  \ is sent as a query: each matching member acknowledges it, and\
+                  \ gets it again if it does not. Members that run HashiCorp's serf\
+                  \ see a query of this name."
+                properties:
+                  names:
+                    description: "Names of the selected members. In events and queries\
+                      \ the list counts towards the size limit: use a tag instead\
+                      \ of many names."
+                    items:
+                      maxLength: 128
+                      minLength: 1
+                      type: "string"
+                    maxItems: 32
+                    type: "array"
+                    x-kubernetes-list-type: "set"
+                  tags:
+                    additionalProperties:
+                      maxLength: 256
+                      type: "string"
+                    description: "Tags that a member must have. Each value is a regular\
+                      \ expression in Go's syntax that must match the whole tag: prod\
+                      \ does not match preprod."
+                    maxProperties: 16
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "the name of a tag has 1 to 128 characters"
+                      rule: "self.all(key, size(key) > 0 && size(key) <= 128)"
+                    - message: "expressions for tags take no repetition counts: write\
+                        \ aaa or a+ instead of a{3}"
+                      rule: "self.all(key, !self[key].contains('{'))"
+                type: "object"
               name:
                 description: "The user event's name, as handlers see it."
                 maxLength: 512
@@ -170,41 +205,6 @@ spec:
                 - message: "payloadFrom needs one of configMapKeyRef and secretKeyRef,\
                     \ and not both"
                   rule: "has(self.configMapKeyRef) != has(self.secretKeyRef)"
-              target:
-                default: {}
-                description: "Which members, and the pods on their nodes, get the\
-                  \ event. If empty, all members get it. An event with a target is\
-                  \ sent as a query: each matching member acknowledges it, and gets\
-                  \ it again if it does not. Members that run HashiCorp's serf see\
-                  \ a query of this name."
-                properties:
-                  nodes:
-                    description: "Names of the selected members. In events and queries\
-                      \ the list counts towards the size limit: use a tag instead\
-                      \ of many names."
-                    items:
-                      maxLength: 128
-                      minLength: 1
-                      type: "string"
-                    maxItems: 32
-                    type: "array"
-                    x-kubernetes-list-type: "set"
-                  tags:
-                    additionalProperties:
-                      maxLength: 256
-                      type: "string"
-                    description: "Tags that a member must have. Each value is a regular\
-                      \ expression in Go's syntax that must match the whole tag: prod\
-                      \ does not match preprod."
-                    maxProperties: 16
-                    type: "object"
-                    x-kubernetes-validations:
-                    - message: "the name of a tag has 1 to 128 characters"
-                      rule: "self.all(key, size(key) > 0 && size(key) <= 128)"
-                    - message: "expressions for tags take no repetition counts: write\
-                        \ aaa or a+ instead of a{3}"
-                      rule: "self.all(key, !self[key].contains('{'))"
-                type: "object"
               ttlAfterFinished:
                 description: "How long to keep this object after the event was sent\
                   \ or has failed, such as 30s, 10m or 1h30m. If not set, the object\
@@ -234,27 +234,28 @@ spec:
                 \ : 0) + (has(self.payloadBase64) ? size(self.payloadBase64) / 4 *\
                 \ 3 - (self.payloadBase64.endsWith('==') ? 2 : self.payloadBase64.endsWith('=')\
                 \ ? 1 : 0) : 0) <= 512"
-            - message: "an event with its target may have 1024 bytes, since it travels\
-                \ as a query: name members by a tag and not one by one"
-              rule: "!has(self.target) || bytes(self.name).size() + (has(self.payload)\
+            - message: "an event with its memberSelector may have 1024 bytes, since\
+                \ it travels as a query: name members by a tag and not one by one"
+              rule: "!has(self.memberSelector) || bytes(self.name).size() + (has(self.payload)\
                 \ ? bytes(self.payload).size() : 0) + (has(self.payloadBase64) ? size(self.payloadBase64)\
                 \ / 4 * 3 - (self.payloadBase64.endsWith('==') ? 2 : self.payloadBase64.endsWith('=')\
-                \ ? 1 : 0) : 0) + (has(self.target) && has(self.target.nodes) ? self.target.nodes.map(node,\
-                \ bytes(node).size() + 1).sum() : 0) + (has(self.target) && has(self.target.tags)\
-                \ ? self.target.tags.map(tag, bytes(tag).size() + bytes(self.target.tags[tag]).size()).sum()\
+                \ ? 1 : 0) : 0) + (has(self.memberSelector) && has(self.memberSelector.names)\
+                \ ? self.memberSelector.names.map(node, bytes(node).size() + 1).sum()\
+                \ : 0) + (has(self.memberSelector) && has(self.memberSelector.tags)\
+                \ ? self.memberSelector.tags.map(tag, bytes(tag).size() + bytes(self.memberSelector.tags[tag]).size()).sum()\
                 \ : 0) <= 1024"
-            - message: "an event with a target travels as a query, and names that\
-                \ begin with _serf_ are Serf's own: choose another name"
-              rule: "!self.name.startsWith('_serf_') || !has(self.target) || (!has(self.target.tags)\
-                \ && !has(self.target.nodes))"
+            - message: "an event with a memberSelector travels as a query, and names\
+                \ that begin with _serf_ are Serf's own: choose another name"
+              rule: "!self.name.startsWith('_serf_') || !has(self.memberSelector)\
+                \ || (!has(self.memberSelector.tags) && !has(self.memberSelector.names))"
           status:
             default:
               observedGeneration: -1
             description: "The current state, written by the operator."
             properties:
               acknowledged:
-                description: "With a target: how many members have acknowledged the\
-                  \ event."
+                description: "With a memberSelector: how many members have acknowledged\
+                  \ the event."
                 format: "int32"
                 type: "integer"
               attempts:
@@ -317,8 +318,8 @@ spec:
                   \ the event. It orders events that were created in the same second."
                 type: "string"
               expected:
-                description: "With a target: how many alive members matched it when\
-                  \ the event was sent, as the sending member saw it."
+                description: "With a memberSelector: how many alive members matched\
+                  \ it when the event was sent, as the sending member saw it."
                 format: "int32"
                 type: "integer"
               handlers:
@@ -384,11 +385,10 @@ spec:
               phase:
                 description: "Pending: waiting to be sent, see the Ready condition.\
                   \ Sending: handed to an agent, which has not confirmed it yet. Delivering:\
-                  \ sent, and some pods or scripts have not handled it yet. Delivered:\
-                  \ all pods and scripts have accepted it. Broadcast: gossiped, and\
-                  \ no SerfHandler or script is registered for it. Failed: not sent,\
-                  \ or not accepted by all pods and scripts. Skipped: restored from\
-                  \ a backup, and not sent again."
+                  \ sent, and responses may still arrive. Delivered: the condition\
+                  \ Delivered is true. Broadcast: gossiped, and no pod or script has\
+                  \ confirmed it. Failed: not sent, or not accepted by all pods and\
+                  \ scripts. Skipped: restored from a backup, and not sent again."
                 enum:
                 - "Broadcast"
                 - "Delivered"
@@ -398,7 +398,7 @@ spec:
                 - "Sending"
                 - "Skipped"
                 type: "string"
-              sentAt:
+              sendTime:
                 description: "When that member accepted the event."
                 format: "date-time"
                 type: "string"
@@ -406,8 +406,8 @@ spec:
                 description: "The member that the event was sent from."
                 type: "string"
               unacknowledged:
-                description: "With a target: up to 50 members that have not acknowledged\
-                  \ the event."
+                description: "With a memberSelector: up to 50 members that have not\
+                  \ acknowledged the event."
                 items:
                   type: "string"
                 maxItems: 50

@@ -39,10 +39,6 @@ spec:
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
       type: "date"
-    - jsonPath: ".spec.events"
-      name: "Events"
-      priority: 1
-      type: "string"
     - jsonPath: ".status.config.version"
       name: "Version"
       priority: 1
@@ -98,21 +94,37 @@ spec:
                     \ without a namespace"
                   rule: "self.all(name, name.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'))"
               events:
-                description: "The events to deliver, in Serf's filter syntax: user,\
-                  \ user:NAME, query, query:NAME, member-join, member-leave, member-failed,\
-                  \ member-update, member-reap, or * for all."
+                description: "The events and queries to deliver."
                 items:
-                  maxLength: 128
-                  type: "string"
+                  properties:
+                    name:
+                      description: "The name of the user event or query, without a\
+                        \ comma. If not set, all names match."
+                      maxLength: 122
+                      pattern: "^[^,]+$"
+                      type: "string"
+                    type:
+                      description: "The type: a user event, a query, or a change of\
+                        \ a member."
+                      enum:
+                      - "MemberFailed"
+                      - "MemberJoin"
+                      - "MemberLeave"
+                      - "MemberReap"
+                      - "MemberUpdate"
+                      - "Query"
+                      - "User"
+                      type: "string"
+                  required:
+                  - "type"
+                  type: "object"
+                  x-kubernetes-validations:
+                  - message: "only the types User and Query have a name"
+                    rule: "!has(self.name) || self.type in ['User', 'Query']"
                 maxItems: 16
                 minItems: 1
                 type: "array"
                 x-kubernetes-list-type: "atomic"
-                x-kubernetes-validations:
-                - message: "each element of events is one of user, user:NAME, query,\
-                    \ query:NAME, member-join, member-leave, member-failed, member-update,\
-                    \ member-reap and *"
-                  rule: "self.all(filter, filter.matches('^([*]|(user|query)(:[^,]+)?|member-(join|leave|failed|update|reap))$'))"
               http:
                 description: "The request that each pod receives."
                 properties:
@@ -139,8 +151,8 @@ spec:
                       rule: "type(self) == int ? self >= 1 && self <= 65535 : size(self)\
                         \ <= 15 && self.matches('[a-z]')"
                   signingSecretRef:
-                    description: "A Secret in this namespace whose key hmac, of at\
-                      \ least 32 bytes, signs every request as the Standard Webhooks\
+                    description: "A Secret in this namespace whose key hmac, of 32\
+                      \ to 512 bytes, signs every request as the Standard Webhooks\
                       \ specification defines. Requests are not signed if it is not\
                       \ set."
                     properties:

@@ -14,7 +14,7 @@ spec:
     listKind: "SerfHealingList"
     plural: "serfhealings"
     shortNames:
-    - "sh"
+    - "sheal"
     singular: "serfhealing"
   scope: "Cluster"
   versions:
@@ -59,6 +59,17 @@ spec:
                 description: "The IP address of the node."
                 maxLength: 64
                 type: "string"
+              announce:
+                description: "A copy of the policy's spec.announce."
+                properties:
+                  delay:
+                    default: "1s"
+                    description: "How long the operator waits between the user event\
+                      \ drain and the step cordon, so that handlers can react. Default:\
+                      \ 1s."
+                    maxLength: 18
+                    type: "string"
+                type: "object"
               clusterRef:
                 description: "The SerfCluster of the policy. Jobs, Secrets and SerfEvents\
                   \ of the steps are in its namespace."
@@ -80,17 +91,6 @@ spec:
               controlPlane:
                 description: "Whether the node is part of the control plane."
                 type: "boolean"
-              drain:
-                description: "A copy of the policy's spec.drain."
-                properties:
-                  delay:
-                    default: "1s"
-                    description: "How long the operator waits between the user event\
-                      \ drain and the step cordon, so that handlers can react. Default:\
-                      \ 1s."
-                    maxLength: 18
-                    type: "string"
-                type: "object"
               evidence:
                 description: "The evidence that the node is down."
                 maxLength: 4096
@@ -165,8 +165,12 @@ spec:
                     cordon:
                       description: "Makes the node unschedulable, as kubectl cordon\
                         \ does. Before that, the cluster gets the user event drain,\
-                        \ see spec.drain. Some operators move a healthy database away\
-                        \ from a cordoned node, so prefer a taint."
+                        \ see spec.announce. Some operators move a healthy database\
+                        \ away from a cordoned node, so prefer a taint."
+                      type: "object"
+                    deleteMachine:
+                      description: "Deletes the node's Machine of Cluster API, if\
+                        \ a MachineSet will replace it."
                       type: "object"
                     event:
                       description: "Sends a user event to the cluster, with a SerfEvent."
@@ -299,13 +303,24 @@ spec:
                           type: "object"
                         leases:
                           description: "The Leases that are released if the node held\
-                            \ them, as NAMESPACE/NAME, so that new leaders are elected\
-                            \ at once. Default: those of kube-controller-manager and\
-                            \ kube-scheduler."
+                            \ them, so that new leaders are elected at once. Default:\
+                            \ those of kube-controller-manager and kube-scheduler."
                           items:
-                            maxLength: 317
-                            pattern: "^[a-z0-9][-a-z0-9]*/[a-z0-9][-a-z0-9.]*$"
-                            type: "string"
+                            properties:
+                              name:
+                                description: "The name of the Lease."
+                                maxLength: 253
+                                pattern: "^[a-z0-9][-a-z0-9.]*$"
+                                type: "string"
+                              namespace:
+                                description: "The namespace of the Lease."
+                                maxLength: 63
+                                pattern: "^[a-z0-9][-a-z0-9]*$"
+                                type: "string"
+                            required:
+                            - "name"
+                            - "namespace"
+                            type: "object"
                           maxItems: 32
                           type: "array"
                           x-kubernetes-list-type: "atomic"
@@ -316,7 +331,7 @@ spec:
                             \ is off."
                           items:
                             properties:
-                              agent:
+                              fenceAgent:
                                 description: "A Job runs one of the ClusterLabs fence\
                                   \ agents, for IPMI, power distribution units, hypervisors\
                                   \ or clouds."
@@ -531,10 +546,6 @@ spec:
                       required:
                       - "template"
                       type: "object"
-                    machine:
-                      description: "Deletes the node's Machine of Cluster API, if\
-                        \ a MachineSet will replace it."
-                      type: "object"
                     taint:
                       description: "Adds a taint to the node. By default, the taint\
                         \ only keeps new pods away."
@@ -602,8 +613,8 @@ spec:
                 x-kubernetes-list-type: "atomic"
             required:
             - "address"
+            - "announce"
             - "clusterRef"
-            - "drain"
             - "evidence"
             - "failureTime"
             - "mode"
@@ -721,17 +732,13 @@ spec:
                 description: "The progress of each step of the spec."
                 items:
                   properties:
-                    detail:
+                    message:
                       description: "The result of the step, or what it waits for."
                       type: "string"
                     name:
                       description: "The step in a few words."
                       type: "string"
-                    startTime:
-                      description: "When the step started."
-                      format: "date-time"
-                      type: "string"
-                    state:
+                    phase:
                       description: "Pending: not started yet. Running: in progress\
                         \ until it succeeds or its timeout is over. Done: succeeded.\
                         \ AlreadyPresent: its effect existed before, and stays. Failed:\
@@ -746,6 +753,10 @@ spec:
                       - "Reverted"
                       - "Reverting"
                       - "Running"
+                      type: "string"
+                    startTime:
+                      description: "When the step started."
+                      format: "date-time"
                       type: "string"
                     undoTime:
                       description: "When the operator started to undo the step."

@@ -95,17 +95,49 @@ spec:
                 required:
                 - "name"
                 type: "object"
-              deadline:
+              expireAfter:
                 default: "5m"
                 description: "How long after its creation the query may still be sent,\
                   \ at most 24h. After that time it fails. Default: 5m."
                 maxLength: 16
                 type: "string"
                 x-kubernetes-validations:
-                - message: "deadline takes a duration such as 30s, 5m or 1h, more\
+                - message: "expireAfter takes a duration such as 30s, 5m or 1h, more\
                     \ than 0s, at most 24h"
                   rule: "self.matches('^([0-9]{1,5}([.][0-9]{1,5})?(ms|s|m|h))+$')\
                     \ && duration(self) > duration('0s') && duration(self) <= duration('24h')"
+              memberSelector:
+                default: {}
+                description: "Which members, and the pods on their nodes, get the\
+                  \ query. If empty, all members get it."
+                properties:
+                  names:
+                    description: "Names of the selected members. In events and queries\
+                      \ the list counts towards the size limit: use a tag instead\
+                      \ of many names."
+                    items:
+                      maxLength: 128
+                      minLength: 1
+                      type: "string"
+                    maxItems: 32
+                    type: "array"
+                    x-kubernetes-list-type: "set"
+                  tags:
+                    additionalProperties:
+                      maxLength: 256
+                      type: "string"
+                    description: "Tags that a member must have. Each value is a regular\
+                      \ expression in Go's syntax that must match the whole tag: prod\
+                      \ does not match preprod."
+                    maxProperties: 16
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "the name of a tag has 1 to 128 characters"
+                      rule: "self.all(key, size(key) > 0 && size(key) <= 128)"
+                    - message: "expressions for tags take no repetition counts: write\
+                        \ aaa or a+ instead of a{3}"
+                      rule: "self.all(key, !self[key].contains('{'))"
+                type: "object"
               name:
                 description: "The query's name, as handlers see it. Names that begin\
                   \ with _serf_ are Serf's own."
@@ -118,7 +150,7 @@ spec:
                   rule: "!self.startsWith('_serf_')"
               payload:
                 description: "The payload as text. Serf's limit for a query with its\
-                  \ name and target is 1024 bytes."
+                  \ name and memberSelector is 1024 bytes."
                 maxLength: 4096
                 type: "string"
               payloadBase64:
@@ -181,38 +213,6 @@ spec:
                 maximum: 10
                 minimum: 0
                 type: "integer"
-              target:
-                default: {}
-                description: "Which members, and the pods on their nodes, get the\
-                  \ query. If empty, all members get it."
-                properties:
-                  nodes:
-                    description: "Names of the selected members. In events and queries\
-                      \ the list counts towards the size limit: use a tag instead\
-                      \ of many names."
-                    items:
-                      maxLength: 128
-                      minLength: 1
-                      type: "string"
-                    maxItems: 32
-                    type: "array"
-                    x-kubernetes-list-type: "set"
-                  tags:
-                    additionalProperties:
-                      maxLength: 256
-                      type: "string"
-                    description: "Tags that a member must have. Each value is a regular\
-                      \ expression in Go's syntax that must match the whole tag: prod\
-                      \ does not match preprod."
-                    maxProperties: 16
-                    type: "object"
-                    x-kubernetes-validations:
-                    - message: "the name of a tag has 1 to 128 characters"
-                      rule: "self.all(key, size(key) > 0 && size(key) <= 128)"
-                    - message: "expressions for tags take no repetition counts: write\
-                        \ aaa or a+ instead of a{3}"
-                      rule: "self.all(key, !self[key].contains('{'))"
-                type: "object"
               timeout:
                 description: "How long to wait for responses, such as 5s or 2m, at\
                   \ most 1h. If not set, members have Serf's default timeout, which\
@@ -254,9 +254,10 @@ spec:
               rule: "bytes(self.name).size() + (has(self.payload) ? bytes(self.payload).size()\
                 \ : 0) + (has(self.payloadBase64) ? size(self.payloadBase64) / 4 *\
                 \ 3 - (self.payloadBase64.endsWith('==') ? 2 : self.payloadBase64.endsWith('=')\
-                \ ? 1 : 0) : 0) + (has(self.target) && has(self.target.nodes) ? self.target.nodes.map(node,\
-                \ bytes(node).size() + 1).sum() : 0) + (has(self.target) && has(self.target.tags)\
-                \ ? self.target.tags.map(tag, bytes(tag).size() + bytes(self.target.tags[tag]).size()).sum()\
+                \ ? 1 : 0) : 0) + (has(self.memberSelector) && has(self.memberSelector.names)\
+                \ ? self.memberSelector.names.map(node, bytes(node).size() + 1).sum()\
+                \ : 0) + (has(self.memberSelector) && has(self.memberSelector.tags)\
+                \ ? self.memberSelector.tags.map(tag, bytes(tag).size() + bytes(self.memberSelector.tags[tag]).size()).sum()\
                 \ : 0) <= 1024"
           status:
             default:
@@ -324,8 +325,8 @@ spec:
                 - "type"
                 x-kubernetes-list-type: "map"
               expected:
-                description: "How many alive members matched the target when the query\
-                  \ was sent, as the sending member saw it."
+                description: "How many alive members matched the memberSelector when\
+                  \ the query was sent, as the sending member saw it."
                 format: "int32"
                 type: "integer"
               handlers:
@@ -386,15 +387,18 @@ spec:
                 type: "integer"
               phase:
                 description: "Pending: waiting to be sent, see the Ready condition.\
-                  \ Asking: sent, and responses may still arrive. Done: all members\
-                  \ and pods have responded, or the timeout has passed. Failed: the\
-                  \ query was refused or is malformed, or its responses were lost\
-                  \ too often. Skipped: restored from a backup, and not sent again."
+                  \ Sending: handed to an agent, which has not confirmed it yet. Delivering:\
+                  \ sent, and responses may still arrive. Delivered: the condition\
+                  \ Delivered is true. Broadcast: gossiped, and no pod or script has\
+                  \ confirmed it. Failed: not sent, or not accepted by all pods and\
+                  \ scripts. Skipped: restored from a backup, and not sent again."
                 enum:
-                - "Asking"
-                - "Done"
+                - "Broadcast"
+                - "Delivered"
+                - "Delivering"
                 - "Failed"
                 - "Pending"
+                - "Sending"
                 - "Skipped"
                 type: "string"
               responded:
@@ -426,7 +430,7 @@ spec:
                 maxItems: 100
                 type: "array"
                 x-kubernetes-list-type: "atomic"
-              sentAt:
+              sendTime:
                 description: "When the query was sent."
                 format: "date-time"
                 type: "string"

@@ -79,6 +79,38 @@ spec:
                 required:
                 - "name"
                 type: "object"
+              memberSelector:
+                default: {}
+                description: "Which members are endpoints while they are alive. If\
+                  \ empty, all members are selected."
+                properties:
+                  names:
+                    description: "Names of the selected members. In events and queries\
+                      \ the list counts towards the size limit: use a tag instead\
+                      \ of many names."
+                    items:
+                      maxLength: 128
+                      minLength: 1
+                      type: "string"
+                    maxItems: 32
+                    type: "array"
+                    x-kubernetes-list-type: "set"
+                  tags:
+                    additionalProperties:
+                      maxLength: 256
+                      type: "string"
+                    description: "Tags that a member must have. Each value is a regular\
+                      \ expression in Go's syntax that must match the whole tag: prod\
+                      \ does not match preprod."
+                    maxProperties: 16
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "the name of a tag has 1 to 128 characters"
+                      rule: "self.all(key, size(key) > 0 && size(key) <= 128)"
+                    - message: "expressions for tags take no repetition counts: write\
+                        \ aaa or a+ instead of a{3}"
+                      rule: "self.all(key, !self[key].contains('{'))"
+                type: "object"
               ports:
                 description: "The ports of the Service. For an existing Service, use\
                   \ its port names and protocols."
@@ -130,38 +162,6 @@ spec:
                   rule: "self.all(a, self.exists_one(b, a.port == b.port && (has(a.protocol)\
                     \ && a.protocol != 'TCP' ? has(b.protocol) && a.protocol == b.protocol\
                     \ : !has(b.protocol) || b.protocol == 'TCP')))"
-              selector:
-                default: {}
-                description: "Which members are endpoints while they are alive. If\
-                  \ empty, all members are selected."
-                properties:
-                  nodes:
-                    description: "Names of the selected members. In events and queries\
-                      \ the list counts towards the size limit: use a tag instead\
-                      \ of many names."
-                    items:
-                      maxLength: 128
-                      minLength: 1
-                      type: "string"
-                    maxItems: 32
-                    type: "array"
-                    x-kubernetes-list-type: "set"
-                  tags:
-                    additionalProperties:
-                      maxLength: 256
-                      type: "string"
-                    description: "Tags that a member must have. Each value is a regular\
-                      \ expression in Go's syntax that must match the whole tag: prod\
-                      \ does not match preprod."
-                    maxProperties: 16
-                    type: "object"
-                    x-kubernetes-validations:
-                    - message: "the name of a tag has 1 to 128 characters"
-                      rule: "self.all(key, size(key) > 0 && size(key) <= 128)"
-                    - message: "expressions for tags take no repetition counts: write\
-                        \ aaa or a+ instead of a{3}"
-                      rule: "self.all(key, !self[key].contains('{'))"
-                type: "object"
               serviceName:
                 description: "The name of the Service in this namespace. Defaults\
                   \ to the name of this object. If the Service does not exist, the\

@@ -197,7 +197,7 @@ rules:
     resources: [serfevents, serfqueries, serfhandlers, serfservices]
     verbs: [create, update, patch, delete, deletecollection]
 ---
-# Limits the operator's permissions, so that an attacker with its token cannot gain more.
+# Limits a permission, so that its holder cannot use it to gain more.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -256,7 +256,7 @@ spec:
   policyName: kserf-operator-writes
   validationActions: [Deny]
 ---
-# Limits the operator's permissions, so that an attacker with its token cannot gain more.
+# Limits a permission, so that its holder cannot use it to gain more.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -291,7 +291,7 @@ spec:
   policyName: kserf-operator-healings
   validationActions: [Deny]
 ---
-# Limits the operator's permissions, so that an attacker with its token cannot gain more.
+# Limits a permission, so that its holder cannot use it to gain more.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -334,4 +334,37 @@ metadata:
   labels: {app.kubernetes.io/part-of: kserf}
 spec:
   policyName: kserf-operator-pods
+  validationActions: [Deny]
+---
+# Limits a permission, so that its holder cannot use it to gain more.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: kserf-pod-templates
+  labels: {app.kubernetes.io/part-of: kserf}
+spec:
+  matchConstraints: # With the defaults, so that kubectl apply finds no difference.
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [kserf.io]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        scope: "*"
+        resources: [serfclusters]
+  validations:
+    - message: only users who may create pods in this namespace can change a spec that has a podTemplate
+      expression: >-
+        !has(object.spec.agent.podTemplate)
+        || oldObject != null && object.spec == oldObject.spec
+        || authorizer.group("").resource("pods").namespace(request.namespace).check("create").allowed()
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: kserf-pod-templates
+  labels: {app.kubernetes.io/part-of: kserf}
+spec:
+  policyName: kserf-pod-templates
   validationActions: [Deny]

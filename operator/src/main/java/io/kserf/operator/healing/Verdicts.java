@@ -13,7 +13,6 @@ import io.kserf.operator.healing.HealingPlanner.Ended;
 import io.kserf.operator.healing.HealingPlanner.Unknown;
 import io.kserf.operator.healing.HealingPlanner.Verdict;
 import io.kserf.operator.healing.PolicyController.Report;
-import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.fence.FenceEvidence;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +41,7 @@ record Verdicts(Map<String, Report> reports) {
       return found;
     }
     boolean isUndecided = report.coversNodes() && report.result().isEmpty();
-    return isUndecided || NodeExemption.isPaused(report.policy()) ? new Unknown() : released;
+    return isUndecided || report.policy().getSpec().suspend() ? new Unknown() : released;
   }
 
   /**

@@ -297,7 +297,7 @@ final class MessageSender<
     return Problem.temporary(
         StatusTransitions.NO_HANDLER,
         plan.hasHandlers()
-            ? "the SerfHandlers for %s select no ready pod on a target node: their conditions show why"
+            ? "the SerfHandlers for %s select no ready pod on a selected node: their conditions show why"
                 .formatted(filter)
             : "no working SerfHandler in this namespace has %s in spec.events: create one, or check the conditions of the existing ones"
                 .formatted(filter));

@@ -46,12 +46,17 @@ public final class FailureLog implements Metrics {
     }
   }
 
-  /** Whether the object itself was deleted after it was read. */
+  /**
+   * Whether the object itself was deleted after it was read. The exception's own fields do not name
+   * the object of a status write (findings/fabric8-exception-resource.sh).
+   */
   private static boolean isGone(HasMetadata object, Exception failure) {
     return failure instanceof KubernetesClientException refusal
         && refusal.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-        && object.getPlural().equals(refusal.getResourcePlural())
-        && object.getMetadata().getName().equals(refusal.getName());
+        && String.valueOf(refusal.getMessage())
+            .contains(
+                "%s \"%s\" not found"
+                    .formatted(object.getFullResourceName(), ResourceNames.nameOf(object)));
   }
 
   /** Returns true, and records the failure as logged, unless it was logged recently. */

@@ -8,6 +8,7 @@ import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceSpec;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.SerfHealingPolicySpecBuilder;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatusBuilder;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
@@ -133,11 +134,11 @@ class HealingCoreTest {
 
   @Test
   void nothingIsWrittenDuringAPauseAndTheDelayStartsAfterIt() {
-    var annotations = world.policy.getMetadata().getAnnotations();
-    annotations.put(NodeExemption.PAUSED_ANNOTATION, "true");
+    var spec = world.policy.getSpec();
+    world.policy.setSpec(SerfHealingPolicySpecBuilder.builder(spec).suspend(true).build());
     world.lose("n1");
     assertUntouchedFor(25);
-    annotations.clear();
+    world.policy.setSpec(spec);
     assertAfter(20, EVICT);
   }
 

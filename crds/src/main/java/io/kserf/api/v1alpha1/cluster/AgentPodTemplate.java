@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Additions to the pods of the agents. None of them can change the pods' privileges. */
+/**
+ * Additions to the pods of the agents. The admission policy kserf-pod-templates allows them only to
+ * users who could create such a pod themselves.
+ */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AgentPodTemplate(

@@ -58,7 +58,7 @@ public record AgentSettings(
                 + " this SerfCluster.")
         @Nullable AgentTls tls,
     @JsonPropertyDescription(
-            "Additions to the pods of the agents. A change restarts the agents. While it is set, only users who may create pods in this namespace can change spec.agent.")
+            "Additions to the pods of the agents. A change restarts the agents. While it is set, only users who may create pods in this namespace can change the spec.")
         @Nullable AgentPodTemplate podTemplate) {
 
   public static final AgentSettings DEFAULT =

@@ -28,7 +28,6 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Pods", jsonPath = ".status.pods.reachable", type = Type.INTEGER)
 @AdditionalPrinterColumn(name = "Announced", jsonPath = ".status.config.results.summary")
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
-@AdditionalPrinterColumn(name = "Events", jsonPath = ".spec.events", priority = 1)
 @AdditionalPrinterColumn(name = "Version", jsonPath = ".status.config.version", priority = 1)
 @AdditionalSelectableField(jsonPath = ".spec.clusterRef.name")
 public final class SerfHandler extends CustomResource<SerfHandlerSpec, SerfHandlerStatus>

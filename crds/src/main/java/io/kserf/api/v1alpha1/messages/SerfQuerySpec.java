@@ -40,7 +40,7 @@ public record SerfQuerySpec(
             message = "names that begin with _serf_ are Serf's own: choose another name")
         String name,
     @JsonPropertyDescription(
-            "The payload as text. Serf's limit for a query with its name and target is"
+            "The payload as text. Serf's limit for a query with its name and memberSelector is"
                 + " 1024 bytes.")
         @Size(max = 4096)
         @Nullable String payload,

@@ -28,7 +28,7 @@ public record SerfQueryStatus(
     @JsonPropertyDescription("The member that the query was sent from.") @Nullable String sentBy,
     @JsonPropertyDescription("When the query was sent.") @Nullable Instant sendTime,
     @JsonPropertyDescription(
-            "How many alive members matched the target when the query was sent, as the"
+            "How many alive members matched the memberSelector when the query was sent, as the"
                 + " sending member saw it.")
         @Nullable Integer expected,
     @JsonPropertyDescription("How many members have acknowledged the query.")

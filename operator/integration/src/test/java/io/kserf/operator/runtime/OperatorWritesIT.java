@@ -185,7 +185,7 @@ class OperatorWritesIT {
               () ->
                   assertThatThrownBy(() -> create.apply(template))
                       .hasMessageContaining("who may create pods"));
-      create.apply("");
+      assertThat(create.apply("")).isNotNull();
 
       grant.accept("pods");
       await()

@@ -29,10 +29,10 @@ final class RbacManifests {
           "serfclusters",
           """
       validations:
-        - message: only users who may create pods in this namespace can change spec.agent while it has a podTemplate
+        - message: only users who may create pods in this namespace can change a spec that has a podTemplate
           expression: >-
             !has(object.spec.agent.podTemplate)
-            || oldObject != null && object.spec.agent == oldObject.spec.agent
+            || oldObject != null && object.spec == oldObject.spec
             || authorizer.group("").resource("pods").namespace(request.namespace).check("create").allowed()
       """);
 

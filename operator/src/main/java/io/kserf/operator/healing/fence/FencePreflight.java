@@ -34,8 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Regularly reads the power state of every healthy node of one policy, with each {@code redfish}
- * and {@code agent} method, so that a wrong password or a BMC of another machine is found before a
- * node fails. The checks run in the background. {@link #check} is for one thread at a time.
+ * and {@code fenceAgent} method, so that a wrong password or a BMC of another machine is found
+ * before a node fails. The checks run in the background. {@link #check} is for one thread at a
+ * time.
  */
 public final class FencePreflight implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMinutes(10);

@@ -91,6 +91,9 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
     /** The name of the object that a scan is reading, and that may pass the backlog. */
     String reserved = "";
 
+    /** Only the scanner uses this field. */
+    boolean isBacklogLogged;
+
     Instant nextScan = Instant.MAX;
     @Nullable Thread scanner;
 
@@ -326,6 +329,15 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
                 backlog.add(object);
               }
             });
+    if (backlog.size > limit && !tenant.isBacklogLogged) {
+      LOG.warn(
+          "{} {} of namespace {} wait, because its limit is {}",
+          backlog.size,
+          objects,
+          tenant.namespace,
+          limit);
+    }
+    tenant.isBacklogLogged = backlog.size > limit;
     long listed = System.nanoTime();
     long end =
         listed
