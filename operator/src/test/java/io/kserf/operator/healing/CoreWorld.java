@@ -61,6 +61,7 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
 
   final Map<String, PodReadiness.Scope> podMarks = new HashMap<>();
   final Set<String> reconnected = new HashSet<>();
+  final Set<String> verified = new HashSet<>();
 
   // The nodes that have each symptom.
   final Set<String> silentAgents = new HashSet<>();
@@ -287,7 +288,9 @@ final class CoreWorld implements HealingCore.Effects, PolicyController.Effects, 
   }
 
   @Override
-  public void verifyAlive(Collection<String> names) {}
+  public void verifyAlive(Collection<String> names) {
+    verified.addAll(names);
+  }
 
   @Override
   public boolean hasProbed(Collection<String> names) {

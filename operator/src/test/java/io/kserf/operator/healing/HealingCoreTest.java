@@ -17,6 +17,7 @@ import io.kserf.operator.healing.traffic.NodeConditions.Report;
 import io.kserf.operator.healing.traffic.PodReadiness.Scope;
 import io.kserf.operator.kubernetes.ResourceNames;
 import io.kserf.operator.kubernetes.conditions.Problem;
+import io.kserf.operator.kubernetes.watches.ClusterNode;
 import io.kserf.operator.kubernetes.watches.SerfClusterLookup;
 import java.time.Instant;
 import java.util.List;
@@ -421,5 +422,34 @@ class HealingCoreTest {
         .hasSize(21)
         .extracting(ResourceNames::nameOf)
         .doesNotContain("gone20-1");
+  }
+
+  @Test
+  void allAgentsAreCheckedOnceAfterALoss() {
+    world.lose("n1");
+    assertThat(world.verified).hasSize(5);
+    world.runFor(2);
+    world.verified.clear();
+    world.runFor(2);
+    assertThat(world.verified).containsExactly("n1");
+  }
+
+  @Test
+  void evidenceFromTheTimeWithoutAMajorityDoesNotCount() {
+    world.lose("n1", "n2", "n3");
+    world.silentKubelets.retainAll(List.of("n1"));
+    world.runFor(20);
+    world.restore("n2");
+    world.restore("n3");
+    world.runFor(1);
+    assertThat(world.health("n1").diagnosis()).isEqualTo(Diagnosis.UNCONFIRMED);
+  }
+
+  @Test
+  void theAgentsOfTheNodesOwnZoneAreNotEnough() {
+    world.edit("n5", it -> it.getMetadata().getLabels().put(ClusterNode.ZONE_LABEL, "other"));
+    world.silentAgents.add("n5");
+    world.lose("n1");
+    assertUntouchedFor(15);
   }
 }

@@ -316,4 +316,30 @@ class FenceControllerTest {
       }
     };
   }
+
+  @Test
+  void aSecretThatHasReportedTheNodeAsOnToThisFenceNeedsNoPreflightCheck() {
+    world.verifiedSecrets = List.of();
+    runFor(10);
+
+    assertThat(changes()).contains("pods");
+  }
+
+  @Test
+  void aLeaderThatIsReplacedDuringItsPassReleasesNothing() {
+    runUntil(Phase.OFF, Answer.OBEYS);
+    world.runPass(once(Event.LEADER_CHANGE, 1));
+
+    assertThat(changes()).containsExactly("TURN_OFF Redfish");
+  }
+
+  @Test
+  void aRequestThatWasWithheldDoesNotCountAsSent() {
+    for (int effect = 0; effect < 8; effect++) {
+      world = FenceWorld.withMethods(FenceWorld.REDFISH);
+      world.runPass(once(Event.NODE_RETURNS, effect));
+
+      assertThat(world.status().turnedOff()).isEqualTo(world.isOffByFence);
+    }
+  }
 }
