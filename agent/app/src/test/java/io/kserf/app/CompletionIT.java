@@ -25,7 +25,7 @@ class CompletionIT {
   void theHelpListsTheCommands() throws IOException, InterruptedException {
     try (var kserf = AgentProcess.kserf(directory, "--help")) {
       assertThat(kserf.exit()).isZero();
-      assertThat(kserf.errors()).contains("    packet  ", "    version  ");
+      assertThat(kserf.errors()).contains("    members  ", "    version  ");
     }
   }
 

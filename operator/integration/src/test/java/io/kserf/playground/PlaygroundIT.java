@@ -88,7 +88,7 @@ class PlaygroundIT {
     awaitThat("it is ready", () -> playground.condition("Ready", "status").equals("True"));
     awaitThat("no reason is shown", () -> playground.status("reason").isEmpty());
     assertThat(playground.kubectl("describe", "serfcluster", "fleet"))
-        .containsPattern("(?s)Member List:.* node-1\n.* node-2\n.* node-3\n");
+        .containsPattern("(?s)Members:.* node-1\n.* node-2\n.* node-3\n");
   }
 
   @Test

@@ -12,10 +12,16 @@ final class Samples {
   private final Playground playground;
 
   /**
-   * {@link EventGuide} applies the first two files. The third needs the real cluster's kube-proxy.
+   * {@link EventGuide} applies the first two files. The others need the real cluster's kube-proxy
+   * and kubelets.
    */
   private final List<String> applied =
-      new ArrayList<>(List.of("application.yaml", "serfhandler.yaml", "reset-connections.yaml"));
+      new ArrayList<>(
+          List.of(
+              "application.yaml",
+              "serfhandler.yaml",
+              "reset-connections.yaml",
+              "reload-prometheus.yaml"));
 
   Samples(Playground playground) {
     this.playground = playground;

@@ -166,6 +166,12 @@ public final class SerfHandlerReconciler extends TenantController<SerfHandler, S
     registry.remove(handler);
   }
 
+  /** The agents keep their endpoints, so that pods get gossiped events while no operator runs. */
+  @Override
+  protected void onStop(SerfHandler handler) {
+    close(handler);
+  }
+
   /**
    * Reads a pod from the API server, and returns whether it is the same pod at the same address.
    */

@@ -176,6 +176,7 @@ final class Manifests {
       SerfCluster {agent: {podTemplate: {volumes: [{mountPath: /a}]}}} | exactly one of configMapName and secretName
       SerfCluster {agent: {podTemplate: {volumes: [{mountPath: /etc/kserf/rpc, secretName: a}]}}} | hides none of
       SerfCluster {agent: {podTemplate: {volumes: [{mountPath: /a, hostPath: {path: /}}]}}} | unknown field
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {resetConnections: {podNetworks: [pods]}}} | podNetworks takes ranges
       SerfHandler {clusterRef: {name: f}, events: [], podSelector: {}, http: {port: 80}} | at least 1
       SerfHandler {clusterRef: {name: f}, events: [{type: MemberJoin, name: a}], podSelector: {}, http: {port: 80}} | only the types User and Query
       SerfHandler {clusterRef: {name: f}, events: [{type: User, name: 'a,query'}], podSelector: {}, http: {port: 80}} | should match
@@ -222,6 +223,7 @@ final class Manifests {
       SerfQuery {clusterRef: {name: f, namespace: ns}, name: x, expireAfter: 24h}
       SerfService {clusterRef: {name: f, namespace: ns}, ports: [{name: a, port: 80}]}
       SerfCluster {agent: {podTemplate: {env: [{name: A, value: b}], volumes: [{mountPath: /opt/handlers, configMapName: a}]}}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, traffic: {resetConnections: {podNetworks: [10.244.0.0/16]}}}
       SerfHandler {clusterRef: {name: f, namespace: ns}, events: [{type: User}, {type: Query, name: a b}, {type: MemberFailed}], configMaps: [web], podSelector: {matchLabels: {app: web}, matchExpressions: [{key: a, operator: Exists}]}, http: {port: http, path: '/-/reload?a=%20b'}}
       SerfCluster {tags: {role: db}, nodeLabelsAsTags: [topology.kubernetes.io/zone]}
       SerfEvent {clusterRef: {name: f}, name: x, payload: a, ttlAfterFinished: 1h30m}

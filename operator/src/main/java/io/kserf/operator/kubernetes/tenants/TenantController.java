@@ -98,6 +98,11 @@ public abstract class TenantController<P extends CustomResource<?, S>, S extends
   /** Releases the state of an object that was deleted, or that needs no more work. */
   protected void forget(P object) {}
 
+  /** Releases the state of an object that the next operator takes over. */
+  protected void onStop(P object) {
+    forget(object);
+  }
+
   /** The status of an object that is over a limit. Its spec may be incomplete or null. Pure. */
   protected abstract S statusOverLimit(P object, Problem problem);
 
@@ -131,7 +136,7 @@ public abstract class TenantController<P extends CustomResource<?, S>, S extends
     watches.forEach(ListWatch::close);
     cache.close();
     boolean hasFinished = queue.close(STOP_TIMEOUT);
-    reconciled.values().forEach(this::forget);
+    reconciled.values().forEach(this::onStop);
     return hasFinished;
   }
 

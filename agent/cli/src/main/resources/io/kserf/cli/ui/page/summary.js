@@ -107,7 +107,7 @@ function showOtherClusters(kubernetes) {
   const others = kubernetes?.clusters.filter((cluster) => cluster !== thisCluster(kubernetes)) ?? [];
   $('#clusters').hidden = others.length === 0;
   const items = others.map((cluster) => {
-    const {metadata, status: {members} = {}} = cluster;
+    const {metadata, status: {memberCounts: members} = {}} = cluster;
     const counts = members ? `${members.alive} alive, ${members.failed} failed` : 'no status yet';
     const texts = [counts, ...problemsOf(cluster).map(({text}) => text)];
     return {name: `${metadata.namespace}/${metadata.name}`, text: texts.join('. '), command: `${kubectl(metadata)} ui`};
