@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.kserf.api.v1alpha1.handler.SerfHandlerStatus;
 import io.kserf.api.v1alpha1.messages.HandlerResults;
 import io.kserf.api.v1alpha1.messages.MessagePhase;
@@ -16,6 +17,7 @@ import io.kserf.daemon.handler.EventHandlers;
 import io.kserf.daemon.handler.PodHandlers;
 import io.kserf.operator.agents.FakeAgent;
 import io.kserf.operator.fixtures.ClusterFixture;
+import io.kserf.operator.fixtures.DenyPolicy;
 import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.fixtures.ReceivingApplication;
@@ -385,6 +387,31 @@ class SerfHandlerIT {
       shop.deletePod("web-1");
     }
     await().atMost(SOON).until(() -> !shop.namespace.eventNotes("SubPathMount").isEmpty());
+  }
+
+  @Test
+  void podsThatCannotBeAnnotatedAreStillCalled() {
+    cluster.cluster(ALLOW_ALL);
+    shop.pod("web-1", node);
+    var example =
+        new PodBuilder()
+            .withNewMetadata()
+            .withName("example")
+            .endMetadata()
+            .withNewSpec()
+            .addNewContainer()
+            .withName("web")
+            .withImage("web")
+            .endContainer()
+            .endSpec()
+            .build();
+    try (var _ = new DenyPolicy(shop.namespace, example)) {
+      var version = applyConfigMap("valid");
+      shop.create("SerfHandler", "reload", FOR_CONFIG_MAP);
+
+      awaitCondition("ConfigRefreshable", "CannotAnnotatePods");
+      awaitAnnounced(version, 1, 0);
+    }
   }
 
   /** Returns the new version. */
