@@ -22,11 +22,11 @@ final class ConfigMapIT {
       changeFiftyTimes(fleet, prometheus);
 
       prometheus.apply("[invalid");
-      prometheus.kubectl(
-          "wait",
-          "--for=jsonpath={.status.config.results.failures[2].httpStatus}=500",
-          "serfhandler/prometheus",
-          "--timeout=3m");
+      var statuses = "-o=jsonpath={.status.config.results.failures[*].httpStatus}";
+      fleet.times.until(
+          "invalid file: refused by all pods",
+          () ->
+              prometheus.kubectl("get", "serfhandler/prometheus", statuses).equals("500 500 500"));
       assertThat(prometheus.pods).map(prometheus::loaded).containsOnly("v50");
     }
   }
