@@ -249,9 +249,9 @@ final class RbacManifests {
 
   @SafeVarargs
   private static String role(
-      String kind, String name, @Nullable String namespace, List<RbacRule>... rights) {
+      String kind, String name, @Nullable String namespace, List<RbacRule>... permissions) {
     var text = new StringBuilder(head(kind, name, namespace)).append("rules:\n");
-    for (var part : rights) {
+    for (var part : permissions) {
       for (var rule : part) {
         text.append("  # ").append(rule.why()).append('\n');
         text.append(

@@ -176,9 +176,9 @@ final class TenantCache<P extends HasMetadata> implements ListWatch.Listener<P>,
    * has caught up: otherwise an older version from the watch would be admitted again.
    */
   synchronized void onWritten(P object) {
-    var isNewer =
+    var outdated =
         get(ResourceID.fromResource(object)).filter(held -> versionOf(held) < versionOf(object));
-    if (isNewer.isPresent() && Fields.omittedFrom(object).isEmpty()) {
+    if (outdated.isPresent() && Fields.omittedFrom(object).isEmpty()) {
       admit(tenant(object.getMetadata().getNamespace()), object);
     }
   }
