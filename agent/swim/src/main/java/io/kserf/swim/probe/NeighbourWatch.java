@@ -27,11 +27,13 @@ import org.jspecify.annotations.Nullable;
  * at least half of the neighbours respond. Otherwise, the cause may be a firewall or this member's
  * own network.
  *
- * <p>Two rules keep a member behind a slow link from being declared failed:
+ * <p>Three rules keep a member behind a slow link from being declared failed:
  *
  * <ul>
  *   <li>An ack or an accepted connection counts even after its probe has ended. A neighbour that
  *       answers late is not accused, and members that suspect it are informed.
+ *   <li>If a neighbour's last answer was late, its port is not reported as silent, because a
+ *       refusal could not have arrived within the probe either.
  *   <li>If no neighbour answers in time, this member's own link is probably slow or down, and other
  *       members are about to suspect it. It refutes in advance once per probe interval, because the
  *       refutation then has to cross the link in only one direction. It stops when no answer has
@@ -160,6 +162,7 @@ public final class NeighbourWatch {
     /** Until this time, the last late answer protects the neighbour from accusations. */
     private long lateUntilNanos = now();
 
+    private boolean wasLastAnswerLate;
     private int answers;
 
     Neighbour(String name) {
@@ -199,6 +202,7 @@ public final class NeighbourWatch {
 
     private void onAnswer(Member target) {
       responds = true;
+      wasLastAnswerLate = false;
       answerValidUntilNanos = now() + failureTimeout.toNanos();
       if (answers++ % ANSWERS_PER_CONNECTION == 0) {
         connect(target);
@@ -207,6 +211,7 @@ public final class NeighbourWatch {
 
     @Override
     public void onAckAfterEnd(Member target) {
+      wasLastAnswerLate = true;
       answerValidUntilNanos = now() + failureTimeout.toNanos();
       // The protection lasts until the next late ack is due, plus one interval.
       lateUntilNanos = now() + 2 * probeInterval.toNanos();
@@ -220,7 +225,9 @@ public final class NeighbourWatch {
       if (port == PortState.OPEN || isLate || !atLeastHalfRespond()) {
         return;
       }
-      membership.onProbeFailed(target, hasAcceptedConnection ? port : PortState.UNKNOWN);
+      boolean isPortKnown =
+          hasAcceptedConnection && !(port == PortState.SILENT && wasLastAnswerLate);
+      membership.onProbeFailed(target, isPortKnown ? port : PortState.UNKNOWN);
       if (port == PortState.SILENT && hasAcceptedConnection && !isAwaitingLateConnection) {
         awaitLateConnection(target);
       }

@@ -125,6 +125,23 @@ class UnreachableTest {
         });
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {700, 1800, 3000})
+  void aMachineBehindASlowLinkIsNotUnreachableWhenItsProcessCrashes(int delayMillis) {
+    trials(
+        5,
+        trial -> {
+          trial.cluster.network().setDelay(trial.victim, Duration.ofMillis(delayMillis));
+          trial.cluster.run(LONG_ENOUGH);
+          trial.events.clear();
+
+          trial.victim.crash();
+          trial.cluster.run(LONG_ENOUGH);
+
+          assertThat(trial.events).containsOnly(FAILED);
+        });
+  }
+
   @Test
   void membersWithSerfsTimeoutsGetTheRefutationInTimeToo() {
     trials(

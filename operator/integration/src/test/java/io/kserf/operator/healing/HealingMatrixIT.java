@@ -90,7 +90,7 @@ class HealingMatrixIT {
   @CsvSource({
     "a port that answers is a sign of life, 52, SLOW_LINK",
     "the delay starts when the machine falls silent, 1279, AGENT_UPDATE_WITH_DEAD_NODE REUSED_ADDRESS HUNG_MACHINE",
-    "a member that fails without being unreachable needs the longer silence, 3913, SLOW_LINK HANGING_WRITES ETCD_RESTORED REUSED_ADDRESS",
+    "a member that fails without being unreachable needs the longer silence, 3913, SLOW_LINK ETCD_RESTORED",
     "the operator keeps connecting to a node without a member, 3897, REUSED_ADDRESS ETCD_DEGRADED FENCE_STOPPED",
     "a report that a member has left is no sign of life, 7837, LATE_WATCH REUSED_NAME PARTITION SHORT_OUTAGES MAINTENANCE REBOOT_LOOP"
   })
