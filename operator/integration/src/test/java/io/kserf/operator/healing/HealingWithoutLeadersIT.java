@@ -89,6 +89,22 @@ class HealingWithoutLeadersIT {
     }
   }
 
+  @Test
+  @OwnOperator
+  void onlyAClusterThatAPolicyNamesCanDeclareAMachineGone() {
+    healing.policy("heal", QUICK);
+    healing.stopOperator();
+    var fixture = healing.fixture;
+    try (var operator = RunningOperator.start(fixture.api::newOperatorClient, fixture.namespace)) {
+      healing.die("d");
+      await().atMost(SOON).until(() -> operator.agents.isMachineGone(healing.full("d")));
+
+      fixture.api.kubectl("delete", "serfhealingpolicy", healing.full("heal"));
+
+      await().atMost(SOON).until(() -> !operator.agents.isMachineGone(healing.full("d")));
+    }
+  }
+
   /** This API server has no controller-manager. */
   @Test
   void theOperatorWritesTheEndpointsOfALostControlPlaneNode() {
