@@ -75,6 +75,11 @@ agent:
 healing:
   # Whether SerfHealingPolicies may act. Grants the operator permissions to change nodes, evict pods, create Jobs and delete Machines.
   enabled: false
+  policy:
+    # The sample to create as a first SerfHealingPolicy for the SerfCluster `cluster.name`: `serfhealingpolicy`, or `failover`, which needs a Secret for each BMC. As with `cluster.create`, upgrades do not change it, and you must delete it before you uninstall the release.
+    sample: ""
+    # Changes to the sample's spec, such as `mode: Enforce`. The samples are in mode Observe.
+    spec: {}
 
 configMapRefresh:
   # Whether changed ConfigMaps reach the pods of SerfHandlers in seconds instead of minutes. Grants the operator permission to set one annotation on pods.

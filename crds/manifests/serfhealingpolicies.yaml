@@ -506,29 +506,6 @@ spec:
                           x-kubernetes-validations:
                           - message: "beforeRelease is either a job or a webhook"
                             rule: "has(self.job) != has(self.webhook)"
-                        leases:
-                          description: "The Leases that are released if the node held\
-                            \ them, so that new leaders are elected at once. Default:\
-                            \ those of kube-controller-manager and kube-scheduler."
-                          items:
-                            properties:
-                              name:
-                                description: "The name of the Lease."
-                                maxLength: 253
-                                pattern: "^[a-z0-9][-a-z0-9.]*$"
-                                type: "string"
-                              namespace:
-                                description: "The namespace of the Lease."
-                                maxLength: 63
-                                pattern: "^[a-z0-9][-a-z0-9]*$"
-                                type: "string"
-                            required:
-                            - "name"
-                            - "namespace"
-                            type: "object"
-                          maxItems: 32
-                          type: "array"
-                          x-kubernetes-list-type: "atomic"
                         methods:
                           description: "The methods, which are tried in turn until\
                             \ one proves that the machine is off. Without methods,\
@@ -790,6 +767,13 @@ spec:
                       required:
                       - "template"
                       type: "object"
+                    replacePods:
+                      description: "Starts replacements for the node's pods of Deployments,\
+                        \ and keeps the old pods. When the node is back, each Deployment\
+                        \ returns to its number of pods. The step skips Deployments\
+                        \ with the strategy Recreate or with maxSurge 0, pods with\
+                        \ volume claims, and pods with the label kserf.io/interchangeable=false."
+                      type: "object"
                     taint:
                       description: "Adds a taint to the node. By default, the taint\
                         \ only keeps new pods away."
@@ -879,9 +863,9 @@ spec:
                   x-kubernetes-validations:
                   - message: "a step does exactly one thing, such as cordon or taint:\
                       \ use a separate step for each action"
-                    rule: "[has(self.taint), has(self.cordon), has(self.event), has(self.evict),\
-                      \ has(self.job), has(self.webhook), has(self.fence),  has(self.deleteMachine)].filter(given,\
-                      \ given).size() == 1"
+                    rule: "[has(self.taint), has(self.cordon), has(self.event), has(self.replacePods),\
+                      \ has(self.evict), has(self.job), has(self.webhook), has(self.fence),\
+                      \  has(self.deleteMachine)].filter(given, given).size() == 1"
                 maxItems: 8
                 type: "array"
                 x-kubernetes-list-type: "atomic"
@@ -976,14 +960,15 @@ spec:
                 \ <= self.steps.map(step, has(step.evict) || has(step.fence) || has(step.deleteMachine)\
                 \ || (has(step.taint) && has(step.taint.effect) && step.taint.effect\
                 \ == 'NoExecute')).indexOf(true))"
-            - message: "a step evict needs a step cordon before it, or a taint NoSchedule\
-                \ or NoExecute: otherwise the pods may be scheduled to the node again"
-              rule: "!self.steps.exists(step, has(step.evict)) || (self.steps.exists(step,\
-                \ has(step.cordon) || (has(step.taint) && !(has(step.taint.effect)\
-                \ && step.taint.effect == 'PreferNoSchedule'))) && self.steps.map(step,\
-                \ has(step.cordon) || (has(step.taint) && !(has(step.taint.effect)\
-                \ && step.taint.effect == 'PreferNoSchedule'))).indexOf(true) < self.steps.map(step,\
-                \ has(step.evict)).indexOf(true))"
+            - message: "a step evict or replacePods needs a step cordon before it,\
+                \ or a taint NoSchedule or NoExecute: otherwise the pods may be scheduled\
+                \ to the node again"
+              rule: "!self.steps.exists(step, has(step.evict) || has(step.replacePods))\
+                \ || (self.steps.exists(step, has(step.cordon) || (has(step.taint)\
+                \ && !(has(step.taint.effect) && step.taint.effect == 'PreferNoSchedule')))\
+                \ && self.steps.map(step, has(step.cordon) || (has(step.taint) &&\
+                \ !(has(step.taint.effect) && step.taint.effect == 'PreferNoSchedule'))).indexOf(true)\
+                \ < self.steps.map(step, has(step.evict) || has(step.replacePods)).indexOf(true))"
             - message: "a policy has at most one fence: list several methods in it\
                 \ instead"
               rule: "size(self.steps.filter(step, has(step.fence))) <= 1"

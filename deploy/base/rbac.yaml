@@ -316,16 +316,35 @@ spec:
       expression: object.metadata.?annotations.orValue({})
     - name: before
       expression: oldObject.metadata.?annotations.orValue({})
+    - name: labelsAfter
+      expression: object.metadata.?labels.orValue({})
+    - name: labelsBefore
+      expression: oldObject.metadata.?labels.orValue({})
+    - name: mayDetach
+      expression: authorizer.requestResource.check("detach").allowed()
+    - name: writable
+      expression: >-
+        ["kserf.io/refresh-time"] + (variables.mayDetach ? ["kserf.io/pod-template-hash", "controller.kubernetes.io/pod-deletion-cost"] : [])
   validations:
-    - message: the operator may change only the annotation kserf.io/refresh-time of a pod
+    - message: the operator may change only its own annotations of a pod
       expression: >-
         object.spec == oldObject.spec
-        && object.metadata.?labels == oldObject.metadata.?labels
         && object.metadata.?finalizers == oldObject.metadata.?finalizers
-        && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
         && object.metadata.?generateName == oldObject.metadata.?generateName
-        && variables.before.all(key, key in variables.after)
-        && variables.after.all(key, key == "kserf.io/refresh-time" || variables.after[?key] == variables.before[?key])
+        && [variables.before, variables.after].all(keys, keys.all(key, key in variables.writable || variables.after[?key] == variables.before[?key]))
+    - message: the operator may change only the label pod-template-hash of a pod, by moving its value to an annotation and back
+      expression: >-
+        [variables.labelsBefore, variables.labelsAfter].all(keys, keys.all(key,
+        (variables.mayDetach && key == "pod-template-hash") || variables.labelsAfter[?key] == variables.labelsBefore[?key]))
+        && [variables.labelsAfter[?"pod-template-hash"], variables.after[?"kserf.io/pod-template-hash"]].all(hash,
+        !hash.hasValue() || hash == variables.labelsBefore[?"pod-template-hash"] || hash == variables.before[?"kserf.io/pod-template-hash"])
+    - message: the operator may change only whether a ReplicaSet controls a pod, not which objects own the pod
+      expression: >-
+        object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
+        || (variables.mayDetach && has(object.metadata.ownerReferences) && has(oldObject.metadata.ownerReferences)
+        && size(object.metadata.ownerReferences) == size(oldObject.metadata.ownerReferences)
+        && oldObject.metadata.ownerReferences.all(old, object.metadata.ownerReferences.exists(owner, owner == old
+        || (old.kind == "ReplicaSet" && [owner.apiVersion, owner.kind, owner.name, owner.uid] == [old.apiVersion, old.kind, old.name, old.uid]))))
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

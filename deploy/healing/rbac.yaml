@@ -49,6 +49,18 @@ rules:
   - apiGroups: [apps]
     resources: [daemonsets]
     verbs: [delete, add-capabilities]
+  # Step replacePods: check whether a Deployment allows an additional pod.
+  - apiGroups: [apps]
+    resources: [replicasets, deployments]
+    verbs: [get]
+  # Step replacePods: find Services that a detached pod would leave.
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [list]
+  # Step replacePods: detach pods from their ReplicaSets. The admission policy kserf-operator-pods refuses other changes.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list, patch, detach]
   # Step evict: list the pods of a node.
   - apiGroups: [""]
     resources: [pods]
@@ -69,10 +81,10 @@ rules:
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [get]
-  # Step fence: release the listed Leases that the node held.
+  # Step fence: find and release the Leases that the machine held.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
-    verbs: [get, patch]
+    verbs: [list, patch]
   # Step fence: delete the pods of a machine that is off, without waiting for its kubelet.
   - apiGroups: [""]
     resources: [pods]

@@ -1,14 +1,19 @@
-# Moves a database off a node that is down: turns the machine off, releases its Leases, pods and volumes, and turns it on again.
-# Each node needs a Secret bmc-NODE in kserf-system, with the keys url, username and password. The policy only records what it would do until
-# mode is Enforce, which needs the permissions of kubectl apply -k deploy/healing. docs/guides/fail-over-a-database.md explains each step.
+# Moves a database off a node that is down: resets the connections to the node, turns the machine off, releases its Leases, pods and volumes, and
+# turns it on again. Use it instead of serfhealingpolicy.yaml. Each node needs a Secret bmc-NODE in kserf-system, with the keys url, username and
+# password. The policy needs the permissions of kubectl apply -k deploy/healing, and only records what it would do until mode is Enforce.
+# docs/guides/fail-over-a-database.md explains each step.
 apiVersion: kserf.io/v1alpha1
 kind: SerfHealingPolicy
 metadata:
   name: failover
 spec:
   clusterRef: {namespace: kserf-system, name: fleet}
+  traffic:
+    resetConnections: {enabled: true}
   steps:
     - taint: {}  # keeps new pods away until the node has been back for a minute
+    - replacePods: {}  # starts replacements for the pods of Deployments, such as a database's operator
+      timeout: 5s
     - after: 30s  # longer than your nodes can pause or disconnect, because a node that is silent for this long is turned off
       fence:
         methods:

@@ -9,8 +9,12 @@ metadata:
   name: patroni
 spec:
   clusterRef: {namespace: kserf-system, name: fleet}
+  traffic:
+    resetConnections: {enabled: true}
   steps:
     - taint: {}
+    - replacePods: {}
+      timeout: 5s
     - after: 30s  # longer than your nodes can pause or disconnect, because a node that is silent for this long is turned off
       fence:
         methods:

@@ -171,29 +171,6 @@ spec:
                         - "url"
                         type: "object"
                     type: "object"
-                  leases:
-                    description: "The Leases that are released if the node held them,\
-                      \ so that new leaders are elected at once. Default: those of\
-                      \ kube-controller-manager and kube-scheduler."
-                    items:
-                      properties:
-                        name:
-                          description: "The name of the Lease."
-                          maxLength: 253
-                          pattern: "^[a-z0-9][-a-z0-9.]*$"
-                          type: "string"
-                        namespace:
-                          description: "The namespace of the Lease."
-                          maxLength: 63
-                          pattern: "^[a-z0-9][-a-z0-9]*$"
-                          type: "string"
-                      required:
-                      - "name"
-                      - "namespace"
-                      type: "object"
-                    maxItems: 32
-                    type: "array"
-                    x-kubernetes-list-type: "atomic"
                   methods:
                     description: "The methods, which are tried in turn until one proves\
                       \ that the machine is off. Without methods, the SerfFence waits\

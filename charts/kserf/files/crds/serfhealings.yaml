@@ -301,29 +301,6 @@ spec:
                               - "url"
                               type: "object"
                           type: "object"
-                        leases:
-                          description: "The Leases that are released if the node held\
-                            \ them, so that new leaders are elected at once. Default:\
-                            \ those of kube-controller-manager and kube-scheduler."
-                          items:
-                            properties:
-                              name:
-                                description: "The name of the Lease."
-                                maxLength: 253
-                                pattern: "^[a-z0-9][-a-z0-9.]*$"
-                                type: "string"
-                              namespace:
-                                description: "The namespace of the Lease."
-                                maxLength: 63
-                                pattern: "^[a-z0-9][-a-z0-9]*$"
-                                type: "string"
-                            required:
-                            - "name"
-                            - "namespace"
-                            type: "object"
-                          maxItems: 32
-                          type: "array"
-                          x-kubernetes-list-type: "atomic"
                         methods:
                           description: "The methods, which are tried in turn until\
                             \ one proves that the machine is off. Without methods,\
@@ -545,6 +522,13 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                       required:
                       - "template"
+                      type: "object"
+                    replacePods:
+                      description: "Starts replacements for the node's pods of Deployments,\
+                        \ and keeps the old pods. When the node is back, each Deployment\
+                        \ returns to its number of pods. The step skips Deployments\
+                        \ with the strategy Recreate or with maxSurge 0, pods with\
+                        \ volume claims, and pods with the label kserf.io/interchangeable=false."
                       type: "object"
                     taint:
                       description: "Adds a taint to the node. By default, the taint\

@@ -48,6 +48,13 @@ class KustomizeFilesTest {
     assertCurrent(name + "/rbac.yaml", roles);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"serfhealingpolicy.yaml", "failover.yaml"})
+  void theSamplePoliciesAreCurrent(String name) throws IOException {
+    assertCurrent(
+        "samples/" + name, Repository.read(Rendered.CHART.resolve("files/samples/" + name)));
+  }
+
   @Test
   void theOperatorIsCurrent() throws IOException {
     var objects =

@@ -27,6 +27,8 @@ class RefusedValuesTest {
           watchNamespaces            | team-a      | want array
           cluster.name               | Fleet       | does not match pattern
           healing                    | true        | want object
+          healing.policy.sample      | fence       | 'serfhealingpolicy', 'failover'
+          healing.policy.sample      | failover    | set healing.enabled=true
           operator.env.KSERF_WATCH_NAMESPACES | team-a | set watchNamespaces, which also determines the roles
           operator.env.KSERF_AGENT_IMAGE      | kserf  | set agent.image
           operator.env.PROXY.value   | x           | missing property 'valueFrom'

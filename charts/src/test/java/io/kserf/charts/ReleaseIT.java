@@ -74,6 +74,8 @@ class ReleaseIT {
             .set("cluster.namespace", "clusters")
             .set("cluster.spec.tags.role", "node")
             .set("networkPolicy.enabled", true)
+            .set("healing.policy.sample", "serfhealingpolicy")
+            .set("healing.policy.spec.recovery.stableFor", "2m")
             .call();
 
     assertThat(release.getStatus()).isEqualTo("deployed");
@@ -83,6 +85,12 @@ class ReleaseIT {
             cluster.kubectl(
                 "get", "serfcluster", "fleet", "--namespace=clusters", "-o=jsonpath={.spec.tags}"))
         .isEqualTo("{\"role\":\"node\"}");
+    assertThat(
+            cluster.kubectl(
+                "get",
+                "serfhealingpolicy/heal",
+                "-o=jsonpath={.spec.clusterRef.namespace} {.spec.recovery.stableFor} {.spec.mode} {.spec.steps[3].after}"))
+        .isEqualTo("clusters 2m Observe 1m");
   }
 
   @Test

@@ -89,6 +89,7 @@ class DocumentedCommandsTest {
   @ParameterizedTest
   @CsvSource({
     "fail-over-a-database.md, failover.yaml",
+    "heal-nodes.md, serfhealingpolicy.yaml",
     "reset-connections.md, reset-connections.yaml"
   })
   void guidesStartWithTheSampleThatTheClusterTestsApply(String guide, String sample) {

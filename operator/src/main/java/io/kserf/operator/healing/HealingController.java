@@ -1,6 +1,7 @@
 package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
@@ -26,11 +27,14 @@ import io.kserf.operator.healing.HealingPlanner.Unknown;
 import io.kserf.operator.healing.HealingPlanner.Verdict;
 import io.kserf.operator.healing.diagnosis.NodeExemption;
 import io.kserf.operator.healing.steps.NodeMarks;
+import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
 import io.kserf.operator.kubernetes.leadership.Leadership;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -50,6 +54,9 @@ final class HealingController {
   private static final Duration ARCHIVE_AFTER = Duration.ofSeconds(6);
 
   private static final Duration SOON = Duration.ofMillis(200);
+
+  private static final Duration FOLLOW_UP_WHEN_BACK = Duration.ofSeconds(2);
+  private static final Duration FOLLOW_UP_WHILE_AWAY = Duration.ofSeconds(10);
 
   private final Supplier<Verdicts> verdicts;
   private final Leadership leadership;
@@ -141,6 +148,8 @@ final class HealingController {
             .map(
                 step ->
                     NodeMarks.of(node).isHeldBy(healing, step)
+                            || (step.replacePods() != null
+                                && healing.getSpec().mode() == Mode.ENFORCE)
                         ? new StepStatus(step.title(), StepPhase.DONE, null, clock.instant(), null)
                         : HealingPlanner.pending(step))
             .toList();
@@ -158,7 +167,8 @@ final class HealingController {
   private HealingEffect advance(SerfHealing healing, Verdict verdict) {
     var decision = planner(healing).decide(verdict);
     if (decision.action().isEmpty()) {
-      return conclude(healing, decision);
+      return write(
+          healing, decision.status(), written -> followUp(written, verdict, decision.nextIn()));
     }
     if (!leadership.isExclusive() || !hasCapacity) {
       return new Wait(SOON);
@@ -172,6 +182,26 @@ final class HealingController {
             started.getSpec().controlPlane() && (!wasStarted || isAtFirstAttempt(started))
                 ? takeTurn(started, wasStarted, action, verdict)
                 : attempt(started, action, verdict, next -> conclude(started, next)));
+  }
+
+  /** While the healing waits, its detached pods have to follow their Deployments. */
+  private HealingEffect followUp(SerfHealing healing, Verdict verdict, Duration pause) {
+    var step = planner(healing).stepWithDetachedPods();
+    if (step.isEmpty()
+        || pause.compareTo(SOON) <= 0
+        || !hasCapacity
+        || !leadership.isExclusive()
+        || HealingPlanner.statusOf(healing).blockedBy() == BlockedBy.PAUSED) {
+      return new Wait(pause);
+    }
+    var request = requestFor(healing, step.getAsInt(), verdict);
+    var sooner =
+        Collections.min(
+            List.of(pause, request.isNodeBack() ? FOLLOW_UP_WHEN_BACK : FOLLOW_UP_WHILE_AWAY));
+    return new Attempt(
+        Operation.FOLLOW_UP,
+        request,
+        outcome -> new Wait(outcome instanceof StepOutcome.Completed ? pause : sooner));
   }
 
   private static boolean isAtFirstAttempt(SerfHealing healing) {
@@ -218,23 +248,25 @@ final class HealingController {
 
   private HealingEffect attempt(
       SerfHealing healing, Action action, Verdict verdict, Function<Decision, HealingEffect> then) {
-    var step = healing.getStatus().steps().get(action.step());
-    var request =
-        new StepRequest(
-            healing,
-            action.step(),
-            verdict instanceof Diagnosed found && found.node().upSince().isPresent(),
-            Objects.requireNonNull(step.operationStartTime()),
-            () ->
-                verdict instanceof Diagnosed diagnosed
-                    ? verdicts.get().confirmedAt(healing, diagnosed)
-                    : Instant.EPOCH,
-            leadership,
-            clock);
     return new Attempt(
         action.operation(),
-        request,
+        requestFor(healing, action.step(), verdict),
         outcome -> then.apply(planner(healing).after(action, outcome)));
+  }
+
+  private StepRequest requestFor(SerfHealing healing, int index, Verdict verdict) {
+    var step = healing.getStatus().steps().get(index);
+    return new StepRequest(
+        healing,
+        index,
+        verdict instanceof Diagnosed found && found.node().upSince().isPresent(),
+        Objects.requireNonNull(step.operationStartTime()),
+        () ->
+            verdict instanceof Diagnosed diagnosed
+                ? verdicts.get().confirmedAt(healing, diagnosed)
+                : Instant.EPOCH,
+        leadership,
+        clock);
   }
 
   private static HealingEffect conclude(SerfHealing healing, Decision decision) {

@@ -88,6 +88,8 @@ final class HealingPlanner {
   enum Operation {
     EXECUTE,
     UNDO,
+    /** Adapts a step that has run to later changes. The status does not record it. */
+    FOLLOW_UP,
     /** Stops a step whose Node is gone. */
     CANCEL
   }
@@ -173,7 +175,7 @@ final class HealingPlanner {
     if (node.upSince().isPresent()) {
       return recover(node.upSince().get(), verdict.policy().recovery().stableFor());
     }
-    repeatFenceOfEarlierAbsence(node);
+    repeatStepsOfEarlierAbsence(node);
     var next = first(HealingPlanner::isToBeDone);
     if (next.isEmpty()) {
       return new Decision(build(null, afterLastStep()), Optional.empty(), RESYNC);
@@ -191,16 +193,24 @@ final class HealingPlanner {
         .orElseGet(() -> advance(next.getAsInt(), verdict));
   }
 
-  /** The fence's taint was removed when the node came back, so the node may have pods again. */
-  private void repeatFenceOfEarlierAbsence(NodeHealth node) {
+  /**
+   * When the node came back, the fence's taint was removed, and replacements that were not ready
+   * were cancelled.
+   */
+  private void repeatStepsOfEarlierAbsence(NodeHealth node) {
     for (int i = 0; i < steps.size(); i++) {
       var step = progress.get(i);
       boolean hasEnded = step.phase() == StepPhase.DONE || step.phase() == StepPhase.FAILED;
-      if (steps.get(i).fence() != null
-          && hasEnded
-          && node.diagnosis() == Diagnosis.NODE_DOWN
-          && !startedDuringAbsence(step, node)) {
+      if (!hasEnded
+          || node.diagnosis() != Diagnosis.NODE_DOWN
+          || startedDuringAbsence(step, node)) {
+        continue;
+      }
+      if (steps.get(i).fence() != null) {
         progress.set(i, pending(steps.get(i)));
+      } else if (steps.get(i).replacePods() != null) {
+        // Some pods may still be detached, and a pending step would not be undone.
+        progress.set(i, new StepStatus(step.name(), StepPhase.RUNNING, null, now, null));
       }
     }
   }
@@ -298,11 +308,20 @@ final class HealingPlanner {
     return last.isPresent() ? undo(Operation.UNDO, last.getAsInt()) : finish(outcome);
   }
 
+  /** Detached pods survive their Node if its kubelet registers it again. */
   private Decision cancelOrFinish() {
     var running = first(HealingPlanner::isUnderWay);
-    return running.isPresent()
-        ? undo(Operation.CANCEL, running.getAsInt())
+    var next = running.isPresent() ? running : stepWithDetachedPods();
+    return next.isPresent()
+        ? undo(Operation.CANCEL, next.getAsInt())
         : finish(HealingOutcome.NODE_GONE);
+  }
+
+  /** Returns the step {@code replacePods} if it has run and has not been undone. */
+  OptionalInt stepWithDetachedPods() {
+    return IntStream.range(0, steps.size())
+        .filter(i -> steps.get(i).replacePods() != null && isToBeUndone(progress.get(i)))
+        .findFirst();
   }
 
   private Decision undo(Operation operation, int index) {

@@ -17,9 +17,9 @@ import java.time.Instant;
 class HealingArchitectureTest {
   private static final String CORE =
       ".*\\.(diagnosis\\.\\w+|Healing(Core|Controller|Effect|Planner|Budget)|Policy(Controller|StatusFactory)"
-          + "|Verdicts|Pod(Readiness|Changes)|LastEndpoints|Node(Conditions|Marks)|Step(Delays|Outcome)"
+          + "|Verdicts|Pod(Readiness|Changes|Replacement)|LastEndpoints|Node(Conditions|Marks)|Step(Delays|Outcome)"
           + "|Fence(s|Controller|Effect|Evidence|Gate|Methods|Pass|Step)|MethodRequests|TurnOff"
-          + "|PowerResult|VerifiedSecrets)(\\$.*)?";
+          + "|AbandonedLeases|PowerResult|VerifiedSecrets)(\\$.*)?";
 
   @ArchTest
   static final ArchRule theCoreUsesNoClientThreadOrSystemClock =

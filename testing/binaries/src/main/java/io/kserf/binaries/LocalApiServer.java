@@ -94,6 +94,19 @@ public final class LocalApiServer implements AutoCloseable {
     return ProcessResult.run(shell);
   }
 
+  /** Starts a kube-controller-manager with these controllers. The caller closes it. */
+  public LoggedProcess startControllers(String... names) {
+    return LoggedProcess.start(
+        folder.resolve("kube-controller-manager.log"),
+        Map.of("GOGC", GOGC),
+        List.of(
+            binaries.resolve("kube-controller-manager").toString(),
+            "--kubeconfig=" + kubeconfig(),
+            "--leader-elect=false",
+            "--secure-port=0",
+            "--controllers=" + String.join(",", names)));
+  }
+
   /** Kills the API server, but not etcd. */
   public void kill() {
     apiServer.kill();

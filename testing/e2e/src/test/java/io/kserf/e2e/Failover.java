@@ -94,7 +94,7 @@ final class Failover implements AutoCloseable {
     fleet.patch(
         POLICY,
         """
-        spec: {steps: [{after: 0s, fence: {allowControlPlane: true, leases: [], methods: [{job: {template: {spec: {restartPolicy: Never, containers: [\
+        spec: {steps: [{after: 0s, fence: {allowControlPlane: true, methods: [{job: {template: {spec: {restartPolicy: Never, containers: [\
         {name: power, image: "localhost/kserf-e2e:1", imagePullPolicy: Never, args: [wait, 0s]}]}}}}]}}]}\
         """);
   }

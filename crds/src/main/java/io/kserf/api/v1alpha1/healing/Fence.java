@@ -24,10 +24,6 @@ public record Fence(
         @Size(max = 4)
         List<Choice> methods,
     @JsonPropertyDescription(
-            "The Leases that are released if the node held them, so that new leaders are elected at once. Default: those of kube-controller-manager and kube-scheduler.")
-        @Size(max = 32)
-        List<LeaseRef> leases,
-    @JsonPropertyDescription(
             "A Job or webhook that runs while the machine is off, before its pods are released. If it fails or times out, the pods are released anyway.")
         @Nullable Hook beforeRelease,
     @JsonPropertyDescription(
@@ -36,13 +32,6 @@ public record Fence(
     implements HealingStep.Action {
   public Fence {
     methods = ImmutableCopies.of(methods);
-    // With a default in the CRD, every kubectl apply would report a change of the list of steps.
-    leases =
-        leases == null
-            ? List.of(
-                new LeaseRef("kube-system", "kube-controller-manager"),
-                new LeaseRef("kube-system", "kube-scheduler"))
-            : List.copyOf(leases);
     allowControlPlane = Objects.requireNonNullElse(allowControlPlane, false);
   }
 
@@ -166,18 +155,4 @@ public record Fence(
       return name.replace("$(KSERF_NODE)", node);
     }
   }
-
-  /** A Lease of a leader election. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  public record LeaseRef(
-      @JsonPropertyDescription("The namespace of the Lease.")
-          @Required
-          @Size(max = 63)
-          @Pattern("^[a-z0-9][-a-z0-9]*$")
-          String namespace,
-      @JsonPropertyDescription("The name of the Lease.")
-          @Required
-          @Size(max = 253)
-          @Pattern("^[a-z0-9][-a-z0-9.]*$")
-          String name) {}
 }

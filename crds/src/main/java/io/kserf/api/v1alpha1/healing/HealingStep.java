@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value =
         "[has(self.taint), has(self.cordon), has(self.event),"
-            + " has(self.evict), has(self.job),"
+            + " has(self.replacePods), has(self.evict), has(self.job),"
             + " has(self.webhook), has(self.fence),  has(self.deleteMachine)]"
             + ".filter(given, given).size() == 1",
     message =
@@ -43,6 +43,9 @@ public record HealingStep(
         @Nullable Cordon cordon,
     @JsonPropertyDescription("Sends a user event to the cluster, with a SerfEvent.")
         @Nullable UserEventStep event,
+    @JsonPropertyDescription(
+            "Starts replacements for the node's pods of Deployments, and keeps the old pods. When the node is back, each Deployment returns to its number of pods. The step skips Deployments with the strategy Recreate or with maxSurge 0, pods with volume claims, and pods with the label kserf.io/interchangeable=false.")
+        @Nullable ReplacePods replacePods,
     @JsonPropertyDescription(
             "Evicts the node's pods, as kubectl drain does: within their"
                 + " PodDisruptionBudgets, and without pods of DaemonSets. If a budget forbids an"
@@ -85,6 +88,7 @@ public record HealingStep(
       case Cordon cordon -> step.cordon(cordon).build();
       case UserEventStep event -> step.event(event).build();
 
+      case ReplacePods replace -> step.replacePods(replace).build();
       case Eviction eviction -> step.evict(eviction).build();
       case HealingJob job -> step.job(job).build();
       case HealingWebhook webhook -> step.webhook(webhook).build();
@@ -98,7 +102,7 @@ public record HealingStep(
   @JsonIgnore
   public Action action() {
     return Stream.<@Nullable Action>of(
-            taint, cordon, event, evict, job, webhook, fence, deleteMachine)
+            taint, cordon, event, replacePods, evict, job, webhook, fence, deleteMachine)
         .flatMap(Stream::ofNullable)
         .findFirst()
         .orElseThrow(
@@ -117,7 +121,7 @@ public record HealingStep(
     return switch (action()) {
       case NodeTaint added -> added.effect() == Toleration.Effect.NO_EXECUTE;
       case Eviction _, Fence _, DeleteMachine _ -> true;
-      case Cordon _, UserEventStep _, HealingJob _, HealingWebhook _ -> false;
+      case Cordon _, UserEventStep _, ReplacePods _, HealingJob _, HealingWebhook _ -> false;
     };
   }
 
@@ -126,6 +130,7 @@ public record HealingStep(
       permits NodeTaint,
           Cordon,
           UserEventStep,
+          ReplacePods,
           Eviction,
           HealingJob,
           HealingWebhook,
@@ -204,6 +209,15 @@ public record HealingStep(
     @Override
     public String title() {
       return "event " + name;
+    }
+  }
+
+  /** Starts replacements for a node's pods. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record ReplacePods() implements Action {
+    @Override
+    public String title() {
+      return "replacePods";
     }
   }
 

@@ -34,13 +34,13 @@ import java.util.Objects;
         "a step that cannot be undone (a NoExecute taint, evict, fence, deleteMachine) needs after, unless an earlier step has it: set it to longer than your nodes can pause or disconnect, such as after: 30s")
 @ValidationRule(
     value =
-        "!self.steps.exists(step, has(step.evict)) || (self.steps.exists(step, "
+        "!self.steps.exists(step, has(step.evict) || has(step.replacePods)) || (self.steps.exists(step, "
             + SerfHealingPolicySpec.KEEPS_PODS_AWAY
             + ") && self.steps.map(step, "
             + SerfHealingPolicySpec.KEEPS_PODS_AWAY
-            + ").indexOf(true) < self.steps.map(step, has(step.evict)).indexOf(true))",
+            + ").indexOf(true) < self.steps.map(step, has(step.evict) || has(step.replacePods)).indexOf(true))",
     message =
-        "a step evict needs a step cordon before it, or a taint NoSchedule or NoExecute: otherwise the pods may be scheduled to the node again")
+        "a step evict or replacePods needs a step cordon before it, or a taint NoSchedule or NoExecute: otherwise the pods may be scheduled to the node again")
 @ValidationRule(
     value = "size(self.steps.filter(step, has(step.fence))) <= 1",
     message = "a policy has at most one fence: list several methods in it instead")

@@ -137,7 +137,7 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{redfish: {secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{fenceAgent: {name: fence_ipmilan, nodeSelector: {a: b}, secretRef: {name: bmc}}}]}}]} | must contain $(KSERF_NODE)
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{fenceAgent: {name: /bin/sh, nodeSelector: {a: b}, secretRef: {name: $(KSERF_NODE)}}}]}}]} | ^fence_
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {leases: [{namespace: a, name: b/c}]}}]} | should match
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{replacePods: {}}, {taint: {}}]} | needs a step cordon before it
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{webhook: {url: 'http://example.org', secretRef: {name: s}}}]}}]} | webhook.url takes https
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 1m, fence: {methods: [{job: {template: {spec: {containers: [{name: a, image: a}]}}}}]}}]} | needs restartPolicy
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, evidence: {addressTags: [storage], probePort: 0}} | no node could ever be healed
@@ -237,7 +237,7 @@ final class Manifests {
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{cordon: {}}], evidence: {probePort: 10250}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: node-lost, payload: 'gone: $(KSERF_NODE)', undoName: node-back}, timeout: 30s}], announce: {delay: 0s}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{webhook: {url: 'https://example.org', secretRef: {name: s}}}, {job: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}}]}}], evidence: {probePort: 10250}}
-      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{redfish: {secretRef: {name: $(KSERF_NODE)}}}, {fenceAgent: {name: fence_pve, nodeSelector: {a: b}, secretRef: {name: $(KSERF_NODE)}}}], leases: [{namespace: a, name: b}], allowControlPlane: true}}], limits: {maxFenced: 2}}
+      SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{after: 30s, fence: {methods: [{redfish: {secretRef: {name: $(KSERF_NODE)}}}, {fenceAgent: {name: fence_pve, nodeSelector: {a: b}, secretRef: {name: $(KSERF_NODE)}}}], allowControlPlane: true}}], limits: {maxFenced: 2}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{event: {name: x}}, {cordon: {}}, {after: 1m, evict: {}, timeout: 10m}], evidence: {rebootTimeout: 10m, addressTags: [storage]}}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{job: {template: {metadata: {labels: {a: b}}, spec: {restartPolicy: OnFailure, serviceAccountName: x, containers: [{name: a, image: a, args: [b]}]}}}}, {after: 5m, deleteMachine: {}}]}
       SerfHealingPolicy {clusterRef: {name: f, namespace: ns}, steps: [{webhook: {url: 'https://example.org:8443/x?y=z', secretRef: {name: s}}}, {webhook: {url: 'http://127.0.0.1:8080', secretRef: {name: s}}}]}

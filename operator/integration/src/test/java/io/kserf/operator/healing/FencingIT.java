@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
+import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfigBuilder;
+import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.StepPhase;
@@ -16,10 +18,10 @@ import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.healing.fence.StubBmc;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -43,12 +45,9 @@ class FencingIT {
             Map.of(
                 "system", node, "password", node.equals("d") ? "wrong-horse" : StubBmc.PASSWORD));
       }
-      var namespace = healing.fixture.namespace;
       healing.policy(
           "heal",
-          QUICK_FENCE
-              + ", steps: [{after: 0s, fence: {methods: [%s], leases: [{namespace: %2$s, name: lost}, {namespace: %2$s, name: kept}, {namespace: %2$s, name: none}]}}]"
-                  .formatted(REDFISH, namespace));
+          QUICK_FENCE + ", steps: [{after: 0s, fence: {methods: [%s]}}]".formatted(REDFISH));
       // On a busy machine, the first check may time out.
       await()
           .atMost(Duration.ofMinutes(3))
@@ -66,8 +65,8 @@ class FencingIT {
       saveSecret("bmc-", "d", bmc.secret(), Map.of("system", "d"));
       healing.awaitCondition("heal", "FencingReady", "PreflightPassed");
       bmc.spuriousRefusals.set(1);
-      lease("lost", healing.full("d") + "_1234");
-      lease("kept", healing.full("a") + "_1234");
+      leadAndCrash("lost", healing.full("d") + "_1234");
+      leadAndCrash("kept", healing.full("a") + "_1234");
 
       healing.die("d");
 
@@ -78,7 +77,7 @@ class FencingIT {
           .containsPattern(
               "NODE +PHASE +TURNED OFF +WAITING FOR +AGE\n\\S+-d-fence-1 +\\S+-d +On +true +Node ");
       assertThat(bmc.resets).containsExactly("d ForceOff", "d On");
-      assertThat(holderOf("lost")).isEmpty();
+      leadAndCrash("lost", "successor");
       assertThat(holderOf("kept")).startsWith(healing.full("a"));
       healing.comeBack("d");
       healing.awaitEnd("heal", HealingOutcome.RECOVERED);
@@ -196,19 +195,26 @@ class FencingIT {
     healing.fixture.client.resource(secret).createOr(NonDeletingOperation::update);
   }
 
-  private void lease(String name, String holder) {
-    var lease =
-        new LeaseBuilder()
-            .withNewMetadata()
-            .withName(name)
-            .withNamespace(healing.fixture.namespace)
-            .endMetadata()
-            .withNewSpec()
-            .withHolderIdentity(holder)
-            .withRenewTime(ZonedDateTime.now().minusSeconds(2))
-            .endSpec()
-            .build();
-    healing.fixture.client.resource(lease).create();
+  /** Runs fabric8's leader election until it leads. Its Lease outlasts the wait for a successor. */
+  private void leadAndCrash(String lease, String identity) {
+    var election =
+        new LeaderElectionConfigBuilder()
+            .withName(lease)
+            .withLock(new LeaseLock(healing.fixture.namespace, lease, identity))
+            .withLeaseDuration(Duration.ofMinutes(5))
+            .withRenewDeadline(SOON)
+            .withRetryPeriod(Duration.ofMillis(500))
+            .withReleaseOnCancel(false);
+    var leads = new CompletableFuture<Boolean>();
+    election.withLeaderCallbacks(
+        new LeaderCallbacks(() -> leads.complete(true), () -> {}, _ -> {}));
+    var running =
+        healing.fixture.client.leaderElector().withConfig(election.build()).build().start();
+    try {
+      assertThat(leads).succeedsWithin(SOON);
+    } finally {
+      running.cancel(true);
+    }
   }
 
   private String holderOf(String lease) {

@@ -87,7 +87,11 @@ final class HealingFixture implements BeforeEachCallback, AfterEachCallback {
 
   /** For a test with several operators, each with its own cluster. */
   HealingFixture(String name) {
-    operatorFixture = new OperatorFixture(name);
+    this(new OperatorFixture(name));
+  }
+
+  HealingFixture(OperatorFixture operatorFixture) {
+    this.operatorFixture = operatorFixture;
   }
 
   @Override

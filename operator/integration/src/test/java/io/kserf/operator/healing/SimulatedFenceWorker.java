@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.ControlPlane.Kind;
+import io.kserf.operator.healing.fence.AbandonedLeases;
 import io.kserf.operator.healing.fence.FenceController;
 import io.kserf.operator.healing.fence.FenceEffect;
 import io.kserf.operator.healing.fence.FenceEffect.CancelJobs;
@@ -22,7 +23,6 @@ import io.kserf.operator.healing.fence.FenceEffect.Wait;
 import io.kserf.operator.healing.fence.FenceEffect.WriteMarks;
 import io.kserf.operator.healing.fence.FenceEffect.WriteStatus;
 import io.kserf.operator.healing.fence.Fences;
-import io.kserf.operator.healing.fence.LeaseReleaseExecutor;
 import io.kserf.operator.healing.fence.PowerResult;
 import io.kserf.operator.healing.steps.StepOutcome;
 import io.kserf.operator.healing.steps.StepRequest;
@@ -32,7 +32,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -183,17 +182,20 @@ final class SimulatedFenceWorker {
           var lease =
               new LeaseBuilder()
                   .withNewMetadata()
+                  .withName("election")
                   .endMetadata()
                   .withNewSpec()
                   .withHolderIdentity(machine.name)
+                  .withLeaseDurationSeconds(15)
                   .withRenewTime(renewTime.plus(machine.clockError).atZone(ZoneOffset.UTC))
                   .endSpec()
                   .build();
           if (!release.mayAct().getAsBoolean()) {
             return release.then().apply(StepRequest.OUTDATED);
           }
-          if (LeaseReleaseExecutor.isAbandoned(lease, machine.name, Set.of(), release.failureTime())
-              && renewTime.equals(machine.lastRenewal)) {
+          var abandoned = new AbandonedLeases(machine.name, List.of(), release.failureTime());
+          abandoned.examine(lease);
+          if (!abandoned.result(_ -> false).isEmpty() && renewTime.equals(machine.lastRenewal)) {
             operator.oracle.power.onRelease(machine, "its Lease");
           }
           return release.then().apply(StepOutcome.completed(StepPhase.DONE));

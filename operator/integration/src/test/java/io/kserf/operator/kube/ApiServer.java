@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.kserf.binaries.LocalApiServer;
+import io.kserf.binaries.LoggedProcess;
 import io.kserf.binaries.Repository;
 import io.kserf.operator.kubernetes.apiserver.ApiConnections;
 import io.vertx.core.Vertx;
@@ -119,6 +120,11 @@ public final class ApiServer implements AutoCloseable {
     return builder(
             new ConfigBuilder(client().getConfiguration()).withImpersonateUsername(user).build())
         .build();
+  }
+
+  /** See {@link LocalApiServer#startControllers}. They would disturb other tests of this server. */
+  public LoggedProcess startControllers(String... names) {
+    return server.startControllers(names);
   }
 
   /** A new proxy in front of this server. */

@@ -114,7 +114,7 @@ class OperatorWritesIT {
   }
 
   @Test
-  void onlyTheRefreshAnnotationOfAPodCanBeChanged(ApiServer api) {
+  void onlyTheOperatorsOwnMetadataOfAPodCanBeChanged(ApiServer api) {
     api.apply(
         """
     apiVersion: v1
@@ -138,12 +138,15 @@ class OperatorWritesIT {
                 "{'metadata': {'annotations': {'team': null}}}",
                 "{'metadata': {'annotations': {'new': ''}}}",
                 "{'metadata': {'labels': {'app': 'b'}}}",
+                "{'metadata': {'labels': {'pod-template-hash': 'b'}}}",
+                "{'metadata': {'annotations': {'kserf.io/pod-template-hash': 'b'}}}",
+                "{'metadata': {'ownerReferences': [{'apiVersion': 'apps/v1', 'kind': 'ReplicaSet', 'name': 'b', 'uid': 'b'}]}}",
                 "{'metadata': {'finalizers': ['example.com/a']}}",
                 "{'spec': {'containers': [{'name': 'web', 'image': 'other'}]}}"))
         .allSatisfy(
             json ->
                 assertThatThrownBy(() -> patch.accept(json))
-                    .hasMessageContaining("may change only the annotation"));
+                    .hasMessageContaining("the operator may change only"));
   }
 
   @Test

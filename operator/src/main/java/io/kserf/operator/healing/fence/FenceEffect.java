@@ -67,7 +67,7 @@ public sealed interface FenceEffect {
   /** Deletes the Jobs of the fence that have not finished. */
   record CancelJobs(HookRequest request, Supplier<FenceEffect> then) implements FenceEffect {}
 
-  /** Releases the listed Leases that the node has not renewed since {@code failureTime}. */
+  /** Releases the Leases that the node has not renewed since {@code failureTime}. */
   record ReleaseLeases(
       Instant failureTime, BooleanSupplier mayAct, Function<StepOutcome, FenceEffect> then)
       implements FenceEffect {}

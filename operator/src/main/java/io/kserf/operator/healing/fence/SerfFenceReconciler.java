@@ -172,7 +172,8 @@ public final class SerfFenceReconciler implements Reconciler<SerfFence> {
                 then.apply(
                     StepExecutors.retryIfRefused(
                         () ->
-                            new LeaseReleaseExecutor(patient).execute(spec, failureTime, mayAct)));
+                            new LeaseReleaseExecutor(patient, spec.node().name(), mayAct)
+                                .execute(failureTime)));
         case ReleasePods(var mayAct, var then) ->
             effect =
                 then.apply(

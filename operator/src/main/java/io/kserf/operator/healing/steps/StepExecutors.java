@@ -19,6 +19,7 @@ import java.util.function.Supplier;
  */
 public final class StepExecutors {
   private final HttpClients httpClients = new HttpClients();
+  private final PodRequests podRequests = new PodRequests();
 
   public StepOutcome execute(StepRequest request, KubernetesClient client) {
     return retryIfRefused(
@@ -36,12 +37,17 @@ public final class StepExecutors {
     return retryIfRefused(() -> executorOf(request, client).undo(request));
   }
 
+  /** Follows up on the step {@code replacePods}. The outcome is complete if no pod is detached. */
+  public StepOutcome followUp(StepRequest request, KubernetesClient client) {
+    return retryIfRefused(() -> new PodReplacementExecutor(client, podRequests).followUp(request));
+  }
+
   /**
-   * Stops the Job of a step whose Node is gone, because it might hit a machine that is in use
-   * again.
+   * Undoes what outlasts a deleted Node: a Job, which might hit a machine that is in use again, and
+   * detached pods.
    */
   public StepOutcome cancel(StepRequest request, KubernetesClient client) {
-    return request.step().job() != null
+    return request.step().job() != null || request.step().replacePods() != null
         ? undo(request, client)
         : new StepOutcome.Completed(StepPhase.REVERTED, "the node is gone");
   }
@@ -62,6 +68,7 @@ public final class StepExecutors {
       case HealingStep.NodeTaint _ -> new NodeMarkExecutor(client);
       case HealingStep.Cordon _ -> new CordonExecutor(client);
       case HealingStep.UserEventStep event -> new UserEventExecutor(event, client);
+      case HealingStep.ReplacePods _ -> new PodReplacementExecutor(client, podRequests);
       case HealingStep.Eviction _ -> new EvictionExecutor(client);
       case HealingStep.DeleteMachine _ -> new MachineExecutor(client);
       case HealingJob job -> new JobStep(job, new JobExecutor(client));

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * A request to execute or undo a step on a node.
  *
  * @param index the index of the step in its healing
- * @param isNodeBack whether the step is undone because the node has recovered
+ * @param isNodeBack whether the node shows signs of life
  * @param startTime when the step started, as recorded in the status
  * @param observedAt supplies when the latest evidence that allows the step was collected
  * @param leadership the leadership of the operator that runs the step

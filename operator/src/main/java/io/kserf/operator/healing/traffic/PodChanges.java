@@ -57,7 +57,8 @@ public record PodChanges(List<Pod> toMark, List<Pod> toRelease) {
     return scope == PodReadiness.Scope.ALL ? FINAL_REASON : SPARE_REASON;
   }
 
-  static boolean isInterchangeable(Pod pod) {
+  /** Whether another pod can stand in for this one, judged by its label or else by its owner. */
+  public static boolean isInterchangeable(Pod pod) {
     var label = pod.getMetadata().getLabels().get(INTERCHANGEABLE_LABEL);
     return label != null
         ? label.equals("true")
@@ -65,7 +66,7 @@ public record PodChanges(List<Pod> toMark, List<Pod> toRelease) {
             .anyMatch(owner -> INTERCHANGEABLE_OWNERS.contains(owner.getKind()));
   }
 
-  static boolean isReady(Pod pod) {
+  public static boolean isReady(Pod pod) {
     return isTrue(pod, READY);
   }
 

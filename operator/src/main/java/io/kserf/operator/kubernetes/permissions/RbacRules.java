@@ -216,6 +216,7 @@ final class RbacRules {
   /** The additional rules for one step; empty if {@link #healing} is enough. */
   static List<RbacRule> healing(HealingStep.Action action) {
     return switch (action) {
+      case HealingStep.ReplacePods _ -> healingByReplacement();
       case HealingStep.Eviction _ -> healingByEviction();
 
       case HealingJob _ -> healingByJobs();
@@ -270,6 +271,28 @@ final class RbacRules {
             "set-readiness"));
   }
 
+  /** The operator's admission policy checks the verb {@code detach}. */
+  static List<RbacRule> healingByReplacement() {
+    return List.of(
+        RbacRule.to(
+            "Step replacePods: check whether a Deployment allows an additional pod.",
+            "apps",
+            List.of("replicasets", "deployments"),
+            "get"),
+        RbacRule.to(
+            "Step replacePods: find Services that a detached pod would leave.",
+            "",
+            List.of("services"),
+            "list"),
+        RbacRule.to(
+            "Step replacePods: detach pods from their ReplicaSets. The admission policy kserf-operator-pods refuses other changes.",
+            "",
+            List.of("pods"),
+            "list",
+            "patch",
+            "detach"));
+  }
+
   static List<RbacRule> healingByEviction() {
     return List.of(
         RbacRule.to("Step evict: list the pods of a node.", "", List.of("pods"), "list"),
@@ -296,10 +319,10 @@ final class RbacRules {
             List.of("endpointslices"),
             "get"),
         RbacRule.to(
-            "Step fence: release the listed Leases that the node held.",
+            "Step fence: find and release the Leases that the machine held.",
             "coordination.k8s.io",
             List.of("leases"),
-            "get",
+            "list",
             "patch"),
         RbacRule.to(
             "Step fence: delete the pods of a machine that is off, without waiting for its kubelet.",

@@ -31,6 +31,9 @@ public final class TenantLimits {
   /** The Services, and the endpoints and ports of their slices, that healing reads. */
   public static final int ENDPOINTS = 20_000;
 
+  /** The Leases that one fence releases. */
+  public static final int LEASES = 100;
+
   /** The threads for each kind. */
   static final int THREADS = 2;
 
