@@ -1,10 +1,12 @@
 package io.kserf.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kserf.daemon.Loopback;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -62,6 +64,29 @@ class HealthIT {
                 assertThat(probe(number, what))
                     .as("%s, after this output:%n%s", what, started.getLast().text())
                     .isEqualTo(status));
+  }
+
+  @Test
+  void theHttpPortNamesThePortThatAnRpcClientNeedsAndLimitsItsConnections()
+      throws IOException, InterruptedException {
+    var agent = agent(9);
+    try (var client = AgentProcess.kserf(directory, "members", "-rpc-addr=" + ip(9) + ":9746")) {
+      assertThat(client.exit()).isOne();
+    }
+    agent.awaitLine("RPC clients need the RPC port");
+
+    var idle = new ArrayList<Socket>();
+    try {
+      while (idle.size() < 64) {
+        idle.add(new Socket(ip(9), 9746));
+      }
+      assertThatThrownBy(() -> probe(9, "live")).isInstanceOf(IOException.class);
+    } finally {
+      for (var socket : idle) {
+        socket.close();
+      }
+    }
+    await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> probe(9, "live") == UP);
   }
 
   @Test

@@ -59,9 +59,7 @@ class NativeSafetyTest {
             "jdk.readPollers",
             "jdk.tls.server.disableExtensions",
             "networkaddress.cache.negative.ttl",
-            "networkaddress.cache.ttl",
-            "quarkus.http.host",
-            "quarkus.http.port");
+            "networkaddress.cache.ttl");
   }
 
   /** A native executable can call a C function only if its build knew the signature. */

@@ -102,7 +102,7 @@ final class Daemon {
 
   private int runAgent() throws InterruptedException {
 
-    Optional<HttpPort> http = config.http().map(HttpPort::open);
+    Optional<HttpPort> http = config.http().map(endpoint -> HttpPort.open(endpoint, log));
     try (AgentMetrics metrics = AgentMetrics.start(config, log)) {
       Telemetry telemetry =
           metrics.telemetry(http.isPresent() ? List.of(MeterTelemetry.global()) : List.of());
