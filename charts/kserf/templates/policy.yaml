@@ -8,6 +8,11 @@
 {{- $exists := false }}
 {{- if $.Capabilities.APIVersions.Has "kserf.io/v1alpha1/SerfHealingPolicy" }}
 {{- $exists = lookup "kserf.io/v1alpha1" "SerfHealingPolicy" "" $policy.metadata.name }}
+{{- range (lookup "kserf.io/v1alpha1" "SerfHealingPolicy" "" "").items }}
+{{- if and (not $exists) (deepEqual .spec.clusterRef $spec.clusterRef) }}
+{{- fail (printf "SerfHealingPolicy %s would stay in effect beside the sample: delete it, or unset healing.policy.sample" .metadata.name) }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- if not $exists }}
 apiVersion: kserf.io/v1alpha1

@@ -144,6 +144,14 @@ class ReleaseIT {
                 "get", "crd", "serfclusters.kserf.io", "-o", "jsonpath={.spec.names.shortNames}"))
         .contains("serf");
     assertThat(uid()).isEqualTo(before);
+    assertThatThrownBy(
+            () ->
+                upgrade()
+                    .set("cluster.namespace", "clusters")
+                    .set("healing.enabled", true)
+                    .set("healing.policy.sample", "failover")
+                    .call())
+        .hasMessageContaining("SerfHealingPolicy heal would stay in effect");
   }
 
   @Test

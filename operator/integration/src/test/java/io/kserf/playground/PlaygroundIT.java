@@ -318,11 +318,7 @@ class PlaygroundIT {
   @Execution(ExecutionMode.SAME_THREAD)
   @Order(9)
   void aFailureDuringAnOutageOfApiServerAndOperatorIsReportedAndHealedAfterwards() {
-    String firstPolicy =
-        DocumentedCommands.block("guides/heal-nodes.md", "yaml", "SerfHealingPolicy");
-    playground.shell(
-        DocumentedCommands.of("guides/heal-nodes.md", "policy.yaml")
-            .replace("policy.yaml", "- <<'END'\n" + firstPolicy + "END"));
+    playground.shell(DocumentedCommands.of("guides/heal-nodes.md", "serfhealingpolicy.yaml"));
     playground.shell(DocumentedCommands.of("guides/heal-nodes.md", "mode: Enforce"));
     playground.killComponent("kube-apiserver");
     playground.killComponent("operator");

@@ -1,7 +1,6 @@
 package io.kserf.operator.healing;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.kserf.api.v1alpha1.healing.BlockedBy;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingPolicy;
@@ -184,14 +183,12 @@ final class HealingController {
                 : attempt(started, action, verdict, next -> conclude(started, next)));
   }
 
-  /** While the healing waits, its detached pods have to follow their Deployments. */
+  /**
+   * While the healing waits, even in a pause, its detached pods have to follow their Deployments.
+   */
   private HealingEffect followUp(SerfHealing healing, Verdict verdict, Duration pause) {
     var step = planner(healing).stepWithDetachedPods();
-    if (step.isEmpty()
-        || pause.compareTo(SOON) <= 0
-        || !hasCapacity
-        || !leadership.isExclusive()
-        || HealingPlanner.statusOf(healing).blockedBy() == BlockedBy.PAUSED) {
+    if (step.isEmpty() || pause.compareTo(SOON) <= 0 || !hasCapacity || !leadership.isExclusive()) {
       return new Wait(pause);
     }
     var request = requestFor(healing, step.getAsInt(), verdict);

@@ -16,6 +16,9 @@ import io.kserf.operator.fixtures.OperatorFixture;
 import io.kserf.operator.fixtures.OwnOperator;
 import io.kserf.operator.kube.ApiServer;
 import io.kserf.operator.kubernetes.ResourceNames;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -62,6 +65,7 @@ class PodReplacementIT {
   void deploymentsGetReplacementsAndEndWithTheirOldPodsDespiteACrashOfTheOperator() {
     var before = deploy("web", "", "");
     deploy("deleted", "", "");
+    var restarted = deploy("restarted", "", "");
     var skipped = deploySkippedKinds();
     healing.policy("heal", QUICK + ", " + STEPS);
 
@@ -76,16 +80,23 @@ class PodReplacementIT {
     runPendingPod("web", "a");
     assertThat(nodesOf("web")).containsExactly("a", "d");
 
+    setReady(runPendingPod("restarted", "a"), Instant.now());
     operator.killOperator();
     kubectl("delete", "deployment/deleted");
     awaitNodes("deleted");
     // Without a deletion cost, the ReplicaSet would delete the pod that has been ready for less
     // time.
     setReady(before, Instant.now());
+    setReady(restarted, Instant.EPOCH.plusSeconds(1));
+    healing.patchStatus(
+        "pod/" + ResourceNames.nameOf(restarted),
+        "{containerStatuses: [{name: app, state: {running: {startedAt: '%s'}}}]}"
+            .formatted(Instant.now().plusSeconds(1)));
     healing.comeBack("d");
     healing.startOperator();
 
     healing.awaitEnd("heal", HealingOutcome.RECOVERED);
+    awaitNodes("restarted", "a");
     awaitNodes("web", "d");
     assertThat(podsOf("web").getFirst().getMetadata())
         .usingRecursiveComparison()
@@ -117,7 +128,13 @@ class PodReplacementIT {
   void detachedPodsFollowTheirDeploymentsBeforeTheStepIsUndone() {
     Stream.of("updated", "stopped", "unschedulable").forEach(name -> deploy(name, "", ""));
     healing.policy("heal", "recovery: {stableFor: 1h}, " + STEPS);
+    healing.policy("second", STEPS);
     healing.die("d");
+    healing.awaitStepMessage("heal", "replacements were requested");
+    healing.awaitStepMessage("second", "replacements were requested");
+    // The end of one policy must not cancel the replacements of another.
+    kubectl("delete", "shp/" + healing.fixture.policyName("second"));
+    await().atMost(SOON).until(() -> healing.healing("second").isEmpty());
     runPendingPod("updated", "a");
     runPendingPod("stopped", "a");
     awaitNodes("unschedulable", "", "d");
@@ -140,6 +157,34 @@ class PodReplacementIT {
 
     healing.die("d");
     awaitNodes("unschedulable", "", "d");
+  }
+
+  @Test
+  void anAdmissionWebhookOnTheLostNodeDelaysTheReplacementButNotTheNextStep() throws IOException {
+    var pod = deploy("web", "", "");
+    healing.policy("heal", "steps: [{taint: {}}, {replacePods: {}, timeout: 1s}, {cordon: {}}]");
+    try (var silent = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"))) {
+      api.apply(
+          """
+          apiVersion: admissionregistration.k8s.io/v1
+          kind: ValidatingWebhookConfiguration
+          metadata: {name: lost}
+          webhooks:
+            - name: lost.example.com
+              clientConfig: {url: "https://127.0.0.1:%d"}
+              namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %s}}
+              rules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [pods]}]
+              failurePolicy: Ignore
+              sideEffects: None
+              admissionReviewVersions: [v1]
+          """
+              .formatted(silent.getLocalPort(), pod.getMetadata().getNamespace()));
+
+      healing.die("d");
+
+      healing.awaitSteps("heal", StepPhase.DONE, StepPhase.FAILED, StepPhase.DONE);
+    }
+    awaitNodes("web", "", "d");
   }
 
   /** Kserf is uninstalled by deleting its policies first. */

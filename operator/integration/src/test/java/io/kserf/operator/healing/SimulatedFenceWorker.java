@@ -185,7 +185,7 @@ final class SimulatedFenceWorker {
                   .withName("election")
                   .endMetadata()
                   .withNewSpec()
-                  .withHolderIdentity(machine.name)
+                  .withHolderIdentity(machine.name + "_1")
                   .withLeaseDurationSeconds(15)
                   .withRenewTime(renewTime.plus(machine.clockError).atZone(ZoneOffset.UTC))
                   .endSpec()
@@ -195,7 +195,8 @@ final class SimulatedFenceWorker {
           }
           var abandoned = new AbandonedLeases(machine.name, List.of(), release.failureTime());
           abandoned.examine(lease);
-          if (!abandoned.result(_ -> false).isEmpty() && renewTime.equals(machine.lastRenewal)) {
+          if (abandoned.result(_ -> false).findAny().isPresent()
+              && renewTime.equals(machine.lastRenewal)) {
             operator.oracle.power.onRelease(machine, "its Lease");
           }
           return release.then().apply(StepOutcome.completed(StepPhase.DONE));

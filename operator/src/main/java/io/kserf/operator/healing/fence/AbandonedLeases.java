@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the Leases that a machine held when it went off, among the Leases of all namespaces. Does
@@ -27,7 +28,9 @@ import java.util.stream.Collectors;
  *   <li>A running pod of the node in the Lease's namespace. In another namespace, a tenant could
  *       have given its own pod that name.
  *   <li>The node, which is how processes on the host network identify themselves. The name may lack
- *       its domain, unless another node has the same short name.
+ *       its domain, unless another node has the same short name. Outside {@code kube-system} it
+ *       needs a suffix, because a controller elsewhere may write a bare name to assign work to the
+ *       node.
  * </ul>
  *
  * <p>Two kinds of Leases are no leader elections, and are left alone. A lock, as for a reboot,
@@ -77,13 +80,13 @@ public final class AbandonedLeases {
    * @param hasPodNamedLikeHolder whether the Lease's namespace has a pod with its holder's name.
    *     Such a pod may be the holder instead of the node
    */
-  public List<Lease> result(Predicate<Lease> hasPodNamedLikeHolder) {
+  public Stream<Lease> result(Predicate<Lease> hasPodNamedLikeHolder) {
     return byNamespace.values().stream()
         .sorted(Comparator.comparingInt(List::size))
         .flatMap(List::stream)
         .filter(
-            lease -> isHeldByPod(lease) || (namesNode(lease) && !hasPodNamedLikeHolder.test(lease)))
-        .toList();
+            lease ->
+                isHeldByPod(lease) || (namesNode(lease) && !hasPodNamedLikeHolder.test(lease)));
   }
 
   private boolean isUnrenewedElection(Lease lease) {
@@ -103,7 +106,10 @@ public final class AbandonedLeases {
 
   private boolean namesNode(Lease lease) {
     var holder = holderOf(lease);
-    return holder.equals(shortName(node)) ? !isShortNameShared : holder.equals(node);
+    boolean isProcess =
+        !holder.equals(lease.getSpec().getHolderIdentity())
+            || "kube-system".equals(lease.getMetadata().getNamespace());
+    return isProcess && (holder.equals(shortName(node)) ? !isShortNameShared : holder.equals(node));
   }
 
   static String holderOf(Lease lease) {

@@ -2,13 +2,20 @@ package io.kserf.operator.healing.steps;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateRunning;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.kserf.api.v1alpha1.healing.HealingStep;
+import io.kserf.api.v1alpha1.healing.SerfHealing;
+import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.healing.traffic.PodChanges;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -93,6 +100,8 @@ final class PodReplacement {
   /** Returns a strategic merge patch, as the following methods do. */
   static ObjectNode detach(Pod pod, ReplicaSet owner) {
     var patch = patchOf(pod);
+    // A duplicate of this request must not arrive after the step has been undone.
+    patch.withObject("/metadata").put("resourceVersion", pod.getMetadata().getResourceVersion());
     patch.withObject("/metadata/labels").putNull(HASH_LABEL);
     patch
         .withObject("/metadata/annotations")
@@ -107,16 +116,41 @@ final class PodReplacement {
 
   /**
    * Among equally ready pods, the ReplicaSet is to keep the old one, which may have state in
-   * memory. The exception is a pod that only seems ready because its node cannot report.
+   * memory. It is to keep the replacement if the old pod only seems ready because its node cannot
+   * report, or if the old pod has restarted, as a leader does that has lost its Lease.
    */
-  static ObjectNode reattach(Pod pod, boolean isNodeBack) {
+  static ObjectNode reattach(Pod pod, boolean isNodeBack, Instant failureTime) {
     var patch = withLabel(pod);
+    boolean isDispensable =
+        isNodeBack ? hasStartedSince(pod, failureTime) : PodChanges.isReady(pod);
     if (!hasCostOfUser(pod)) {
       patch
           .withObject("/metadata/annotations")
-          .put(DELETION_COST, !isNodeBack && PodChanges.isReady(pod) ? DELETE_FIRST : DELETE_LAST);
+          .put(DELETION_COST, isDispensable ? DELETE_FIRST : DELETE_LAST);
     }
     return patch;
+  }
+
+  private static boolean hasStartedSince(Pod pod, Instant time) {
+    return pod.getStatus().getContainerStatuses().stream()
+        .flatMap(
+            container ->
+                Optional.ofNullable(container.getState())
+                    .map(ContainerState::getRunning)
+                    .map(ContainerStateRunning::getStartedAt)
+                    .stream())
+        .anyMatch(start -> Instant.parse(start).isAfter(time));
+  }
+
+  /**
+   * If several policies have run the step on one Node, the last one to undo it reattaches the pods.
+   */
+  static boolean isNeededBy(SerfHealing other, SerfHealing undoing) {
+    var title = new HealingStep.ReplacePods().title();
+    return other.getSpec().node().equals(undoing.getSpec().node())
+        && other.getStatus() != null
+        && other.getStatus().steps().stream()
+            .anyMatch(step -> step.name().equals(title) && step.phase() == StepPhase.DONE);
   }
 
   /** Removes the step's annotations, and restores the label if that has not happened yet. */

@@ -11,6 +11,9 @@ import io.kserf.api.v1alpha1.healing.StepPhase;
 import io.kserf.operator.kubernetes.apiserver.ApiServerErrors;
 import io.kserf.operator.kubernetes.apiserver.UrgentRequests;
 import java.net.HttpURLConnection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -20,6 +23,8 @@ import java.util.function.Supplier;
 public final class StepExecutors {
   private final HttpClients httpClients = new HttpClients();
   private final PodRequests podRequests = new PodRequests();
+  private final Map<String, CompletableFuture<StepOutcome>> replacements =
+      new ConcurrentHashMap<>();
 
   public StepOutcome execute(StepRequest request, KubernetesClient client) {
     return retryIfRefused(
@@ -39,7 +44,8 @@ public final class StepExecutors {
 
   /** Follows up on the step {@code replacePods}. The outcome is complete if no pod is detached. */
   public StepOutcome followUp(StepRequest request, KubernetesClient client) {
-    return retryIfRefused(() -> new PodReplacementExecutor(client, podRequests).followUp(request));
+    return retryIfRefused(
+        () -> new PodReplacementExecutor(client, podRequests, replacements).followUp(request));
   }
 
   /**
@@ -68,7 +74,8 @@ public final class StepExecutors {
       case HealingStep.NodeTaint _ -> new NodeMarkExecutor(client);
       case HealingStep.Cordon _ -> new CordonExecutor(client);
       case HealingStep.UserEventStep event -> new UserEventExecutor(event, client);
-      case HealingStep.ReplacePods _ -> new PodReplacementExecutor(client, podRequests);
+      case HealingStep.ReplacePods _ ->
+          new PodReplacementExecutor(client, podRequests, replacements);
       case HealingStep.Eviction _ -> new EvictionExecutor(client);
       case HealingStep.DeleteMachine _ -> new MachineExecutor(client);
       case HealingJob job -> new JobStep(job, new JobExecutor(client));

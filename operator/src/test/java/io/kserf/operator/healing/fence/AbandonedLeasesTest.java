@@ -34,6 +34,7 @@ class AbandonedLeasesTest {
   @CsvSource({
     "node-1_6f0e, true",
     "node-1.example.org_6f0e, true",
+    "node-1, false",
     "db-1, true",
     "db-1_6f0e, true",
     "db-10, false",
@@ -63,8 +64,8 @@ class AbandonedLeasesTest {
 
   @Test
   void heartbeatsAreLeftAlone() {
-    abandoned.examine(lease("kube-node-lease", "agent-node-1", NODE));
-    abandoned.examine(lease("ns", NODE, NODE));
+    abandoned.examine(lease("kube-node-lease", "agent-node-1", NODE + "_1"));
+    abandoned.examine(lease("kube-system", NODE, NODE));
 
     assertThat(abandoned.result(_ -> false)).isEmpty();
   }
@@ -85,7 +86,8 @@ class AbandonedLeasesTest {
 
   @Test
   void oneNamespaceCannotDisplaceTheLeasesOfAnother() {
-    IntStream.range(0, 1000).forEach(i -> abandoned.examine(lease("a", "election-" + i, NODE)));
+    IntStream.range(0, 1000)
+        .forEach(i -> abandoned.examine(lease("a", "election-" + i, NODE + "_1")));
     var database = lease("ns", "database", "db-1");
     abandoned.examine(database);
 
