@@ -9,9 +9,11 @@ import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.operator.agents.AgentEventSource;
 import io.kserf.operator.healing.HealingRunner;
 import io.kserf.operator.healing.MonotonicClock;
+import io.kserf.operator.healing.fence.SerfFenceReconciler;
 import io.kserf.operator.kubernetes.AgentTimeouts;
 import io.kserf.operator.kubernetes.OperatorProperties;
 import io.kserf.operator.kubernetes.OperatorSettings;
@@ -21,6 +23,7 @@ import io.kserf.operator.kubernetes.leadership.LeaderElection;
 import io.kserf.operator.kubernetes.leadership.Leadership;
 import io.kserf.operator.kubernetes.watches.NodeWatch;
 import io.quarkiverse.operatorsdk.runtime.QuarkusConfigurationService;
+import io.quarkiverse.operatorsdk.runtime.QuarkusControllerConfiguration;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
@@ -85,8 +88,45 @@ final class OperatorProducers {
       QuarkusConfigurationService configuration,
       Instance<Reconciler<? extends HasMetadata>> reconcilers) {
     var operator = new Operator(configuration);
-    reconcilers.forEach(operator::register);
+    for (var reconciler : reconcilers) {
+      if (reconciler instanceof SerfFenceReconciler fences) {
+        operator.register(fences, withAllEvents(configuration, fences));
+      } else {
+        operator.register(reconciler);
+      }
+    }
     return operator;
+  }
+
+  /**
+   * The extension ignores {@code triggerReconcilerOnAllEvents}, without which a deleted fence never
+   * ends (findings/quarkus-operator-sdk-all-events.sh). It also rejects the result of the SDK's
+   * configuration overrider, so this method copies the configuration.
+   */
+  private static QuarkusControllerConfiguration<SerfFence> withAllEvents(
+      QuarkusConfigurationService service, SerfFenceReconciler reconciler) {
+    var original = service.getConfigurationFor(reconciler);
+    var copy =
+        new QuarkusControllerConfiguration<>(
+            original.getInformerConfig(),
+            original.getName(),
+            original.isGenerationAware(),
+            original.getAssociatedReconcilerClassName(),
+            original.getRetry(),
+            original.getRateLimiter(),
+            original.maxReconciliationInterval().orElse(null),
+            original.getFinalizerName(),
+            original.fieldManager(),
+            original.getWorkflow(),
+            original.getResourceTypeName(),
+            SerfFence.class) {
+          @Override
+          public boolean triggerReconcilerOnAllEvents() {
+            return true;
+          }
+        };
+    copy.setParent(service);
+    return copy;
   }
 
   /** Called by the extension for each reconciliation. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.messages.MessagePhase;
 import io.kserf.binaries.Repository;
 import io.kserf.operator.agents.FakeAgent;
@@ -38,6 +39,23 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(1)
 class PackagedOperatorIT {
   private static final Duration SOON = Duration.ofSeconds(90);
+
+  private static final String FENCE =
+      """
+      apiVersion: kserf.io/v1alpha1
+      kind: SerfFence
+      metadata: {name: deleted, finalizers: [serffences.kserf.io/finalizer], annotations: {kserf.io/taken-over: "true"}}
+      spec:
+        node: {name: gone, uid: a}
+        healing: {name: gone, uid: b}
+        policy: {name: gone, uid: c}
+        clusterRef: {namespace: default, name: gone}
+        evidence: none
+        startTime: "2026-01-01T00:00:00Z"
+        after: 30s
+        timeout: 1m
+        fence: {}
+      """;
 
   private static ApiServer api;
   private PackagedOperator operator;
@@ -80,6 +98,8 @@ class PackagedOperatorIT {
         "--patch",
         "[{op: remove, path:"
             + " /spec/versions/0/schema/openAPIV3Schema/properties/status/properties/agents}]");
+    api.apply(FENCE);
+    api.kubectl("delete", "serffence/deleted", "--wait=false");
     api.kill();
     operator = PackagedOperator.start(api.operatorKubeconfig(), Map.of());
     operator.awaitLogged("waiting: the API server at");
@@ -99,6 +119,10 @@ class PackagedOperatorIT {
     operator.awaitLogged("watching SerfClusters");
     await().atMost(SOON).until(() -> operator.statusOf("/q/health/ready") == 200);
     assertThat(operator.statusOf("/q/health/started")).isEqualTo(200);
+
+    await("it finishes a fence that is being deleted")
+        .atMost(SOON)
+        .until(() -> api.client().resources(SerfFence.class).list().getItems().isEmpty());
 
     try (var fixture = new ClusterFixture(api, "outdated")) {
       fixture.cluster("");
