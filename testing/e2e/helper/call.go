@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -17,13 +18,14 @@ import (
 
 const requestTimeout = 10 * time.Second
 
-// A request is identified by the time at which it starts, in milliseconds.
-type request func(ctx context.Context, id int64) error
+// A request is identified by the time at which it starts, in milliseconds. A write returns the timeline of the primary that has
+// acknowledged it, which PostgreSQL increases with each promotion. Other requests return 0.
+type request func(ctx context.Context, id int64) (timeline int, err error)
 
 // call starts ten requests per second, whether or not earlier requests have ended. It appends the line "START" to the file when a
-// request starts, and "START END ok" or "START END failed: WHY" when it ends. Times are milliseconds since 1970.
+// request starts, and "START END ok TIMELINE" or "START END failed: WHY" when it ends. Times are milliseconds since 1970.
 func call(kind, target, file string) error {
-	send, err := newRequest(kind, target)
+	send, err := newRequest(kind, target, filepath.Base(file))
 	if err != nil {
 		return err
 	}
@@ -38,8 +40,9 @@ func call(kind, target, file string) error {
 		go func() {
 			ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
 			defer cancel()
-			outcome := "ok"
-			if err := send(ctx, start); err != nil {
+			timeline, err := send(ctx, start)
+			outcome := fmt.Sprint("ok ", timeline)
+			if err != nil {
 				outcome = fmt.Sprintf("failed: %q", err)
 			}
 			fmt.Fprintln(results, start, time.Now().UnixMilli(), outcome)
@@ -48,32 +51,42 @@ func call(kind, target, file string) error {
 	return nil
 }
 
-func newRequest(kind, target string) (request, error) {
+func newRequest(kind, target, name string) (request, error) {
 	switch kind {
 	case "http":
 		client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-		return func(ctx context.Context, _ int64) error {
+		return func(ctx context.Context, _ int64) (int, error) {
 			_, err := get(ctx, client, target)
-			return err
+			return 0, err
 		}, nil
 	case "kept-http":
 		pool := &keptConnections{address: target, byNode: map[string]*http.Client{}}
 		go pool.fill()
 		return pool.request, nil
 	case "dns":
-		return func(ctx context.Context, _ int64) error {
+		return func(ctx context.Context, _ int64) (int, error) {
 			// One resolver would merge concurrent look-ups of the same name.
 			_, err := new(net.Resolver).LookupHost(ctx, target)
-			return err
+			return 0, err
 		}, nil
 	case "postgres":
-		pool, err := pgxpool.New(context.Background(), "postgres://app@"+target+"/app?sslmode=disable&connect_timeout=10")
-		return func(ctx context.Context, id int64) error {
-			_, err := pool.Exec(ctx, "insert into writes values ($1)", id)
-			return err
-		}, err
+		return newWriter(target, name, requestTimeout)
+	case "postgres-without-timeouts":
+		write, err := newWriter(target, name, 0)
+		return func(_ context.Context, id int64) (int, error) { return write(context.Background(), id) }, err
 	}
 	return nil, fmt.Errorf("there are no requests of the kind %q", kind)
+}
+
+func newWriter(address, name string, connectTimeout time.Duration) (request, error) {
+	// The name of a WAL file starts with the timeline, in eight hexadecimal digits.
+	const insert = "insert into writes values ($1, $2) returning ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int"
+	url := fmt.Sprintf("postgres://app@%s/app?sslmode=disable&connect_timeout=%.0f", address, connectTimeout.Seconds())
+	pool, err := pgxpool.New(context.Background(), url)
+	return func(ctx context.Context, id int64) (timeline int, err error) {
+		err = pool.QueryRow(ctx, insert, name, id).Scan(&timeline)
+		return timeline, err
+	}, err
 }
 
 // get returns the answer of `helper hello`, which names the pod's node.
@@ -120,12 +133,12 @@ func (pool *keptConnections) fill() {
 	}
 }
 
-func (pool *keptConnections) request(ctx context.Context, _ int64) error {
+func (pool *keptConnections) request(ctx context.Context, _ int64) (int, error) {
 	pool.lock.Lock()
 	nodes := slices.Sorted(maps.Keys(pool.byNode))
 	if len(nodes) == 0 {
 		pool.lock.Unlock()
-		return fmt.Errorf("there is no connection to %s", pool.address)
+		return 0, fmt.Errorf("there is no connection to %s", pool.address)
 	}
 	pool.turn++
 	node := nodes[pool.turn%len(nodes)]
@@ -138,5 +151,5 @@ func (pool *keptConnections) request(ctx context.Context, _ int64) error {
 	if answering != node && pool.byNode[node] == client {
 		delete(pool.byNode, node)
 	}
-	return err
+	return 0, err
 }

@@ -55,7 +55,7 @@ interface Cluster extends AutoCloseable {
   }
 
   /** Runs {@code testing/e2e/database}, and returns when the database is ready. */
-  default void startDatabase(String operatorNode, String firstNode, String secondNode) {
+  default void startDatabase(String firstNode, String secondNode) {
     throw cannot("it has no disks for tests");
   }
 

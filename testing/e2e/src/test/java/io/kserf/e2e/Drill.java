@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.kserf.binaries.Repository;
+import io.kserf.e2e.Recovery.Downtime;
 import io.kserf.e2e.RequestLog.Losses;
 import io.kserf.e2e.RequestLog.Request;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,14 +19,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 
 /** Runs {@link Workload}s on a cluster, and measures what their clients lose during a fault. */
 final class Drill implements AutoCloseable {
-  private static final String NAMESPACE = "default";
-  private static final String DATABASE = "clusters.postgresql.cnpg.io/db";
+  static final String NAMESPACE = "default";
+
+  /** Kubernetes alone replaces the pods of a dead node after about six minutes. */
+  private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(8);
 
   /**
    * A DaemonSet that tolerates every taint stays on its node, whatever happens to that node.
@@ -80,6 +82,7 @@ final class Drill implements AutoCloseable {
     void run() throws InterruptedException;
   }
 
+  final Database database;
   private final Fleet fleet;
   private final Nodes nodes;
   private final Map<Workload, RequestLog> logs = new EnumMap<>(Workload.class);
@@ -89,6 +92,7 @@ final class Drill implements AutoCloseable {
   Drill(Fleet fleet, Nodes nodes, List<Workload> workloads) throws IOException {
     this.fleet = fleet;
     this.nodes = nodes;
+    database = new Database(fleet, nodes);
     workloads.forEach(one -> logs.put(one, new RequestLog(fleet.cluster.disk("requests-" + one))));
     var servers = Files.readString(Repository.path("testing/e2e/workloads.yaml"));
     apply(nodes.fillIn(servers).replace("COUNT", String.valueOf(fleet.nodes().size())));
@@ -96,15 +100,16 @@ final class Drill implements AutoCloseable {
       kubectl(
           "patch", "deployment/coredns", "-n", "kube-system", "-p", nodes.fillIn(DNS_PLACEMENT));
     }
-    if (workloads.contains(Workload.DATABASE)) {
-      fleet.cluster.startDatabase(nodes.client, nodes.failing, nodes.stable);
+    if (hasDatabase()) {
+      fleet.cluster.startDatabase(nodes.failing, nodes.stable);
+      placeDatabaseOperator(nodes.client);
     }
     logs.forEach(this::startClient);
-    restore();
+    restore(Instant.MIN);
   }
 
   private void startClient(Workload workload, RequestLog log) {
-    var node = workload == Workload.LOCAL ? nodes.failing : nodes.client;
+    var node = workload.hasClientOnFailingNode() ? nodes.failing : nodes.client;
     var file = log.file();
     apply(
         CLIENT.formatted(
@@ -145,29 +150,117 @@ final class Drill implements AutoCloseable {
     var end = Instant.now();
     var requests = new EnumMap<Workload, List<Request>>(Workload.class);
     logs.forEach((workload, log) -> requests.put(workload, log.between(start, end)));
-    restore();
+    restore(Instant.MIN);
     var losses = new EnumMap<Workload, Losses>(Workload.class);
     requests.forEach(
         (workload, sent) ->
-            losses.put(
-                workload,
-                Losses.of(sent, start, end, workload == Workload.DATABASE ? lostWrites(sent) : 0)));
+            losses.put(workload, Losses.of(sent, start, end, lostWrites(workload, sent))));
     return losses;
+  }
+
+  /**
+   * Measures an outage that lasts until the awaited workloads are served again, and then returns
+   * the cluster to its initial state.
+   *
+   * @param sample as for {@link #measure(Optional, Injection)}
+   */
+  Map<Workload, Recovery> measure(Optional<String> sample, Outage outage, List<Workload> awaited) {
+    placeDatabaseOperator(outage == Outage.OFF_WITH_OPERATOR ? nodes.failing : nodes.client);
+    sample.ifPresent(this::enforce);
+    awaitSteadyClients();
+    double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+    var start = Instant.now();
+    System.out.printf("%s %s: %s%n", start, outage.description, sample.orElse("Kubernetes alone"));
+    fleet.cluster.command(nodes.fillIn(outage.command).split(" ", -1));
+    await()
+        .atMost(LONGEST_OUTAGE.plusMinutes(1))
+        .pollInterval(Duration.ofSeconds(2))
+        .until(
+            () ->
+                awaited.stream().map(logs::get).allMatch(RequestLog::isSteady)
+                    || Instant.now().isAfter(start.plus(LONGEST_OUTAGE)));
+    var end = Instant.now();
+
+    // A fence reboots a machine that was cut off, which also restores its link.
+    if (outage != Outage.CUT_OFF || sample.filter(Drill::fences).isEmpty()) {
+      fleet.cluster.cutPower(nodes.failing);
+      fleet.cluster.boot(nodes.failing);
+    }
+    if (!awaited.contains(Workload.POOL)) {
+      // This client could hang for a quarter of an hour.
+      kubectl("delete", "pods", "--selector=client=" + Workload.POOL);
+    }
+    restore(start);
+    return recoveries(start, end, load);
+  }
+
+  /** Writes after the end are checked too, because the old primary has started again since then. */
+  private Map<Workload, Recovery> recoveries(Instant start, Instant end, double load) {
+    var requests = new EnumMap<Workload, List<Request>>(Workload.class);
+    logs.forEach((workload, log) -> requests.put(workload, log.read(start, Instant.now())));
+    var all = requests.values().stream().flatMap(List::stream).toList();
+    var recoveries = new EnumMap<Workload, Recovery>(Workload.class);
+    requests.forEach(
+        (workload, sent) ->
+            recoveries.put(
+                workload,
+                new Recovery(
+                    Downtime.of(sent, start, end),
+                    lostWrites(workload, sent),
+                    Recovery.countStaleWrites(sent, all),
+                    load)));
+    return recoveries;
+  }
+
+  private int lostWrites(Workload workload, List<Request> sent) {
+    return workload.writes() ? database.lostWrites(logs.get(workload), sent) : 0;
+  }
+
+  private boolean hasDatabase() {
+    return logs.keySet().stream().anyMatch(Workload::writes);
+  }
+
+  private void placeDatabaseOperator(String node) {
+    database.preferForOperator(node);
+    awaitThat(
+        "CloudNativePG's operator leads on " + node,
+        () ->
+            place(
+                    Database.OPERATOR_NAMESPACE,
+                    "app.kubernetes.io/name",
+                    "cloudnative-pg",
+                    List.of(node))
+                && database.hasLeadingOperator());
   }
 
   private void enforce(String sample) {
     var policy = "serfhealingpolicy/" + fleet.apply(sample);
     fleet.patch(policy, "spec: {mode: Enforce}");
     fleet.kubectl("wait", "--for=condition=HealingAllowed", "--timeout=2m", policy);
-    if (Repository.read(Repository.path("deploy/samples/" + sample)).contains("redfish:")) {
+    if (fences(sample)) {
+      var labels = fleet.api.nodes().withName(nodes.failing).get().getMetadata().getLabels();
+      if (labels.containsKey("node-role.kubernetes.io/control-plane")) {
+        fleet.allowControlPlaneFence(policy);
+      }
       fleet.kubectl("wait", "--for=condition=FencingReady", "--timeout=2m", policy);
+    }
+    if (contains(sample, "resetConnections:")) {
+      fleet.kubectl("wait", "--for=condition=ConnectionResetReady", "--timeout=2m", policy);
     }
   }
 
+  private static boolean fences(String sample) {
+    return contains(sample, "redfish:");
+  }
+
+  private static boolean contains(String sample, String field) {
+    return Repository.read(Repository.path("deploy/samples/" + sample)).contains(field);
+  }
+
   /** A new policy is used for each run, because a policy remembers the failures of its nodes. */
-  private void restore() {
+  private void restore(Instant powerCut) {
     fleet.kubectl("delete", "serfhealingpolicies,serfhealings,serffences", "--all");
-    fleet.awaitRecovery(nodes.failing, Instant.MIN);
+    fleet.awaitRecovery(nodes.failing, powerCut);
     awaitThat("all agents are alive", fleet::isWhole);
     awaitThat("a replica on each node", () -> place(NAMESPACE, "app", "replicas", fleet.nodes()));
     awaitThat(
@@ -177,9 +270,13 @@ final class Drill implements AutoCloseable {
       var wanted = List.of(nodes.failing, nodes.stable);
       awaitThat("CoreDNS is back", () -> place("kube-system", "k8s-app", "kube-dns", wanted));
     }
-    if (logs.containsKey(Workload.DATABASE)) {
-      awaitThat("the database's primary is back", this::placePrimary);
+    if (hasDatabase()) {
+      awaitThat("the database's primary is back", database::placePrimary);
     }
+    awaitSteadyClients();
+  }
+
+  private void awaitSteadyClients() {
     awaitThat("all requests succeed", () -> logs.values().stream().allMatch(RequestLog::isSteady));
   }
 
@@ -207,67 +304,6 @@ final class Drill implements AutoCloseable {
       }
     }
     return true;
-  }
-
-  /** Starts a switchover as CloudNativePG's plugin does, and returns whether none is needed. */
-  private boolean placePrimary() {
-    var wanted = instanceOnFailingNode();
-    var status =
-        kubectl(
-            "get", DATABASE, "-o", "jsonpath={.status['phase','readyInstances','currentPrimary']}");
-    var healthy = "Cluster in healthy state 2 ";
-    if (wanted.isEmpty() || !status.startsWith(healthy)) {
-      return false;
-    }
-    if (status.equals(healthy + wanted.get())) {
-      return true;
-    }
-    var switchover =
-        "status: {phase: Switchover in progress, targetPrimary: %s, targetPrimaryTimestamp: '%s'}";
-    kubectl(
-        "patch",
-        DATABASE,
-        "--subresource=status",
-        "--type=merge",
-        "-p",
-        switchover.formatted(wanted.get(), Instant.now()));
-    return false;
-  }
-
-  private Optional<String> instanceOnFailingNode() {
-    return fleet
-        .api
-        .pods()
-        .inNamespace(NAMESPACE)
-        .withLabel("cnpg.io/podRole", "instance")
-        .list()
-        .getItems()
-        .stream()
-        .filter(pod -> nodes.failing.equals(pod.getSpec().getNodeName()))
-        .map(pod -> pod.getMetadata().getName())
-        .findFirst();
-  }
-
-  private int lostWrites(List<Request> writes) {
-    var query = "select id from writes where id >= " + writes.getFirst().start();
-    Set<String> stored =
-        kubectl(
-                "exec",
-                instanceOnFailingNode().orElseThrow(),
-                "-c",
-                "postgres",
-                "--",
-                "psql",
-                "-At",
-                "app",
-                "-c",
-                query)
-            .lines()
-            .collect(Collectors.toSet());
-    return (int)
-        writes.stream()
-            .filter(write -> write.succeeded() && !stored.contains(String.valueOf(write.start())))
-            .count();
   }
 
   private String kubectl(String... words) {

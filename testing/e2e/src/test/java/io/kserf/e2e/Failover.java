@@ -80,11 +80,7 @@ final class Failover implements AutoCloseable {
    */
   void useSample() {
     fleet.apply("failover.yaml");
-    fleet.kubectl(
-        "patch",
-        POLICY,
-        "--type=json",
-        "--patch=[{op: add, path: /spec/steps/1/fence/allowControlPlane, value: true}]");
+    fleet.allowControlPlaneFence(POLICY);
     fleet.patch(POLICY, "spec: {mode: Enforce, recovery: {stableFor: 5s}, limits: {cooldown: 0s}}");
     fleet.kubectl("wait", "--for=condition=FencingReady", "--timeout=2m", POLICY);
   }

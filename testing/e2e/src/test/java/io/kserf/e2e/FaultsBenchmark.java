@@ -1,6 +1,7 @@
 package io.kserf.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.kserf.binaries.Repository;
 import io.kserf.e2e.Scoreboard.Cell;
@@ -8,8 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,23 +22,27 @@ import org.junit.jupiter.api.io.TempDir;
  * sample policy, and fails if Kserf does harm. Run it with {@code kserf-bench faults}.
  */
 final class FaultsBenchmark {
-  private static final Path RESULTS = Repository.path("testing/e2e").resolve("target/faults");
+  static final Path RESULTS = Repository.path("testing/e2e").resolve("target/faults");
   private static final Path RUNS_FILE = RESULTS.resolve("faults.csv");
   private static final String SAMPLE =
       System.getProperty("faults.sample", "serfhealingpolicy.yaml");
   private static final int RUNS = Integer.getInteger("faults.runs", 1);
 
   /** The nodes that fail run no control plane and no operator. The other benchmarks cover those. */
-  private static final Drill.Nodes NODES = new Drill.Nodes("node-5", "node-4", "node-1", "node-3");
+  static final Drill.Nodes NODES = new Drill.Nodes("node-5", "node-4", "node-1", "node-3");
 
-  private static final String OPERATOR_PLACEMENT =
+  static final String OPERATOR_PLACEMENT =
       "--set-string=operator.nodeSelector.node-role\\.kubernetes\\.io/control-plane=";
+
+  private static final Set<Workload> WORKLOADS =
+      EnumSet.range(Workload.REPLICAS, Workload.DATABASE);
 
   @Test
   void noWorkloadLosesMoreWithKserf(@TempDir Path directory)
       throws IOException, InterruptedException {
     var faults = selected(NodeFault.values(), "faults.only");
-    var workloads = selected(Workload.values(), "faults.workloads");
+    var workloads = selected(WORKLOADS.toArray(Workload[]::new), "faults.workloads");
+    assumeFalse(faults.isEmpty());
     assertThat(Repository.path("deploy/samples").resolve(SAMPLE)).as("-Dfaults.sample").exists();
     var board =
         Boolean.getBoolean("faults.append") && Files.exists(RUNS_FILE)
@@ -45,6 +52,10 @@ final class FaultsBenchmark {
       fleet.installKserf(OPERATOR_PLACEMENT);
       try (var bmcs = new Bmcs(fleet, directory);
           var drill = new Drill(fleet, NODES, workloads)) {
+        if (workloads.contains(Workload.DATABASE)) {
+          // By default, an isolated primary rejoins as a standby only after three minutes.
+          drill.database.setSmartShutdownTimeout(0);
+        }
         for (var fault : faults) {
           var before = bmcs.log();
           for (int run = 0; run < RUNS; run++) {
@@ -87,11 +98,17 @@ final class FaultsBenchmark {
     Files.writeString(RESULTS.resolve("faults.svg"), ScoreboardChart.of(board.cells()));
   }
 
-  /** The values that a system property names, separated by commas; all if it is not set. */
-  private static <T> List<T> selected(T[] all, String property) {
+  /**
+   * The values that a system property names, separated by commas; all if it is not set, and none if
+   * it is "none".
+   */
+  static <T> List<T> selected(T[] all, String property) {
     var names = System.getProperty(property);
     return names == null
         ? List.of(all)
-        : Stream.of(names.split(",", -1)).map(name -> Scoreboard.named(all, name)).toList();
+        : Stream.of(names.split(",", -1))
+            .filter(name -> !name.equals("none"))
+            .map(name -> Scoreboard.named(all, name))
+            .toList();
   }
 }

@@ -248,7 +248,7 @@ final class Fleet implements AutoCloseable {
     return nodes;
   }
 
-  private Optional<String> holder(String namespace, String lease) {
+  Optional<String> holder(String namespace, String lease) {
     return Optional.ofNullable(api.leases().inNamespace(namespace).withName(lease).get())
         .map(found -> found.getSpec().getHolderIdentity())
         .filter(holder -> !holder.isEmpty());
@@ -314,6 +314,15 @@ final class Fleet implements AutoCloseable {
     var file = Repository.path("deploy/samples").resolve(sample).toString();
     var applied = kubectl("apply", "-f", file, "-o", "name");
     return applied.substring(applied.indexOf('/') + 1);
+  }
+
+  /** Lets the fence of a policy turn control plane nodes off. */
+  void allowControlPlaneFence(String policy) {
+    var fences =
+        kubectl("get", policy, "-o", "jsonpath={range .spec.steps[*]}-{.fence}{'\\n'}{end}");
+    long index = fences.lines().takeWhile("-"::equals).count();
+    var patch = "--patch=[{op: add, path: /spec/steps/%d/fence/allowControlPlane, value: true}]";
+    kubectl("patch", policy, "--type=json", patch.formatted(index));
   }
 
   void patch(String object, String change) {

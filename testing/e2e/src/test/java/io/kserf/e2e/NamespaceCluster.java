@@ -101,8 +101,8 @@ final class NamespaceCluster implements Cluster {
   }
 
   @Override
-  public void startDatabase(String operatorNode, String firstNode, String secondNode) {
-    run(process("database", List.of(operatorNode, firstNode, secondNode)));
+  public void startDatabase(String firstNode, String secondNode) {
+    run(process("database", List.of(firstNode, secondNode)));
   }
 
   @Override

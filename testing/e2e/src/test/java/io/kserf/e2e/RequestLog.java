@@ -19,8 +19,13 @@ record RequestLog(Path file) {
 
   private static final long RUNNING = 0;
 
-  /** Times are milliseconds since 1970. The start is also the ID of a write. */
-  record Request(long start, long end, boolean succeeded) {}
+  /**
+   * Times are milliseconds since 1970. The start is also the ID of a write.
+   *
+   * @param timeline identifies the primary that has acknowledged a write, and increases with each
+   *     promotion
+   */
+  record Request(long start, long end, boolean succeeded, int timeline) {}
 
   /**
    * What a client has lost.
@@ -71,17 +76,17 @@ record RequestLog(Path file) {
     return requests.size() >= 20 && requests.stream().allMatch(Request::succeeded);
   }
 
-  private List<Request> read(Instant from, Instant to) {
+  /** Returns the requests that started in this period, including those that have not ended. */
+  List<Request> read(Instant from, Instant to) {
     var byStart = new TreeMap<Long, Request>();
     try {
       for (var line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
-        var words = line.split(" ", 3);
+        var words = line.split(" ", 4);
         long start = Long.parseLong(words[0]);
+        long end = words.length < 4 ? RUNNING : Long.parseLong(words[1]);
+        boolean succeeded = end != RUNNING && words[2].equals("ok");
         byStart.put(
-            start,
-            words.length < 3
-                ? new Request(start, RUNNING, false)
-                : new Request(start, Long.parseLong(words[1]), words[2].equals("ok")));
+            start, new Request(start, end, succeeded, succeeded ? Integer.parseInt(words[3]) : 0));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

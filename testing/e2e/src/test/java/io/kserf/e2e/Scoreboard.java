@@ -78,7 +78,7 @@ final class Scoreboard {
                   + (isWorse() ? " **worse**" : needsAnotherRun() ? " *undecided*" : ""),
               compare("%.0f", Losses::slow),
               compare("%.1f s", Losses::longestGap),
-              workload == Workload.DATABASE ? compare("%.0f", Losses::lostWrites) : "")
+              workload.writes() ? compare("%.0f", Losses::lostWrites) : "")
           .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 

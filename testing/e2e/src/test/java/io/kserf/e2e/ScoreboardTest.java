@@ -43,9 +43,9 @@ class ScoreboardTest {
   void theLongestGapLiesBetweenTwoAnswersOrAtAnEndOfTheRun() {
     var requests =
         List.of(
-            new Request(0, 2500, true),
-            new Request(100, 200, true),
-            new Request(200, 10_200, false));
+            new Request(0, 2500, true, 0),
+            new Request(100, 200, true, 0),
+            new Request(200, 10_200, false, 0));
 
     assertThat(Losses.of(requests, Instant.EPOCH, Instant.ofEpochSecond(3), 0))
         .isEqualTo(new Losses(3, 1, 1, 2.3, 0));

@@ -14,7 +14,11 @@ enum Workload {
   LOCAL("node-local Service", "http", "local"),
   DNS("DNS", "dns", "kubernetes"),
   KEPT("kept connections", "kept-http", "replicas"),
-  DATABASE("database writes", "postgres", "db-rw");
+  DATABASE("database writes", "postgres", "db-rw"),
+  /** The only client that waits without a limit, for connections and for answers. */
+  POOL("database writes without timeouts", "postgres-without-timeouts", "db-rw"),
+  /** The client runs on the failing node, so it still reaches a primary that is cut off. */
+  LOCAL_WRITER("database writes from the primary's node", "postgres", "db-rw");
 
   final String description;
 
@@ -30,9 +34,17 @@ enum Workload {
     this.service = service;
   }
 
+  boolean writes() {
+    return kind.startsWith("postgres");
+  }
+
+  boolean hasClientOnFailingNode() {
+    return this == LOCAL || this == LOCAL_WRITER;
+  }
+
   /** The name in options and result files. */
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }
