@@ -45,7 +45,7 @@ operator:
     KSERF_LOG_JSON: "true"
   # Compute resources for the operator's container. There is no CPU limit, because it would only slow down startup.
   resources:
-    requests: {cpu: 50m, memory: 192Mi}
+    requests: {cpu: 200m, memory: 192Mi}
     limits: {memory: 384Mi}
   # The node selector for the operator's pods.
   nodeSelector: {kubernetes.io/os: linux}

@@ -84,7 +84,7 @@ spec:
           limits:
             memory: 384Mi
           requests:
-            cpu: 50m
+            cpu: 200m
             memory: 192Mi
         securityContext:
           allowPrivilegeEscalation: false
