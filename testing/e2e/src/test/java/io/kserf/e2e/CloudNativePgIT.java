@@ -49,7 +49,7 @@ final class CloudNativePgIT {
           .as("writes that the isolated primary acknowledged before the fence")
           .isPositive();
 
-      fleet.cluster.moveLeadersTo(failing);
+      fleet.cluster.moveLeadersTo(drill.failingNode());
       var since = "--since-time=" + Instant.now();
       failOver(drill, Outage.OFF_WITH_OPERATOR);
       assertThat(bmcs.log()).as("a machine that is off already is not switched").hasSize(2);

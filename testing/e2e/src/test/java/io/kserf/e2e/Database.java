@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The CloudNativePG operator and the database that {@code testing/e2e/database} starts. */
-record Database(Fleet fleet, Drill.Nodes nodes) {
+record Database(Fleet fleet) {
   static final String OPERATOR_NAMESPACE = "cnpg-system";
   static final String OPERATOR_LEASE = "db9c8771.cnpg.io";
   private static final String OPERATOR = "deployment/cnpg-controller-manager";
@@ -50,17 +50,31 @@ record Database(Fleet fleet, Drill.Nodes nodes) {
     kubectl("delete", OPERATOR, "-n", OPERATOR_NAMESPACE);
   }
 
-  /** Starts a switchover as CloudNativePG's plugin does, and returns whether none is needed. */
-  boolean placePrimary() {
-    var wanted = instanceOnFailingNode();
+  /** The primary's node; empty unless both instances are healthy. */
+  Optional<String> primaryNode() {
+    return primary()
+        .map(name -> fleet.api.pods().inNamespace(Drill.NAMESPACE).withName(name).get())
+        .map(pod -> pod.getSpec().getNodeName());
+  }
+
+  private Optional<String> primary() {
     var status =
         kubectl(
             "get", DATABASE, "-o", "jsonpath={.status['phase','readyInstances','currentPrimary']}");
     var healthy = "Cluster in healthy state 2 ";
-    if (wanted.isEmpty() || !status.startsWith(healthy)) {
+    return status.startsWith(healthy)
+        ? Optional.of(status.substring(healthy.length()))
+        : Optional.empty();
+  }
+
+  /** Starts a switchover as CloudNativePG's plugin does, and returns whether none is needed. */
+  boolean placePrimary(String node) {
+    var wanted = instanceOn(node);
+    var current = primary();
+    if (wanted.isEmpty() || current.isEmpty()) {
       return false;
     }
-    if (status.equals(healthy + wanted.get())) {
+    if (current.equals(wanted)) {
       return true;
     }
     var switchover =
@@ -75,7 +89,7 @@ record Database(Fleet fleet, Drill.Nodes nodes) {
     return false;
   }
 
-  private Optional<String> instanceOnFailingNode() {
+  private Optional<String> instanceOn(String node) {
     return fleet
         .api
         .pods()
@@ -84,7 +98,7 @@ record Database(Fleet fleet, Drill.Nodes nodes) {
         .list()
         .getItems()
         .stream()
-        .filter(pod -> nodes.failing().equals(pod.getSpec().getNodeName()))
+        .filter(pod -> node.equals(pod.getSpec().getNodeName()))
         .map(pod -> pod.getMetadata().getName())
         .findFirst();
   }
@@ -93,17 +107,7 @@ record Database(Fleet fleet, Drill.Nodes nodes) {
   int lostWrites(RequestLog client, List<Request> writes) {
     var query = "select id from writes where client = '%s'".formatted(client.file().getFileName());
     Set<String> stored =
-        kubectl(
-                "exec",
-                instanceOnFailingNode().orElseThrow(),
-                "-c",
-                "postgres",
-                "--",
-                "psql",
-                "-At",
-                "app",
-                "-c",
-                query)
+        kubectl("exec", "service/db-rw", "-c", "postgres", "--", "psql", "-At", "app", "-c", query)
             .lines()
             .collect(Collectors.toSet());
     return (int)

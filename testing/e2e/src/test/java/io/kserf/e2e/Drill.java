@@ -8,9 +8,7 @@ import io.kserf.binaries.Repository;
 import io.kserf.e2e.Recovery.Downtime;
 import io.kserf.e2e.RequestLog.Losses;
 import io.kserf.e2e.RequestLog.Request;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +22,12 @@ import java.util.concurrent.Callable;
 /** Runs {@link Workload}s on a cluster, and measures what their clients lose during a fault. */
 final class Drill implements AutoCloseable {
   static final String NAMESPACE = "default";
+
+  /**
+   * Between two outages, this policy keeps the pods that reset connections running. Restarting them
+   * would slow down the next run.
+   */
+  private static final String OBSERVER = "connections";
 
   /** Kubernetes alone replaces the pods of a dead node after about six minutes. */
   private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(8);
@@ -84,18 +88,16 @@ final class Drill implements AutoCloseable {
 
   final Database database;
   private final Fleet fleet;
-  private final Nodes nodes;
   private final Map<Workload, RequestLog> logs = new EnumMap<>(Workload.class);
   private final List<HasMetadata> applied = new ArrayList<>();
+  private Nodes nodes;
 
   /** Starts the workloads. {@link #close} does not remove the database or move CoreDNS back. */
-  Drill(Fleet fleet, Nodes nodes, List<Workload> workloads) throws IOException {
+  Drill(Fleet fleet, Nodes nodes, List<Workload> workloads) {
     this.fleet = fleet;
     this.nodes = nodes;
-    database = new Database(fleet, nodes);
+    database = new Database(fleet);
     workloads.forEach(one -> logs.put(one, new RequestLog(fleet.cluster.disk("requests-" + one))));
-    var servers = Files.readString(Repository.path("testing/e2e/workloads.yaml"));
-    apply(nodes.fillIn(servers).replace("COUNT", String.valueOf(fleet.nodes().size())));
     if (workloads.contains(Workload.DNS)) {
       kubectl(
           "patch", "deployment/coredns", "-n", "kube-system", "-p", nodes.fillIn(DNS_PLACEMENT));
@@ -104,16 +106,37 @@ final class Drill implements AutoCloseable {
       fleet.cluster.startDatabase(nodes.failing, nodes.stable);
       placeDatabaseOperator(nodes.client);
     }
+    applyWorkloads();
+    restore();
+  }
+
+  private void applyWorkloads() {
+    applied.clear();
+    var servers = Repository.read(Repository.path("testing/e2e/workloads.yaml"));
+    var yaml = nodes.fillIn(servers).replace("COUNT", String.valueOf(fleet.nodes().size()));
+    apply(
+        fleet.api.resourceList(yaml).items().stream()
+            .filter(server -> uses(server.getMetadata().getName()))
+            .toList());
     logs.forEach(this::startClient);
-    restore(Instant.MIN);
+  }
+
+  private boolean uses(String service) {
+    return logs.keySet().stream().anyMatch(workload -> workload.service.equals(service));
+  }
+
+  /** The node that the next fault hits. */
+  String failingNode() {
+    return nodes.failing;
   }
 
   private void startClient(Workload workload, RequestLog log) {
     var node = workload.hasClientOnFailingNode() ? nodes.failing : nodes.client;
     var file = log.file();
-    apply(
+    var yaml =
         CLIENT.formatted(
-            workload, node, workload.kind, target(workload), file.getFileName(), file.getParent()));
+            workload, node, workload.kind, target(workload), file.getFileName(), file.getParent());
+    apply(fleet.api.resourceList(yaml).items());
   }
 
   /** Only the DNS client uses a name, so that the other results do not depend on DNS. */
@@ -127,8 +150,8 @@ final class Drill implements AutoCloseable {
         .formatted(address, service.getSpec().getPorts().getFirst().getPort());
   }
 
-  private void apply(String yaml) {
-    applied.addAll(fleet.api.resourceList(yaml).inNamespace(NAMESPACE).serverSideApply());
+  private void apply(List<HasMetadata> objects) {
+    applied.addAll(fleet.api.resourceList(objects).inNamespace(NAMESPACE).serverSideApply());
   }
 
   Map<Workload, Losses> measure(Optional<String> sample, NodeFault fault)
@@ -150,7 +173,7 @@ final class Drill implements AutoCloseable {
     var end = Instant.now();
     var requests = new EnumMap<Workload, List<Request>>(Workload.class);
     logs.forEach((workload, log) -> requests.put(workload, log.between(start, end)));
-    restore(Instant.MIN);
+    restore();
     var losses = new EnumMap<Workload, Losses>(Workload.class);
     requests.forEach(
         (workload, sent) ->
@@ -167,6 +190,7 @@ final class Drill implements AutoCloseable {
   Map<Workload, Recovery> measure(Optional<String> sample, Outage outage, List<Workload> awaited) {
     placeDatabaseOperator(outage == Outage.OFF_WITH_OPERATOR ? nodes.failing : nodes.client);
     sample.ifPresent(this::enforce);
+    removeObserver();
     awaitSteadyClients();
     double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     var start = Instant.now();
@@ -190,8 +214,33 @@ final class Drill implements AutoCloseable {
       // This client could hang for a quarter of an hour.
       kubectl("delete", "pods", "--selector=client=" + Workload.POOL);
     }
-    restore(start);
+    sample.ifPresent(this::addObserver);
+    removePolicy();
+    fleet.awaitRecovery(nodes.failing, start);
+    followPrimary();
+    restore();
     return recoveries(start, end, load);
+  }
+
+  /**
+   * Swaps the roles of the database's nodes after a failover, which is faster than a switchover.
+   */
+  private void followPrimary() {
+    awaitThat("the database is healthy", () -> database.primaryNode().isPresent());
+    if (database.primaryNode().equals(Optional.of(nodes.stable))) {
+      nodes = new Nodes(nodes.stable, nodes.second, nodes.client, nodes.failing);
+      applyWorkloads();
+    }
+  }
+
+  private void addObserver(String sample) {
+    if (resetsConnections(sample)) {
+      fleet.apply("reset-connections.yaml");
+    }
+  }
+
+  private void removeObserver() {
+    fleet.kubectl("delete", "--ignore-not-found", "serfhealingpolicy/" + OBSERVER);
   }
 
   /** Writes after the end are checked too, because the old primary has started again since then. */
@@ -244,9 +293,13 @@ final class Drill implements AutoCloseable {
       }
       fleet.kubectl("wait", "--for=condition=FencingReady", "--timeout=2m", policy);
     }
-    if (contains(sample, "resetConnections:")) {
+    if (resetsConnections(sample)) {
       fleet.kubectl("wait", "--for=condition=ConnectionResetReady", "--timeout=2m", policy);
     }
+  }
+
+  private static boolean resetsConnections(String sample) {
+    return contains(sample, "resetConnections:");
   }
 
   private static boolean fences(String sample) {
@@ -258,20 +311,39 @@ final class Drill implements AutoCloseable {
   }
 
   /** A new policy is used for each run, because a policy remembers the failures of its nodes. */
-  private void restore(Instant powerCut) {
-    fleet.kubectl("delete", "serfhealingpolicies,serfhealings,serffences", "--all");
-    fleet.awaitRecovery(nodes.failing, powerCut);
+  private void removePolicy() {
+    awaitThat("all fences have ended", fleet::haveAllFencesEnded);
+    fleet.kubectl(
+        "delete",
+        "serfhealingpolicies,serfhealings,serffences",
+        "--field-selector=metadata.name!=" + OBSERVER);
+  }
+
+  private void restore() {
+    removePolicy();
+    fleet.awaitRecovery(nodes.failing, Instant.MIN);
     awaitThat("all agents are alive", fleet::isWhole);
-    awaitThat("a replica on each node", () -> place(NAMESPACE, "app", "replicas", fleet.nodes()));
+    if (uses("replicas")) {
+      awaitThat("a replica on each node", () -> place(NAMESPACE, "app", "replicas", fleet.nodes()));
+    }
+    if (uses("single")) {
+      awaitThat(
+          "the single replica is back",
+          () -> place(NAMESPACE, "app", "single", List.of(nodes.failing)));
+    }
     awaitThat(
-        "the single replica is back",
-        () -> place(NAMESPACE, "app", "single", List.of(nodes.failing)));
+        "no pod has annotations of the step replacePods",
+        () ->
+            fleet.api.pods().inNamespace(NAMESPACE).list().getItems().stream()
+                .flatMap(pod -> pod.getMetadata().getAnnotations().keySet().stream())
+                .noneMatch(
+                    key -> key.startsWith("kserf.io/") || key.endsWith("/pod-deletion-cost")));
     if (logs.containsKey(Workload.DNS)) {
       var wanted = List.of(nodes.failing, nodes.stable);
       awaitThat("CoreDNS is back", () -> place("kube-system", "k8s-app", "kube-dns", wanted));
     }
     if (hasDatabase()) {
-      awaitThat("the database's primary is back", database::placePrimary);
+      awaitThat("the database's primary is back", () -> database.placePrimary(nodes.failing));
     }
     awaitSteadyClients();
   }
@@ -312,6 +384,7 @@ final class Drill implements AutoCloseable {
 
   @Override
   public void close() {
+    removeObserver();
     fleet.api.resourceList(applied).delete();
   }
 }

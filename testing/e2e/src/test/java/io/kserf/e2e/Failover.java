@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.kserf.api.v1alpha1.healing.HealingOutcome;
-import io.kserf.api.v1alpha1.healing.SerfFence;
 import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.healing.SerfHealing;
 import io.kserf.api.v1alpha1.healing.SerfHealingStatus;
@@ -19,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The StatefulSets of failover.yaml, a simulated BMC for each node, and the sample policy that
@@ -140,7 +138,10 @@ final class Failover implements AutoCloseable {
         .isAfter(cut.plusSeconds(5));
   }
 
-  /** Drains a node and shuts it down, as for a repair. The fence must leave it off. */
+  /**
+   * Drains a node and shuts it down, as for a repair. The fence must leave it off, even when the
+   * fence is deleted.
+   */
   void drainAndShutDown() throws IOException {
     var node =
         fleet.nodes().stream()
@@ -155,18 +156,19 @@ final class Failover implements AutoCloseable {
     fleet.cluster.command("node", "shutdown", node);
     fleet.times.until(
         "the fence has released the drained node",
-        () -> fences().anyMatch(it -> it.phase() == SerfFenceStatus.Phase.RELEASED));
+        () -> fleet.fences().anyMatch(it -> it.phase() == SerfFenceStatus.Phase.RELEASED));
     assertThat(bmcs.log()).isEqualTo(before);
+
+    // An active healing would create another fence.
+    fleet.kubectl("delete", "--timeout=2m", "serfhealingpolicies,serfhealings", "--all");
+    fleet.kubectl("delete", "--timeout=1m", "serffences", "--all");
+    assertThat(isOutOfService(node)).as("the taint of a deleted fence").isFalse();
 
     fleet.cluster.boot(node);
     fleet.kubectl("uncordon", node);
-    awaitReturn(node, start);
+    fleet.awaitRecovery(node, start);
+    fleet.times.until("the drained node's agent is alive", fleet::isWhole);
     assertThat(bmcs.log()).isEqualTo(before);
-  }
-
-  private Stream<SerfFenceStatus> fences() {
-    return fleet.api.resources(SerfFence.class).list().getItems().stream()
-        .map(SerfFence::statusOrEmpty);
   }
 
   private void awaitFailover(Times.Race loss, String node) {
@@ -184,10 +186,8 @@ final class Failover implements AutoCloseable {
                 && !isOutOfService(node)
                 && !fleet.isTainted(node)
                 && healing(node).outcome() == HealingOutcome.RECOVERED);
-    fleet.times.until(
-        "the fence has ended",
-        () -> fences().allMatch(it -> it.phase() == SerfFenceStatus.Phase.DONE));
-    assertThat(fences().map(it -> it.condition("Ready").orElseThrow().message()))
+    fleet.times.until("the fence has ended", fleet::haveAllFencesEnded);
+    assertThat(fleet.fences().map(it -> it.condition("Ready").orElseThrow().message()))
         .as("the machine has rebooted")
         .containsExactly("the node is back");
     fleet.kubectl(

@@ -29,10 +29,7 @@ final class FaultsBenchmark {
   private static final int RUNS = Integer.getInteger("faults.runs", 1);
 
   /** The nodes that fail run no control plane and no operator. The other benchmarks cover those. */
-  static final Drill.Nodes NODES = new Drill.Nodes("node-5", "node-4", "node-1", "node-3");
-
-  static final String OPERATOR_PLACEMENT =
-      "--set-string=operator.nodeSelector.node-role\\.kubernetes\\.io/control-plane=";
+  private static final Drill.Nodes NODES = new Drill.Nodes("node-5", "node-4", "node-1", "node-3");
 
   private static final Set<Workload> WORKLOADS =
       EnumSet.range(Workload.REPLICAS, Workload.DATABASE);
@@ -49,7 +46,7 @@ final class FaultsBenchmark {
             ? Scoreboard.fromCsv(Files.readString(RUNS_FILE))
             : new Scoreboard();
     try (var fleet = Fleet.withoutKserf(5)) {
-      fleet.installKserf(OPERATOR_PLACEMENT);
+      installKserf(fleet);
       try (var bmcs = new Bmcs(fleet, directory);
           var drill = new Drill(fleet, NODES, workloads)) {
         if (workloads.contains(Workload.DATABASE)) {
@@ -81,6 +78,14 @@ final class FaultsBenchmark {
     assertThat(board.cells().stream().filter(Cell::isWorse).map(Cell::row))
         .as("cells that are worse with Kserf")
         .isEmpty();
+  }
+
+  /**
+   * The operators run on nodes that do not fail, and do not compete with the clients for CPU time.
+   */
+  static void installKserf(Fleet fleet) {
+    fleet.kubectl("label", "nodes", "node-2", "node-3", "runs=operator");
+    fleet.installKserf("--set=operator.nodeSelector.runs=operator");
   }
 
   private static void measure(Drill drill, NodeFault fault, Scoreboard board)

@@ -19,6 +19,8 @@ import io.kserf.api.v1alpha1.cluster.MemberCounts;
 import io.kserf.api.v1alpha1.cluster.SerfCluster;
 import io.kserf.api.v1alpha1.cluster.SerfClusterStatus;
 import io.kserf.api.v1alpha1.common.Condition;
+import io.kserf.api.v1alpha1.healing.SerfFence;
+import io.kserf.api.v1alpha1.healing.SerfFenceStatus;
 import io.kserf.api.v1alpha1.members.ObservedMemberStatus;
 import io.kserf.binaries.Repository;
 import java.time.Duration;
@@ -154,6 +156,14 @@ final class Fleet implements AutoCloseable {
 
   static boolean isKserfs(Taint taint) {
     return taint.getKey().equals("kserf.io/unreachable");
+  }
+
+  Stream<SerfFenceStatus> fences() {
+    return api.resources(SerfFence.class).list().getItems().stream().map(SerfFence::statusOrEmpty);
+  }
+
+  boolean haveAllFencesEnded() {
+    return fences().allMatch(fence -> fence.phase() == SerfFenceStatus.Phase.DONE);
   }
 
   /** The nodes that receive connections to a Service. */

@@ -13,6 +13,8 @@ import java.util.List;
 final class Images {
   static final String TAG = System.getProperty("e2e.tag");
   static final String REGISTRY = System.getProperty("e2e.registry");
+  static final String ARCHITECTURE =
+      System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
   static final String AGENT = REGISTRY + "/kserf:" + TAG;
 
   /** The image to which agents are upgraded. */
@@ -39,8 +41,7 @@ final class Images {
    * @param name kserf or kserf-operator
    */
   static Path archive(String name) {
-    var architecture = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
-    var file = Repository.path("deploy/images/target/%s-%s.tar".formatted(name, architecture));
+    var file = Repository.path("deploy/images/target/%s-%s.tar".formatted(name, ARCHITECTURE));
     if (!Files.exists(file)) {
       throw MissingPrerequisite.skipOrFail(
           "there is no image %s: a line of deploy/images above may say why".formatted(file));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.kserf.e2e.RequestLog.Losses;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,7 @@ final class LostRequestsIT {
   }
 
   @Test
-  void briefFaultsFailNoRequestAndAShutdownFailsFew() throws IOException, InterruptedException {
+  void briefFaultsFailNoRequestAndAShutdownFailsFew() throws InterruptedException {
     fleet.cluster.helper(); // Skips the test if its clients cannot run.
     var client = fleet.nodeOfLeadingOperator();
     var failing =

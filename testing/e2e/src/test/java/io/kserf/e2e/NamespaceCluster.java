@@ -34,6 +34,9 @@ final class NamespaceCluster implements Cluster {
   /** Whether nodes, pods and Services have only IPv6 addresses. */
   private static final boolean IPV6 = Boolean.getBoolean("e2e.ipv6");
 
+  /** Options for all of Kserf's JVMs on the cluster. */
+  private static final String JAVA_OPTIONS = System.getProperty("e2e.java-options", "");
+
   /** Replaces all rules by an empty chain. */
   private static final String FIREWALL =
       "add table inet host; delete table inet host; add table inet host;"
@@ -79,10 +82,28 @@ final class NamespaceCluster implements Cluster {
   public List<String> publish() {
     var publish = Repository.path("deploy/publish").toString();
     var printed = run(new ProcessBuilder(publish, "--built", registry() + "/kserf"));
+    if (!JAVA_OPTIONS.isEmpty()) {
+      List.of("kserf", "kserf-operator").forEach(this::addJavaOptions);
+    }
     var install = printed.lines().toList().getLast().strip();
     var prefix = "helm install kserf ";
     assertThat(install).startsWith(prefix);
     return List.of(install.substring(prefix.length()).split(" "));
+  }
+
+  /**
+   * The image is changed, because the pods that reset connections have no configurable variables.
+   */
+  private void addJavaOptions(String name) {
+    var image = "%s/kserf/%s:%s".formatted(registry(), name, Images.TAG);
+    var crane = FetchedBinary.CRANE.orSkip().toString();
+    run(
+        new ProcessBuilder(
+            crane,
+            "mutate",
+            image + "-" + Images.ARCHITECTURE,
+            "--tag=" + image,
+            "--env=JAVA_TOOL_OPTIONS=" + JAVA_OPTIONS));
   }
 
   @Override

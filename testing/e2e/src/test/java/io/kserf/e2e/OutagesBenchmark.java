@@ -30,6 +30,9 @@ final class OutagesBenchmark {
   private static final String FAILOVER = "failover.yaml";
   private static final String NO_POLICY = "none";
 
+  /** The database's two nodes fail in turn. They run no control plane and no Kserf operator. */
+  private static final Drill.Nodes NODES = new Drill.Nodes("node-5", "node-5", "node-1", "node-4");
+
   private static final List<Scenario> SCENARIOS =
       List.of(
           new Scenario(Outage.OFF, FAILOVER, List.of(DATABASE, POOL)),
@@ -128,14 +131,14 @@ final class OutagesBenchmark {
     var workloads = List.of(SINGLE, DATABASE, POOL, LOCAL_WRITER);
     var selected = SCENARIOS.stream().filter(one -> outages.contains(one.outage)).toList();
     try (var fleet = Fleet.withoutKserf(5)) {
-      fleet.installKserf(FaultsBenchmark.OPERATOR_PLACEMENT);
+      FaultsBenchmark.installKserf(fleet);
       try (var _ = new Bmcs(fleet, directory);
-          var drill = new Drill(fleet, FaultsBenchmark.NODES, workloads)) {
-        for (int run = 1; run <= Math.max(RUNS, BASELINE_RUNS); run++) {
-          for (var scenario : selected) {
-            scenario.baseline().measure(drill, Math.min(run, BASELINE_RUNS));
-            scenario.measure(drill, Math.min(run, RUNS));
-          }
+          var drill = new Drill(fleet, NODES, workloads)) {
+        for (var scenario : selected) {
+          scenario.measure(drill, RUNS);
+        }
+        for (var scenario : selected) {
+          scenario.baseline().measure(drill, BASELINE_RUNS);
         }
       }
     }
